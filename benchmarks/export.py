@@ -107,16 +107,16 @@ def _build_filter() -> Any:
 
 def _stream_boucle_csv() -> Iterator[bytes]:
     from boucle.commons.opendata.exports import csv_file
-    from boucle.commons.opendata.exports.responses import stream_records
+    from boucle.commons.opendata.queries.records import iter_records
 
-    return csv_file.stream(stream_records(_build_filter()))
+    return csv_file.stream(iter_records(_build_filter()))
 
 
 def _stream_boucle_geojson() -> Iterator[bytes]:
     from boucle.commons.opendata.exports import geojson
-    from boucle.commons.opendata.exports.responses import stream_records
+    from boucle.commons.opendata.queries.records import iter_records
 
-    return geojson.stream(stream_records(_build_filter()))
+    return geojson.stream(iter_records(_build_filter()))
 
 
 def _iter_raw_rows() -> Iterator[Any]:

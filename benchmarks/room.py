@@ -186,7 +186,7 @@ class Simulation:
 
         self.room, self.headers, self.write_interval = room, headers, write_interval
         self.rng, self.selector, self.written = random.Random(1), selectors.DefaultSelector(), list[float]()
-        self.ticket = live_queries.sign_ticket(room.channel, is_brief=True)
+        self.ticket = live_queries.sign_ticket(room.channel, is_short_lived=True)
         last, now = live_queries.get_last_event_number(room.channel), time.perf_counter()
         self.boards = [Board(last, last) for _ in range(BOARDS)]
         self.due = sorted([(now + POLL_INTERVAL * self.rng.random(), "events", number) for number in range(BOARDS)])

@@ -51,12 +51,13 @@ def _apply_stored_settings() -> None:
 
 def main() -> None:
     """Run a command. An expected error is printed as one line on stderr, with a non-zero exit code."""
-    gc.disable()  # loaded modules are never freed, and scanning them takes a fifth of start-up
+    gc.disable()  # Speed up start-up by a fifth: the collector would only scan modules that are never freed.
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper):
             stream.reconfigure(errors="replace")  # old terminals lack some characters
-    if sys.argv[1:2] in (["backup"], ["restore"], ["upgrade"]):  # so that they delete their temporary copy of secrets
+    # Exit through Python on a stop signal, so that these commands delete their temporary folder, which holds secrets.
+    if sys.argv[1:2] in (["backup"], ["restore"], ["upgrade"]):
         for stop in (signal.SIGTERM, signal.SIGHUP):
             if signal.getsignal(stop) == signal.SIG_DFL:  # nohup ignores SIGHUP
                 signal.signal(stop, lambda number, frame: sys.exit(128 + number))

@@ -26,7 +26,7 @@ TILE_SERVERS = {
 }
 
 
-# Without these, a request waits for minutes on a database machine that has lost power.
+# Without these timeouts, a request would hang for minutes if the database server lost power.
 POSTGRESQL_TIMEOUTS = {
     "connect_timeout": "5",
     "keepalives_idle": "5",

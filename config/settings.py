@@ -88,7 +88,8 @@ MIDDLEWARE = [
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
-    "boucle.standby.middleware.standby_laptop",  # before the outbox, whose transaction a hand-back must wait for
+    # Before the outbox middleware, because handing the site back must wait for the outbox's transaction to end.
+    "boucle.standby.middleware.standby_laptop",
     "boucle.foundation.offline.middleware.outbox",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
@@ -224,7 +225,9 @@ FILE_UPLOAD_MAX_MEMORY_SIZE = 5 * 1024 * 1024
 SMTP, MAILBOX = "django.core.mail.backends.smtp.EmailBackend", "boucle.foundation.messages.backends.Mailbox"
 EMAIL_BACKEND = environment.get_str("BOUCLE_MAIL_BACKEND", MAILBOX if environment.get_bool("BOUCLE_DEMO") else SMTP)
 # Emails sent during a request (sign-in code, invitation) are queued for the worker, so no page waits for SMTP.
-WAITING_MAIL: str | None = "boucle.foundation.messages.backends.Waiting" if EMAIL_BACKEND == SMTP else EMAIL_BACKEND
+WAITING_MAIL: str | None = (
+    "boucle.foundation.messages.backends.QueueBackend" if EMAIL_BACKEND == SMTP else EMAIL_BACKEND
+)
 EMAIL_HOST = environment.get_str("BOUCLE_SMTP_HOST", "localhost")
 EMAIL_PORT = environment.get_int("BOUCLE_SMTP_PORT", 25)
 EMAIL_HOST_USER = environment.get_str("BOUCLE_SMTP_USER")

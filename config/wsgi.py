@@ -1,4 +1,4 @@
-"""WSGI application: live updates, throttling, map tiles and the page cache, in front of Django."""
+"""WSGI application: live updates, throttling, map tiles, stored settings and the page cache, in front of Django."""
 
 import os
 import sys

@@ -32,7 +32,7 @@ def site(monkeypatch):
     monkeypatch.setattr(connection, "close", lambda: None)  # it holds the test's transaction
     for signal in (request_started, request_finished):
         signal.disconnect(close_old_connections)
-    yield WsgiClient(page_cache.PageCache(WSGIHandler(), most_bytes=10**7))
+    yield WsgiClient(page_cache.PageCache(WSGIHandler(), max_bytes=10**7))
     for signal in (request_started, request_finished):
         signal.connect(close_old_connections)
 

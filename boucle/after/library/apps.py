@@ -40,7 +40,7 @@ class LibraryConfig(AppConfig):
                 follow_name="library:follow",
                 form_class="boucle.after.library.articles.forms.ArticleForm",
                 initial=forms.get_form_initial,
-                words=fields.format_field,
+                format_value=fields.format_field,
                 panels=(images.build_image_panel,),
             )
         )

@@ -50,6 +50,6 @@ def _register_kinds() -> None:
             is_correctable=False,
             review_days=CHALLENGE_REVIEW_DAYS,
             archives_when_overdue=False,
-            closed=inventory_queries.CLOSED_CHALLENGES,
+            hidden=inventory_queries.CLOSED_CHALLENGES,
         )
     )

@@ -70,7 +70,7 @@ def _build_section_kind() -> "registry.Kind":
         review_months=queries.get_review_months,
         archives_when_overdue=False,
         check=rules.check_verb,
-        closed=queries.CLOSED_SECTIONS,
+        hidden=queries.CLOSED_SECTIONS,
     )
 
 
@@ -94,16 +94,16 @@ def _build_note_kind() -> "registry.Kind":
         apply=notes_actions.apply_note,
         labels=exports.LABELS,
         search_text=queries.get_note_passage,
-        whole=notes_queries.render_note_markdown,
+        render_markdown=notes_queries.render_note_markdown,
         columns=exports.NOTE_COLUMNS,
         lookups=exports.NOTE_LOOKUPS,
         url_name="plans:note",
         follow_name="plans:follow",
         review_days=NOTE_REVIEW_DAYS,
         archives_when_overdue=False,
-        words=notes_queries.format_note_field,
+        format_value=notes_queries.format_note_field,
         panels=(notes_queries.build_note_panel,),
-        closed=queries.CLOSED_NOTES,
+        hidden=queries.CLOSED_NOTES,
     )
 
 

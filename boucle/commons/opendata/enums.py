@@ -1,4 +1,4 @@
-"""Import stages and row outcomes."""
+"""Import stages, row outcomes and the default licence."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _

@@ -1,7 +1,7 @@
-"""Import and API key models.
+"""Models for file imports and API keys.
 
-An `ImportRun` is one uploaded file, an `ImportRow` one of its rows with its outcome. An `ApiKey` lets a program write;
-`ApiCall` counts its writes per hour.
+An `ImportRun` is one uploaded file, and an `ImportRow` is one row with its outcome. A `FollowedFile` is downloaded
+again on a schedule. An `ApiKey` lets a program write, and `ApiCall` counts its writes per hour.
 """
 
 from django.conf import settings
@@ -21,10 +21,12 @@ class FollowedFile(models.Model):
     url = models.URLField(max_length=1000)
     sheet = models.CharField(max_length=100, blank=True)
     hours = models.PositiveSmallIntegerField(default=0)  # between downloads; 0: not followed
-    last_run = models.ForeignKey("ImportRun", models.SET_NULL, null=True, blank=True, related_name="+")  # completed
+    # the last completed import
+    last_run = models.ForeignKey("ImportRun", models.SET_NULL, null=True, blank=True, related_name="+")
     etag = models.CharField(max_length=300, blank=True)
     last_modified = models.CharField(max_length=100, blank=True)  # as the server sent it
-    digest = models.CharField(max_length=64, blank=True)  # of the content, for servers that send neither header
+    # hash of the content, for servers that send no ETag or Last-Modified
+    digest = models.CharField(max_length=64, blank=True)
     checked_at = models.DateTimeField()  # the last successful download
     tried_at = models.DateTimeField()
     error = models.CharField(max_length=500, blank=True)  # of the last attempt
@@ -93,7 +95,7 @@ class ImportRow(models.Model):
     cells = models.JSONField(default=dict)  # cleared when the run ends: may hold personal data
     problem = models.CharField(max_length=10, blank=True)  # parser error code, see `files.Row`
     key = models.CharField(max_length=200, blank=True)  # its identifier, or a hash of its title and place
-    digest = models.CharField(max_length=64, blank=True)  # of the imported content, to tell whether the row has changed
+    digest = models.CharField(max_length=64, blank=True)  # hash of the imported content, to detect changes
     outcome = models.CharField(max_length=7, choices=Outcome.choices, blank=True)  # empty: not processed yet
     sentence = models.CharField(max_length=500, blank=True)  # why it was skipped, or what was fixed
     has_personal_data = models.BooleanField(default=False)  # in its public fields

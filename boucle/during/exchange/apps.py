@@ -75,7 +75,7 @@ def _build_need_kind() -> "registry.Kind":
         follow_name="exchange:need",
         is_moderated=False,
         review_days=REVIEW_DAYS,
-        closed=Q(kind="need"),
+        hidden=Q(kind="need"),
     )
 
 
@@ -106,5 +106,5 @@ def _build_offer_kind() -> "registry.Kind":
         follow_name="exchange:offer",
         is_moderated=False,
         review_days=REVIEW_DAYS,
-        closed=Q(kind="offer"),
+        hidden=Q(kind="offer"),
     )

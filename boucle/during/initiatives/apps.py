@@ -41,7 +41,7 @@ class InitiativesConfig(AppConfig):
                 follow_name="initiatives:follow",
                 form_class="boucle.during.initiatives.forms.InitiativeForm",
                 initial=initiative.build_initiative_initial,
-                words=moderation.format_field,
+                format_value=moderation.format_field,
                 panels=(moderation.build_requests_panel,),
             )
         )

@@ -157,12 +157,12 @@ def _build_notice_kind() -> "registry.Kind":
         apply=notices_actions.save_notice_content,
         labels=content.LABELS,
         search_text=content.get_search_text,
-        whole=content.build_full_text,
+        render_markdown=content.build_full_text,
         filters=content.FILTERS,
         columns=columns.COLUMNS,
         url_name="watch:notice",
         is_moderated=False,
-        words=content.format_field,
+        format_value=content.format_field,
         check=content.check_verb,
     )
 
@@ -191,5 +191,5 @@ def _build_observation_kind() -> "registry.Kind":
         follow_name="watch:follow",
         is_moderated=False,
         before_erase=actions.delete_observation_messages,
-        closed=Q(kind="observation"),
+        hidden=Q(kind="observation"),
     )

@@ -99,7 +99,7 @@ def render_room(
         "seat": ctx.seat,
         "is_exercise": queries.is_exercise(room),
         "can_tell": SimpleLazyObject(lambda: rules.can_publish(room, ctx.user)),
-        "live": reverse("live:follow", args=[live_queries.sign_ticket(room.channel, is_brief=True)]),
+        "live": reverse("live:follow", args=[live_queries.sign_ticket(room.channel, is_short_lived=True)]),
         "after": ctx.last_event_id,
     }
     return render(request, template, {**base_context, **context}, status=status)

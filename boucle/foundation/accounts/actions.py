@@ -100,7 +100,8 @@ def invite(*, by: User, email: str, offer: rules.ScopeOffer, phone: str = "", na
     transaction.on_commit(partial(_send_invitation, invitation, secret))
     for previous in replaced:
         previous.delete()
-        # After sending, because the previous email's failure is what shows that the mail server is down.
+        # Cancel the previous email only after queuing the new one. `is_mail_server_down` relies on the previous email's
+        # error.
         transaction.on_commit(partial(events.invitation_closed.send, sender=None, invitation=previous))
     return invitation
 
@@ -109,9 +110,9 @@ def _send_invitation(invitation: Invitation, secret: str) -> None:
     link = settings.ORIGIN + reverse("accounts:invitation", args=[secret])
     body = render_to_string("accounts/mail/invitation.txt", {"invitation": invitation, "link": link})
     subject = gettext("An invitation to help with %(territory)s") % {"territory": invitation.territory.name}
-    post = get_connection(settings.WAITING_MAIL)
+    backend = get_connection(settings.WAITING_MAIL)
     try:
-        send_mail(f"[Boucle] {subject}", body, None, [invitation.email], connection=post)
+        send_mail(f"[Boucle] {subject}", body, None, [invitation.email], connection=backend)
     except (SMTPException, OSError):  # the invitation stays valid: the inviter gets a link to pass on
         invitation.send_failed = True
         invitation.save(update_fields=["send_failed"])

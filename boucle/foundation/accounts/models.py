@@ -45,7 +45,7 @@ class User(AbstractBaseUser, PermissionsMixin):
 
 
 class Rights(models.Model):
-    """The four rights of a scope, each granted separately."""
+    """The fields that `Scope` and `Invitation` share: a post, a territory, a theme and four rights."""
 
     post = models.CharField(max_length=12, choices=Post.choices, default=Post.REFERENT)
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")

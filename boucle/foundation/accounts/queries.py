@@ -232,7 +232,7 @@ def list_pending_invitations(user: AnyUser, place: Territory | None = None) -> Q
 
 
 def list_uninvited(territory: Territory, reader: User) -> list[registry.Candidate]:
-    """Return the people of the plan who have neither an account here nor a pending invitation."""
+    """Return the people named in the territory's plans who have neither an account nor a pending invitation."""
     people = registry.list_candidates(territory, reader)
     if not people:
         return []
@@ -241,7 +241,7 @@ def list_uninvited(territory: Territory, reader: User) -> list[registry.Candidat
     known: list[User | Invitation] = [*members, *list_pending_invitations(reader, territory)]
     by_email = {each.email: Identity(each.name, each.phone, each.email, territory.country) for each in known}
     taken = identity.pair([each.identity for each in people], list(by_email.values()))
-    # An address opens one account: somebody who shares a colleague's mailbox is asked for their own.
+    # Each account needs its own email address. Blank an address that a colleague already uses.
     return [
         replace(each, identity=replace(each.identity, email="")) if each.identity.email.lower() in by_email else each
         for index, each in enumerate(people)
@@ -250,7 +250,7 @@ def list_uninvited(territory: Territory, reader: User) -> list[registry.Candidat
 
 
 def get_invitee_details(invitation: Invitation) -> dict[str, str]:
-    """Return the name and phone number that the inviter typed, or else those of the plan."""
+    """Return the invitee's name and phone number. Values missing from the invitation come from the territory's plan."""
     own = Identity(invitation.name, invitation.phone, invitation.email, invitation.territory.country)
     people = [each.identity for each in registry.list_candidates(invitation.territory)]
     listed = next((people[index] for index in identity.pair([own], people).values()), own)

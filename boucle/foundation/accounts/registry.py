@@ -1,4 +1,4 @@
-"""Lets the plans app name the people of a territory who could be invited."""
+"""Registry through which the plans app suggests people to invite."""
 
 from collections.abc import Callable
 from dataclasses import dataclass

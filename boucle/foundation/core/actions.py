@@ -8,7 +8,7 @@ from django.db import DEFAULT_DB_ALIAS, connections, models
 from django.db.backends.base.base import BaseDatabaseWrapper
 
 MAX_PARAMETERS = 30_000  # under the limits of SQLite and PostgreSQL
-# Both drivers take a value of this type as it is, in a field of this type.
+# Python type → the field types for which the database drivers need no conversion.
 PLAIN_TYPES: dict[type, type | tuple[type, ...]] = {
     str: (models.CharField, models.TextField),
     int: (models.IntegerField, models.ForeignKey),
@@ -18,9 +18,9 @@ PLAIN_TYPES: dict[type, type | tuple[type, ...]] = {
 
 
 def bulk_insert(rows: Sequence[models.Model]) -> None:
-    """Insert unsaved rows of one model, and set their ids. Call it in a transaction.
+    """Insert unsaved rows of one model, and set their ids. Call this inside a transaction.
 
-    Like `bulk_create`, it sends no signal. Unlike it, it supports neither expressions nor `auto_now` fields.
+    No signal is sent. Expressions and `auto_now` fields are not supported.
     """
     if not rows:
         return

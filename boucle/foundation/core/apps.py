@@ -6,7 +6,7 @@ from django.apps import AppConfig
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.backends.signals import connection_created
 
-from boucle.foundation.core.write_lock import begin_promptly
+from boucle.foundation.core.write_lock import retry_begin_immediate
 
 
 class CoreConfig(AppConfig):
@@ -19,15 +19,19 @@ class CoreConfig(AppConfig):
 
 
 def _prepare_sqlite(connection: BaseDatabaseWrapper, **_: Any) -> None:
-    if connection.vendor == "sqlite" and begin_promptly not in connection.execute_wrappers:
-        connection.execute_wrappers.insert(0, begin_promptly)  # Django pops the last one after `execute_wrapper()`
+    if connection.vendor == "sqlite" and retry_begin_immediate not in connection.execute_wrappers:
+        # Insert at the front, because Django's `execute_wrapper()` removes the last wrapper when it exits.
+        connection.execute_wrappers.insert(0, retry_begin_immediate)
 
 
 def _prepare_postgresql(connection: BaseDatabaseWrapper, **_: Any) -> None:
-    """Turn off PostgreSQL's JIT compiler, and server-side cursors too behind a pooler such as PgBouncer.
+    """Turn off PostgreSQL's JIT compiler. Behind a pooler such as PgBouncer, also turn off server-side cursors.
 
-    The JIT can spend seconds compiling a query that runs in milliseconds, and poolers reject it as a startup parameter.
-    A pooler may send each statement to another session, which lacks the cursor. It gives its clients a made-up pid.
+    The JIT can spend seconds compiling a query that runs in milliseconds. It is disabled with a statement, because
+    poolers reject the `jit` startup parameter.
+
+    Cursors fail behind a pooler, because each statement may go to a different session. A pooler is detected by
+    comparing the process id reported at connection with the real one.
     """
     if connection.vendor == "postgresql":
         with connection.cursor() as cursor:

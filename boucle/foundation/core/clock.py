@@ -7,7 +7,7 @@ from datetime import UTC, date, datetime
 
 from django.utils import timezone
 
-frozen_now: ContextVar[datetime | None] = ContextVar("moved", default=None)
+frozen_now: ContextVar[datetime | None] = ContextVar("frozen_now", default=None)
 backdated_to: ContextVar[datetime | None] = ContextVar("backdated_to", default=None)
 
 
@@ -16,7 +16,7 @@ def now() -> datetime:
 
 
 def acted_at() -> datetime:
-    """Return when the user submitted the current request, which is earlier than now if it waited in an outbox."""
+    """Return when the user submitted the current request. This is in the past for a form that was queued offline."""
     return backdated_to.get() or now()
 
 

@@ -1,4 +1,4 @@
-"""Django's file cache, without its listing of the whole directory at every write."""
+"""A file-based cache backend that checks its size only occasionally."""
 
 import itertools
 
@@ -10,7 +10,11 @@ _writes = itertools.count()
 
 
 class FileCache(FileBasedCache):
-    """After an alert, thousands of visitors each have a rate-limit counter, and listing them would slow every form."""
+    """Culls old entries once every WRITES_PER_CULL writes.
+
+    Django lists the whole cache directory at every write. That is slow when thousands of visitors each have a
+    rate-limit counter.
+    """
 
     def _cull(self) -> None:
         if next(_writes) % WRITES_PER_CULL == 0:

@@ -8,7 +8,8 @@ from dataclasses import dataclass
 from boucle.foundation.core import clock
 
 MAX_AGE_SECONDS = 5  # some changes publish no event
-MIN_INTERVAL_SECONDS = 1  # between renderings caused by events, so that a burst cannot take all the CPU
+# Minimum time between two event-driven renderings, so that a burst of events cannot use all the CPU.
+MIN_INTERVAL_SECONDS = 1
 MAX_FRAGMENTS = 16
 LOCK = threading.Lock()  # else every thread would render the same fragment
 
@@ -18,7 +19,7 @@ class Fragment:
     html: str
     event: int  # the number of the latest event that it includes
     rendered_at: float  # Unix time
-    follows_event: bool  # False if it only replaced an expired copy
+    follows_event: bool  # True if a new event caused this rendering
 
     def is_usable(self, event: int) -> bool:
         age = clock.now().timestamp() - self.rendered_at
@@ -31,7 +32,10 @@ fragments: OrderedDict[Hashable, Fragment] = OrderedDict()
 
 
 def get_or_render(key: Hashable, event: int, render: Callable[[], str]) -> str:
-    """Return the fragment as of this event number. During a burst of events, it may be a second older."""
+    """Return the cached HTML for `key`, or call `render` if it has expired or predates the event number `event`.
+
+    During a burst of events, the HTML may be up to a second out of date.
+    """
     if (known := fragments.get(key)) and known.is_usable(event):
         return known.html
     with LOCK:

@@ -48,7 +48,7 @@ class FetchError(OSError):
 
 @dataclass(frozen=True)
 class Response:
-    """An HTTP response. `url` is the URL after redirects. `is_moved` is true if they were all permanent."""
+    """An HTTP response. `url` is the final URL. `is_moved` is true if it was reached by permanent redirects only."""
 
     status: int
     url: str

@@ -14,7 +14,7 @@ TITLES = MALE_TITLES | FEMALE_TITLES | {"dr", "docteur"}
 JOB_TITLE = re.compile(
     r",|\b(maire|mairie|bourgmestre|adjoint|echevin|secretari?a[ti]|responsable|referent|coordi|direct|service|chef)"
 )
-MAILBOX_ONLY = 1  # the score of one email address under two names, such as a name and a job title
+MAILBOX_ONLY = 1  # score when only the email address matches
 
 
 @dataclass(frozen=True)
@@ -45,7 +45,7 @@ class Identity:
 
     @property
     def is_job_title(self) -> bool:
-        """Return whether the name may be a job title or a nickname, and so does not tell two people apart."""
+        """Return whether the name may be a job title or a nickname. Such a name cannot identify a person."""
         return len(self.words) < 2 or bool(JOB_TITLE.search(fold(self.name)))
 
     def has_other_email(self, other: "Identity") -> bool:
@@ -58,7 +58,8 @@ class Identity:
 def score_match(one: Identity, other: Identity) -> int:
     """Return 0 for two different people, and otherwise a score that grows with the evidence.
 
-    Colleagues may share a mailbox or a duty phone, and namesakes differ by both their email and their mobile.
+    A shared email address or phone is not enough if the names conflict, because colleagues may share one. People with
+    the same name count as different if both their email addresses and their mobile numbers differ.
     """
     if not one.keys & other.keys:
         return 0
@@ -75,7 +76,7 @@ def score_match(one: Identity, other: Identity) -> int:
 
 
 def pair(left: Sequence[Identity], right: Sequence[Identity]) -> dict[int, int]:
-    """Map indexes of `left` to those of the same people in `right`, best matches first. A tie matches nobody."""
+    """Map each index of `left` to the index of the same person in `right`. Ambiguous matches are left out."""
     scores = {(i, j): score for i, a in enumerate(left) for j, b in enumerate(right) if (score := score_match(a, b))}
     pairs: dict[int, int] = {}
     for (i, j), score in sorted(scores.items(), key=lambda item: -item[1]):
@@ -93,7 +94,7 @@ def _is_same_name(one: list[str], other: list[str]) -> bool:
 
 
 def _are_names_compatible(one: Identity, other: Identity) -> bool:
-    """Return whether one name is missing, or is the other in full or in short (“H. Le Goff”, “Mme Le Goff”)."""
+    """Return whether the names are equal, one is empty, or one abbreviates the other, as “H. Le Goff” does."""
     titles = {word for each in (one, other) for word in tokenize(each.name)[:1]}
     if titles & MALE_TITLES and titles & FEMALE_TITLES:
         return False

@@ -23,12 +23,13 @@ class OpenItem:
     situation_id: int | None = None
     due_at: datetime | None = None
     is_urgent: bool = False
-    summary: str = ""  # said in an urgent SMS in place of the crisis and the kind; it holds no personal data
+    summary: str = ""  # Replaces the crisis name and item kind in an urgent SMS. It must hold no personal data.
     owner: str = ""  # empty: unassigned
     # When escalation starts; None while somebody is handling the item on time. A later value restarts the escalation,
     # so it must come from stored data and never from the current time.
     unattended_since: datetime | None = None
-    # The members to notify first, in place of the closest ones. Called only when a notification is due.
+    # Returns the on-call members, who are notified instead of the nearest staff. Called only when a notification is
+    # due.
     list_on_call: Callable[[], Sequence[Any]] = list
 
 
@@ -43,7 +44,8 @@ class ItemSource:
     territory_field: str
     situation_field: str
     urgent: Q | None = None  # the rows whose item is urgent
-    # These rows, like the urgent ones, also appear in overlapping crises, because residents do not choose a crisis.
+    # Rows that match `shared` or `urgent` are also listed in overlapping crises. A resident's report may concern any of
+    # them.
     shared: Q | None = None
     # Must match every row whose `unattended_since` has passed, and may match more. None: staff are never notified.
     unattended: Q | None = None

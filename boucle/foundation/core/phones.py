@@ -42,7 +42,7 @@ def list_numbers(text: str, country: str = "FR") -> list[str]:
     """Return the complete numbers in a text such as "06 39 98 00 01 (soir), 04/200.00.15", in E.164 format."""
     if number := to_e164(text, country):
         return [number]
-    found = (to_e164(run, country) for part in split(text) for run in _list_runs(part))
+    found = (to_e164(run, country) for part in split(text) for run in _list_digit_runs(part))
     return list(dict.fromkeys(filter(None, found)))
 
 
@@ -70,7 +70,10 @@ def is_same_number(written: str, e164: str, country: str) -> bool:
 
 
 def list_index_keys(written: Iterable[str]) -> set[str]:
-    """Return the last six digits of whatever may be a number in these fields. Confirm a match with `is_same_number`."""
+    """Return the last six digits of each possible phone number in the texts.
+
+    These keys only narrow a search. Confirm each match with `is_same_number`.
+    """
     prefixes = (digits for each in written for digits in accumulate(re.findall(r"[0-9]+", each)))
     return {get_index_key(digits) for digits in prefixes if len(digits) >= MIN_DIGITS}
 
@@ -82,7 +85,7 @@ def get_index_key(number: str) -> str:
 def is_acceptable(text: str, country: str = "", *, allows_short: bool = False) -> bool:
     """Return whether `text` has at least one number and all are complete. The default countries are FR and BE."""
     countries = (country,) if country else COUNTRIES
-    runs = [run for part in split(text) for run in _list_runs(part)]
+    runs = [run for part in split(text) for run in _list_digit_runs(part)]
     complete = {
         run for run in runs for each in countries if to_e164(run, each) or (allows_short and _is_short(run, each))
     }
@@ -92,7 +95,7 @@ def is_acceptable(text: str, country: str = "", *, allows_short: bool = False) -
 
 def to_dialable(text: str) -> str:
     """Format one number for a `tel:` link, or return "". A national number gets no calling code."""
-    run = max(_list_runs(text), key=lambda each: len(_keep_digits(each)), default="")
+    run = max(_list_digit_runs(text), key=lambda each: len(_keep_digits(each)), default="")
     digits = _keep_digits(run)
     if len(digits) < 2:
         return ""
@@ -132,7 +135,7 @@ def _split_at_slashes(text: str) -> list[str]:
         return [text]
     parts = [first]
     for separator, piece in zip(rest[::2], rest[1::2], strict=True):
-        if AREA_CODE.fullmatch(_keep_digits("".join(_list_runs(parts[-1][-MAX_LENGTH:])[-1:]))):
+        if AREA_CODE.fullmatch(_keep_digits("".join(_list_digit_runs(parts[-1][-MAX_LENGTH:])[-1:]))):
             parts[-1] += separator + piece
         else:
             parts.append(piece)
@@ -144,12 +147,12 @@ def _split_at_spaces(text: str) -> list[str]:
     if len(_keep_digits(text)) >= 18:
         for gap in re.finditer(r"\s+(?=[0+])", text[:MAX_LENGTH]):
             left, right = text[: gap.start()], text[gap.end() :]
-            if _is_complete(left) and any(map(_is_complete, _list_runs(right)[:1])):
+            if _is_complete(left) and any(map(_is_complete, _list_digit_runs(right)[:1])):
                 return [left, right]
     return [text]
 
 
-def _list_runs(text: str) -> list[str]:
+def _list_digit_runs(text: str) -> list[str]:
     """Return the sequences of digits and punctuation that may be phone numbers. Extensions and hours are left out."""
     runs = WRITTEN_NUMBER.findall(HOURS.sub("_", EXTENSION.sub("_", text)))
     return [run.strip().rstrip(" ./(-").lstrip(" ./)-") for run in runs if re.search(r"\d", run)]
@@ -175,12 +178,12 @@ def _parse(text: str, country: str) -> PhoneNumber | None:
     if len(text) > MAX_LENGTH or not WRITTEN_NUMBER.fullmatch(text):
         return None
     digits = re.sub(r"\D", "", text.replace("(0)", ""))
-    readings = [_parse_complete(text, country or "FR")]
+    candidates = [_parse_complete(text, country or "FR")]
     if not digits.startswith("0") and "+" not in text and len(digits) > (9 if digits.startswith("32") else 10):
-        readings.insert(0, _parse_complete(f"+{digits}", "FR"))  # a spreadsheet or a gateway dropped the plus
+        candidates.insert(0, _parse_complete(f"+{digits}", "FR"))  # a spreadsheet or a gateway dropped the plus
     if country == "BE" and re.fullmatch(r"0[67]\d{8}", digits):  # a French mobile: no Belgian number looks like this
-        readings = [_parse_complete(text, "FR")]
-    found = [number for number in readings if number is not None]
+        candidates = [_parse_complete(text, "FR")]
+    found = [number for number in candidates if number is not None]
     return next(filter(phonenumbers.is_valid_number, found), found[0] if found else None)
 
 

@@ -18,8 +18,11 @@ def or_404(value: T | None) -> T:
 
 
 def build_shared_url(request: HttpRequest, path: str) -> str:
-    """Return an absolute URL for other devices, as in a QR code. On a phone, `localhost` is the phone itself."""
+    """Return an absolute URL that other devices can open, for a QR code for example.
+
+    If the request reached this server through `localhost`, the URL uses `settings.ORIGIN` instead.
+    """
     url = request.build_absolute_uri(path)
     asked, origin = urlsplit(url), urlsplit(settings.ORIGIN)
-    is_own_screen = asked.hostname in LOOPBACK_HOSTS and asked.port == origin.port
-    return urljoin(settings.ORIGIN, path) if is_own_screen and asked.port else url
+    is_local = asked.hostname in LOOPBACK_HOSTS and asked.port == origin.port
+    return urljoin(settings.ORIGIN, path) if is_local and asked.port else url

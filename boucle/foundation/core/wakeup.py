@@ -1,8 +1,8 @@
-"""Wake the worker on commit, so that it need not poll the database.
+"""Wake the worker when a transaction commits, so that the worker need not poll the database.
 
 On SQLite, the worker checks the mtime and size of the `-wal` file five times a second, since every commit changes them.
-On PostgreSQL, it uses `LISTEN` and `NOTIFY`, so it can run on another machine. A pooler drops notifications, so behind
-one the worker looks for work every second.
+On PostgreSQL, it uses `LISTEN` and `NOTIFY`, so it can run on another machine. Connection poolers drop notifications.
+Behind a pooler, the worker therefore looks for work every second.
 """
 
 import time
@@ -17,7 +17,7 @@ POLL_INTERVAL_SECONDS = 0.2
 
 
 def wake_workers() -> None:
-    """Wake the workers on commit, or at once outside a transaction."""
+    """Notify PostgreSQL workers once the transaction commits. SQLite workers notice commits by themselves."""
     if connection.vendor == "postgresql":
         transaction.on_commit(_notify, robust=True)
 

@@ -1,7 +1,7 @@
 """Share SQLite's write lock fairly.
 
-SQLite allows one writer at a time and has no queue. A blocked connection retries less and less often, down to every
-0.1 s, so newcomers overtake it, and a worker that never paused would always take the lock first.
+SQLite allows one writer at a time and has no queue. By default, a blocked connection waits longer after each attempt,
+up to 0.1 s, so newer connections get the lock first. A worker that never paused would also block all other writers.
 """
 
 import time
@@ -18,8 +18,10 @@ ATTEMPT_MILLISECONDS = 3
 DEFAULT_TIMEOUT_SECONDS = 5  # that of the sqlite3 module
 
 
-def begin_promptly(execute: Callable[..., Any], sql: str, params: Any, many: bool, context: dict[str, Any]) -> Any:
-    """A database execute wrapper that tries for the write lock at a steady pace, until the connection's timeout."""
+def retry_begin_immediate(
+    execute: Callable[..., Any], sql: str, params: Any, many: bool, context: dict[str, Any]
+) -> Any:
+    """Database execute wrapper that retries `BEGIN IMMEDIATE` every few milliseconds until the connection's timeout."""
     if sql != "BEGIN IMMEDIATE":
         return execute(sql, params, many, context)
     connection = context["connection"]
@@ -68,4 +70,5 @@ def _install_wrapper(connection: BaseDatabaseWrapper, **_rest: Any) -> None:
     if connection.vendor == "sqlite" and not any(
         isinstance(execute_wrapper, WritePauses) for execute_wrapper in connection.execute_wrappers
     ):
-        connection.execute_wrappers.insert(0, WritePauses())  # outside `begin_promptly`: waiting is no burst
+        # Insert before `retry_begin_immediate`, so that its retries do not count as a burst of writes.
+        connection.execute_wrappers.insert(0, WritePauses())

@@ -1,4 +1,4 @@
-"""Flags messages that may mean that a life is in danger. Tuned for recall: a person checks each flag."""
+"""Flag messages that may mean a life is in danger. False alarms are preferred to misses: a person checks each flag."""
 
 import logging
 from collections.abc import Sequence

@@ -84,8 +84,8 @@ class Image:
 @lru_cache(maxsize=1)
 def _get_parser() -> MarkdownIt:
     """Return the Markdown parser: it escapes raw HTML, and treats a single line feed as a line break."""
-    made = MarkdownIt("commonmark", {"html": False, "breaks": True}).enable(["strikethrough", "table"])
-    return made.use(footnote_plugin)
+    converted = MarkdownIt("commonmark", {"html": False, "breaks": True}).enable(["strikethrough", "table"])
+    return converted.use(footnote_plugin)
 
 
 def render_markdown(text: str, images: Mapping[str, Image] | None = None, key: str = "") -> str:
@@ -123,8 +123,8 @@ def render_markdown_inline(text: str) -> str:
     return _sanitize_html(_get_parser().renderInline(text), INLINE_TAGS)
 
 
-def escape_markdown(words: str) -> str:
-    return MARKDOWN_SPECIAL.sub(r"\\\1", words)
+def escape_markdown(plain: str) -> str:
+    return MARKDOWN_SPECIAL.sub(r"\\\1", plain)
 
 
 def to_plain_text(text: str) -> str:
@@ -142,7 +142,7 @@ def parse_tree(text: str, images: Collection[str] = ()) -> list[dict[str, Any]]:
 
 
 def _convert_nodes(tree_nodes: list[SyntaxTreeNode], images: Collection[str]) -> list[dict[str, Any]]:
-    return [made for tree_node in tree_nodes for made in _convert_node(tree_node, images)]
+    return [converted for tree_node in tree_nodes for converted in _convert_node(tree_node, images)]
 
 
 def _convert_node(tree_node: SyntaxTreeNode, images: Collection[str]) -> list[dict[str, Any]]:
@@ -172,10 +172,10 @@ def _convert_node(tree_node: SyntaxTreeNode, images: Collection[str]) -> list[di
 
 def summarize(text: str, max_length: int = 160) -> str:
     """Return plain text of at most `max_length` characters, cut between words with `…`."""
-    words = to_plain_text(text)
-    if len(words) <= max_length:
-        return words
-    return words[: max_length - 1].rsplit(" ", 1)[0].rstrip(" ,;:.") + "…"
+    plain = to_plain_text(text)
+    if len(plain) <= max_length:
+        return plain
+    return plain[: max_length - 1].rsplit(" ", 1)[0].rstrip(" ,;:.") + "…"
 
 
 def _shift_heading(heading: re.Match[str], levels: int) -> str:

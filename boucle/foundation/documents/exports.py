@@ -1,4 +1,4 @@
-"""Render PDFs from Typst templates and JSON data, offline, with Typst's bundled fonts."""
+"""Render PDFs and PNG images from Typst templates and JSON data, offline, with Typst's bundled fonts."""
 
 import shutil
 import tempfile
@@ -14,9 +14,10 @@ BASE_TEMPLATE = Path(__file__).parent / "templates" / "documents" / "base.typ"
 
 
 def render_pdf(template: Path, content: Mapping[str, Any], files: Mapping[str, bytes] | None = None) -> bytes:
-    """Render a Typst template. `content` reaches it as JSON, so users' text is never markup.
+    """Render a Typst template as a PDF. `content` is passed as JSON, so user text is never interpreted as markup.
 
-    The template can read only `base.typ`, the templates in its own folder, and `files` (images, by name)."""
+    The template can read only `base.typ`, the templates in its own folder, and `files` (images, by name).
+    """
     return _compile(template, content, files, "pdf")
 
 

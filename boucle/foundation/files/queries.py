@@ -10,11 +10,11 @@ from django.utils.translation import gettext
 from boucle.foundation.files.cells.result import ParsedCell
 
 
-def format_cell_note(reading: ParsedCell[Any]) -> str:
+def format_cell_note(cell: ParsedCell[Any]) -> str:
     values = {
-        name: formats.date_format(value) if isinstance(value, date) else value for name, value in reading.values.items()
+        name: formats.date_format(value) if isinstance(value, date) else value for name, value in cell.values.items()
     }
-    return gettext(reading.note) % values
+    return gettext(cell.note) % values
 
 
 def collect_samples(rows: Sequence[Mapping[str, str]], columns: Iterable[str]) -> dict[str, list[str]]:

@@ -42,7 +42,7 @@ class GuardedForm(forms.Form):
 
     needs_proof = True  # only asked of networks that submit many forms
     has_valid_proof = True  # False: must be confirmed by email
-    needs_review = False  # a request for help that the usual guards might have rejected
+    needs_review = False  # True for a request for help that looks like spam but was accepted
 
     def __init__(self, *args: Any, visitor: rules.Visitor, **options: Any) -> None:
         super().__init__(*args, **options)

@@ -24,8 +24,8 @@ def issue_challenge(request: HttpRequest) -> JsonResponse:
 def accepts_help_requests(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
     """Decorate a public view so that it runs even if the CSRF check fails, as happens when cookies are blocked.
 
-    Such a request is treated as anonymous, so forging it gains nothing. A `HelpRequestForm` accepts the submission and
-    marks it for review. Other guarded forms are shown again with their input.
+    Such a request is treated as anonymous, so a forged request cannot act as a signed-in user. A `HelpRequestForm`
+    accepts the submission and marks it for review. Other guarded forms are shown again with their input.
     """
     check = _LenientCsrfCheck(view)
 

@@ -149,7 +149,7 @@ class Contribution(models.Model):
 
     @property
     def is_managed(self) -> bool:
-        """Whether the site keeps this fiche in step with another record, such as a shelter."""
+        """Whether this fiche is generated from another record, such as a shelter, and is updated automatically."""
         return self.origin == Origin.STAFF and self.source_key.startswith(MANAGED_PREFIX)
 
 

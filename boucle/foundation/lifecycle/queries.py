@@ -172,7 +172,7 @@ def get_open_question(contribution: Contribution) -> str:
 
 
 def list_history(contribution: Contribution) -> list[HistoryEntry]:
-    lines = contribution.transitions.order_by("-number")
+    history = contribution.transitions.order_by("-number")
     return [
         HistoryEntry(
             get_transition_label(transition),
@@ -180,7 +180,7 @@ def list_history(contribution: Contribution) -> list[HistoryEntry]:
             transition.at,
             note=transition.note,
         )
-        for transition in lines
+        for transition in history
     ]
 
 
@@ -213,24 +213,24 @@ def verify_history(contribution: Contribution) -> int | None:
     return find_history_break(contribution, list(contribution.transitions.order_by("number")))
 
 
-def find_history_break(contribution: Contribution, lines: Sequence[Transition]) -> int | None:
-    """Return the number of the first invalid transition, or None. `lines` must be ordered oldest first.
+def find_history_break(contribution: Contribution, history: Sequence[Transition]) -> int | None:
+    """Return the number of the first invalid transition, or None. `history` must be ordered oldest first.
 
     If the last transition does not lead to the current state, a transition is missing, and its number is returned.
     """
     uid = str(contribution.uid)
     broken = engine.find_chain_break(
-        (build_chain_entry(transition, uid), transition.previous_hash, transition.hash) for transition in lines
+        (build_chain_entry(transition, uid), transition.previous_hash, transition.hash) for transition in history
     )
-    if broken is None and (not lines or lines[-1].target != contribution.state):
-        return len(lines) + 1
+    if broken is None and (not history or history[-1].target != contribution.state):
+        return len(history) + 1
     return broken
 
 
 def iter_broken_histories(contributions: QuerySet[Contribution]) -> Iterator[tuple[str, int]]:
     """Yield `(reference, first bad number)` for each broken history, in constant memory."""
-    lines = Prefetch("transitions", Transition.objects.order_by("number"), to_attr="lines")
-    for contribution in contributions.order_by("id").prefetch_related(lines).iterator(chunk_size=500):
-        broken = find_history_break(contribution, contribution.lines)
+    history = Prefetch("transitions", Transition.objects.order_by("number"), to_attr="history")
+    for contribution in contributions.order_by("id").prefetch_related(history).iterator(chunk_size=500):
+        broken = find_history_break(contribution, contribution.history)
         if broken is not None:
             yield contribution.reference, broken

@@ -42,17 +42,17 @@ class Kind:
     plural: Any  # lazy translation
     model: type[models.Model]  # the kind's table, with a one-to-one `contribution` whose related_name is `code`
     content: Callable[[Contribution], dict[str, Any]]  # the kind's own public fields, as JSON values
-    # Saves the fields that `content` returns, creating the row if needed.
+    # `apply` saves the kind's own fields, creating its row if needed.
     apply: Callable[[Contribution, dict[str, Any]], None]
-    # Like `apply` for a new contribution, but returns the rows unsaved, parents first. It lets imports insert in bulk.
+    # `build` returns a new contribution's kind-specific rows, unsaved and parents first. Imports insert them in bulk.
     build: Callable[[Contribution, dict[str, Any]], list[models.Model]] | None = None
     labels: dict[str, Any] = field(default_factory=dict)  # field name → lazy label, for diffs
     search_text: Callable[[Contribution], str] = lambda contribution: ""  # extra text for the search index
-    # `whole` returns the public page as Markdown, with headings from level 4, for publications.
-    whole: Callable[[Contribution], str] = lambda contribution: contribution.text
+    # `render_markdown` returns the public page as Markdown, with headings from level 4, for publications.
+    render_markdown: Callable[[Contribution], str] = lambda contribution: contribution.text
     # `filters` maps a URL parameter to a queryset filter.
     filters: dict[str, Callable[[models.QuerySet[Any], str], models.QuerySet[Any]]] = field(default_factory=dict)
-    # The filter that selects open data rows when set to 1; empty: all public rows are open data.
+    # The key in `filters` that selects the open data rows when its value is "1". Empty: all public rows are open data.
     open_data_filter: str = ""
     columns: Sequence[Column] = ()  # after the shared columns
     phase: str = ""  # a situations.Phase; empty if the kind applies to every phase or has a `phase` filter
@@ -69,8 +69,8 @@ class Kind:
     form_class: str = ""  # dotted path of the form used by imports and the API
     # `initial` builds the form's initial data. If it is None, the form cannot edit existing rows.
     initial: Callable[[dict[str, Any], Territory], dict[str, Any]] | None = None
-    # `words` formats a field's value for moderators, or returns None for the default formatting.
-    words: Callable[[str, Any], Any] = lambda name, value: None
+    # `format_value` formats a field's value for moderators, or returns None for the default formatting.
+    format_value: Callable[[str, Any], Any] = lambda name, value: None
     panels: Sequence[Callable[[Contribution], Panel | None]] = ()  # on the moderation page
     # `check` is an extra rule, run after the transition table's. It raises rules.NotAllowedError.
     check: Callable[[Contribution, str], None] = lambda contribution, verb: None
@@ -78,8 +78,8 @@ class Kind:
     is_silent: Callable[[Contribution], bool] = lambda contribution: False
     # `before_erase` deletes any copies of the contribution's content that the kind's package made.
     before_erase: Callable[[Contribution], None] = lambda contribution: None
-    # `closed` matches the contributions whose parent is private. Only staff see them, whatever their state.
-    closed: models.Q | None = None
+    # `hidden` matches the contributions whose parent is private. Only staff see them, whatever their state.
+    hidden: models.Q | None = None
 
 
 @dataclass(frozen=True)
@@ -112,7 +112,7 @@ class PeriodicTask:
 class Fact:
     """A statistic about a situation, for debriefs. It never contains text written by users."""
 
-    what: Any  # lazy: what is counted
+    what: Any  # lazy label
     figure: float | None  # None: nothing to count yet
     unit: Any  # lazy: "minutes", "out of 12"; may be empty
     address: str
@@ -153,11 +153,11 @@ def get_kind(code: str) -> Kind:
 
 
 def match_hidden(kinds: Iterable[str] | None = None) -> models.Q:
-    """Match the contributions that `Kind.closed` hides from the public. `kinds=None` covers every kind."""
+    """Match the contributions that `Kind.hidden` hides from the public. `kinds=None` covers every kind."""
     condition = models.Q(pk__in=())
     for each in KINDS.values() if kinds is None else [KINDS[code] for code in kinds]:
-        if each.closed is not None:
-            condition |= models.Q(kind=each.code) & each.closed
+        if each.hidden is not None:
+            condition |= models.Q(kind=each.code) & each.hidden
     return condition
 
 

@@ -16,7 +16,7 @@ REFRESH_SECONDS = 0.1  # per channel, however many pages poll
 MAX_BUFFERED_EVENTS = 2000  # per channel
 MAX_BUFFERED_CHANNELS = 200
 RETRY_MS = 500
-TICKET_PERIOD_SECONDS = 300  # a brief ticket lasts one to two periods
+TICKET_PERIOD_SECONDS = 300  # an expiring ticket lasts one to two periods
 EXPIRED_EVENT = b"event: expired\ndata: {}\n\n"
 STALE_EVENT = b'event: stale\ndata: {"reason": "too old"}\n\n'
 NEW_EVENTS_SQL = """
@@ -41,12 +41,12 @@ class EventBuffer:
 buffers: OrderedDict[str, EventBuffer] = OrderedDict()
 
 
-def sign_ticket(channel: str, *, is_brief: bool = False) -> str:
+def sign_ticket(channel: str, *, is_short_lived: bool = False) -> str:
     """Return a signed ticket that lets its holder poll a channel.
 
-    Pass `is_brief` for a private channel. The ticket then expires, and the page must be reloaded to get a new one.
+    Pass `is_short_lived` for a private channel. The ticket then expires, and the page must fetch a new one.
     """
-    if not is_brief:
+    if not is_short_lived:
         return TICKET_SIGNER.sign(channel)
     end = (int(clock.now().timestamp()) // TICKET_PERIOD_SECONDS + 2) * TICKET_PERIOD_SECONDS
     return TICKET_SIGNER.sign(f"{channel}~{end}")
@@ -93,7 +93,7 @@ def _refresh_buffer(buffer: EventBuffer, channel: str, after: int) -> None:
         events = _load_events(channel, known[0] if known else 0)
         if known and events[:1] == [known]:
             buffer.events.extend(events[1:])
-        else:  # more arrived than the buffer holds, or the database was replaced and its numbers started again
+        else:  # the buffer is empty or too far behind, or a restored database restarted the numbering
             buffer.events = deque(_load_events(channel, 0) if known else events, MAX_BUFFERED_EVENTS)
         buffer.read_at = time.monotonic()
 

@@ -17,10 +17,10 @@ def poll_events(request: HttpRequest, ticket: str) -> HttpResponse:
 
 
 def is_background_write(request: HttpRequest) -> bool:
-    """Whether the outbox sent this form in the background, and so accepts `acknowledge` instead of a page."""
+    """Return whether the offline outbox sent this form in the background. If so, respond with `acknowledge`."""
     return "application/json" in request.headers.get("Accept", "")
 
 
 def acknowledge(error: str = "") -> HttpResponse:
-    """Respond to a background write."""
+    """Respond to a background form submission: 204, or 422 with the error as JSON."""
     return JsonResponse({"error": error}, status=422) if error else HttpResponse(status=204)

@@ -55,8 +55,11 @@ class SMTPBackend(smtp.EmailBackend):
         return is_new
 
 
-class Waiting(BaseEmailBackend):
-    """An email backend that queues emails for the worker. It raises if the mail server is down, so views can warn."""
+class QueueBackend(BaseEmailBackend):
+    """Queues emails for the worker.
+
+    Raises SMTPServerDisconnected if the mail server is down, so that views can warn.
+    """
 
     def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
         if queries.is_mail_server_down():
@@ -74,7 +77,7 @@ class Mailbox(BaseEmailBackend):
 
 
 class SmsMailbox(Backend):
-    """The demo's SMS backend: messages appear beside its emails."""
+    """The demo's SMS backend, which saves messages in the demo mailbox."""
 
     is_threaded = False
 

@@ -16,7 +16,7 @@ from boucle.foundation.messages.enums import DeliveryState, ErrorType, Frequency
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
-# An email that waits longer counts as failed, because a stopped worker records no error.
+# An email still unsent after this delay is shown as failed. This covers a stopped worker, which records no error.
 MAX_PENDING = timedelta(minutes=2)
 
 

@@ -4,11 +4,11 @@
 
 `{% outbox %}` in a page's `outbox` block adds the status banner. The page's forms may then opt in:
 
-- `<form method="post" data-outbox>` is stored on the device, then sent. If the server answers in time, the browser
-  shows its answer as usual; otherwise the form waits in the outbox. A button with `data-online` bypasses the outbox.
+- `<form method="post" data-outbox>` is stored on the device, then sent. If the server responds in time, the browser
+  shows the response as usual. Otherwise the form waits in the outbox. A button with `data-online` bypasses the outbox.
 - `data-outbox="background"` stays on the page and empties the form.
 - `data-label` names the item in the banner. `data-help`, with an optional phone number, marks a request for help.
 
-The view needs no change: `middleware` applies each item once, and takes a 4xx or an error message for a refusal. An
-action records when the user acted with `clock.acted_at()`.
+Views need no change. `middleware` applies each submission once, and treats a 4xx status or an error message as a
+rejection. An action can call `clock.acted_at()` to get the time at which the user submitted the form.
 """

@@ -17,14 +17,15 @@ from boucle.foundation.offline.models import Receipt
 
 RETENTION = timedelta(days=30)
 
-Answer = dict[str, Any]  # has an HTTP `status`
+ResponseData = dict[str, Any]  # has an HTTP `status`
 
 
 @transaction.atomic
-def apply_once(*, key: UUID, apply: Callable[[], Answer]) -> Answer:
-    """Run `apply` and store its answer in one transaction, or return the answer already stored for this key.
+def apply_once(*, key: UUID, apply: Callable[[], ResponseData]) -> ResponseData:
+    """Run `apply` and store its response in one transaction. If this key was already used, return the stored response.
 
-    A refusal leaves no receipt, so it can be sent again. Its writes stay: a refused form may still raise an alarm.
+    A 4xx response is not stored, so the form can be sent again. Its database writes are kept, because a rejected form
+    may still have raised an alarm. A 5xx response rolls everything back.
     """
     digest = hashlib.sha512(key.bytes).digest()
     cipher = Fernet(base64.urlsafe_b64encode(digest[32:]))
@@ -32,15 +33,15 @@ def apply_once(*, key: UUID, apply: Callable[[], Answer]) -> Answer:
     receipt, is_new = Receipt.objects.get_or_create(key_hash=digest[:32].hex(), defaults={"at": clock.now()})
     if not is_new:
         return dict(orjson.loads(zlib.decompress(cipher.decrypt(bytes(receipt.answer)))))
-    answer = apply()
-    if answer["status"] >= 500:
+    result = apply()
+    if result["status"] >= 500:
         transaction.set_rollback(True)
-    elif answer["status"] >= 400:
+    elif result["status"] >= 400:
         receipt.delete()
     else:
-        receipt.answer = cipher.encrypt(zlib.compress(orjson.dumps(answer)))
+        receipt.answer = cipher.encrypt(zlib.compress(orjson.dumps(result)))
         receipt.save(update_fields=["answer"])
-    return answer
+    return result
 
 
 def purge_receipts() -> int:

@@ -1,4 +1,4 @@
-"""Handle the requests of the outbox and of the service worker, so that views need not know about them."""
+"""Middleware for forms sent by the offline outbox, and for pages that the service worker saves in the background."""
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -18,7 +18,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.offline import actions, queries
 
 GetResponse = Callable[[HttpRequest], HttpResponseBase]
-LATE_AFTER = timedelta(seconds=5)  # below this, the server's own time is as good
+LATE_AFTER = timedelta(seconds=5)  # a submission older than this is backdated
 
 
 def outbox(get_response: GetResponse) -> GetResponse:
@@ -44,27 +44,27 @@ def _handle_submission(request: HttpRequest, get_response: GetResponse) -> HttpR
         return HttpResponseBadRequest()
     author, is_late = request.headers.get("Outbox-User", ""), age > LATE_AFTER
     if author and not (request.user.is_authenticated and author == queries.compute_user_fingerprint(request.user)):
-        return _respond(HttpResponse(), key, {"status": 401})
+        return _write_json(HttpResponse(), key, {"status": 401})
     if is_late and not author:
-        request.user = AnonymousUser()  # whoever has signed in since did not write it
-    request.POST.dict()  # a slow upload must end before the database is locked
+        request.user = AnonymousUser()  # the form was filled in anonymously, before this user signed in
+    request.POST.dict()  # read the whole body now, so that a slow upload does not hold the database lock
     request.META.pop("HTTP_ACCEPT_ENCODING", None)  # the page goes into JSON, so its view must not gzip it
     responses: list[HttpResponseBase] = []
 
-    def apply() -> actions.Answer:
+    def apply() -> actions.ResponseData:
         with _capture_messages(request) as captured, clock.backdate(clock.now() - age if is_late else None):
             responses.append(get_response(request))
-        answer = _describe(responses[0], list(captured))
-        if "Outbox-Foreground" in request.headers and answer["location"] and answer["status"] < 400:
+        result = _serialize_response(responses[0], list(captured))
+        if "Outbox-Foreground" in request.headers and result["location"] and result["status"] < 400:
             for message in captured:
                 messages.add_message(request, message.level, message.message)
-        return answer
+        return result
 
-    answer = actions.apply_once(key=key, apply=apply)
+    result = actions.apply_once(key=key, apply=apply)
     response = HttpResponse()
     if responses:
         response.cookies = responses[0].cookies
-    return _respond(response, key, answer)
+    return _write_json(response, key, result)
 
 
 class _CapturedMessages(BaseStorage):
@@ -81,7 +81,7 @@ def _capture_messages(request: Any) -> Iterator[BaseStorage]:
         request._messages = stored
 
 
-def _describe(response: HttpResponseBase, flashed: list[Any]) -> actions.Answer:
+def _serialize_response(response: HttpResponseBase, flashed: list[Any]) -> actions.ResponseData:
     status, location = response.status_code, response.get("Location", "")
     body = response.content.decode() if isinstance(response, HttpResponse) else ""
     error = " ".join(str(each) for each in flashed if each.level == messages.ERROR)
@@ -95,10 +95,13 @@ def _describe(response: HttpResponseBase, flashed: list[Any]) -> actions.Answer:
     return {"status": status, "location": location, "html": body, "error": error, "warning": warning}
 
 
-def _respond(response: HttpResponse, key: UUID, answer: actions.Answer) -> HttpResponse:
-    """Echo the key, which tells this answer from the 200 of a captive portal."""
-    response.content = orjson.dumps({**answer, "key": str(key)})
+def _write_json(response: HttpResponse, key: UUID, result: actions.ResponseData) -> HttpResponse:
+    """Write the result into `response` as JSON.
+
+    The JSON includes the key, so that the browser can tell this response from a captive portal's page.
+    """
+    response.content = orjson.dumps({**result, "key": str(key)})
     response["Content-Type"] = "application/json"
-    response.status_code = answer["status"] if answer["status"] >= 400 else 200
+    response.status_code = result["status"] if result["status"] >= 400 else 200
     add_never_cache_headers(response)
     return response

@@ -4,10 +4,12 @@ from django.db import models
 
 
 class Receipt(models.Model):
-    """Proof that a submission was applied, with the answer to repeat if it comes again."""
+    """Records that a submission was applied, and stores the response to return if it is sent again."""
 
     key_hash = models.CharField(max_length=64, primary_key=True)
-    answer = models.BinaryField()  # may hold a private link, so it is encrypted with the key, which is not stored
+    # The response may hold a private link, so it is encrypted with the submission's key. Only that key's hash is
+    # stored.
+    answer = models.BinaryField()
     at = models.DateTimeField()
 
     def __str__(self) -> str:

@@ -50,7 +50,7 @@ def serve_manifest(request: HttpRequest, slug: str = "") -> JsonResponse:
 
 @require_safe
 def saved_page_list(request: HttpRequest) -> HttpResponse:
-    """List the pages saved on this device. It also stands in for a page that cannot be loaded."""
+    """List the pages saved on this device. The service worker also shows this page when another cannot be loaded."""
     response = render(request, "offline/saved.html")
     return (
         page_cache.mark_private(response) if request.user.is_authenticated else page_cache.mark_public(response, None)

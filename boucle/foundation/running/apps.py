@@ -1,4 +1,4 @@
-"""App configuration; registers backups, SQLite statistics and error counting."""
+"""App configuration; registers backups, SQLite statistics, server heartbeats and error counting."""
 
 from django.apps import AppConfig
 
@@ -21,6 +21,8 @@ class RunningConfig(AppConfig):
             registry.PeriodicTask("copies", retention.CHECK_INTERVAL_SECONDS, retention.start_if_due)
         )
         registry.register_periodic(registry.PeriodicTask("statistics", HOUR_SECONDS, statistics.refresh_statistics))
-        registry.register_periodic(registry.PeriodicTask("servers", servers.POLL_SECONDS, servers.stay_in_step))
+        registry.register_periodic(
+            registry.PeriodicTask("servers", servers.POLL_SECONDS, servers.sync_with_other_servers)
+        )
         counters.register(failures.FAILURES_COUNTER, failures.save_failure_counts)
         got_request_exception.connect(failures.record_failure, dispatch_uid="failures")

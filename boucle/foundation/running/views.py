@@ -57,7 +57,7 @@ def status_page(request: HttpRequest) -> HttpResponse:
         try:
             messages.success(request, mail_check.send_test_email(to=user.email, timeout=TEST_EMAIL_TIMEOUT_SECONDS))
         except mail_server.MailServerError as error:
-            messages.error(request, f"{error.what}. {error.mend}")
+            messages.error(request, f"{error.what}. {error.remedy}")
         return redirect("running:state")
     findings = list(diagnostics.run_diagnostics())
     context = {

@@ -1,4 +1,4 @@
-"""Natures, phases and hazards of situations."""
+"""Natures, phases and hazards of situations, and the languages of their instructions."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _

@@ -144,7 +144,7 @@ class Situation(models.Model):
 
     @property
     def reviewed_at(self) -> datetime | None:
-        """When staff last saved the public texts; None while they are those given at activation."""
+        """When staff last edited the public texts, or None if they have not been edited since activation."""
         return None if self.revised_at == self.activated_at else self.revised_at
 
     def list_translations(self) -> list[tuple[str, str, list[str]]]:

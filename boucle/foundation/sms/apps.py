@@ -20,5 +20,5 @@ class SmsConfig(AppConfig):
         register_periodic(
             PeriodicTask("incoming SMS", 3, jobs.receive_messages, threads=1, next_in=lambda: jobs.POLL_SECONDS)
         )
-        register_periodic(PeriodicTask("SMS problems", 5, jobs.check_queue))
+        register_periodic(PeriodicTask("SMS problems", 5, jobs.expire_and_report_problems))
         register_periodic(PeriodicTask("old SMS", DAY_SECONDS, enqueue.purge_messages, is_irreversible=True))

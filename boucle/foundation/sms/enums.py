@@ -32,5 +32,5 @@ class ErrorType(models.TextChoices):
     EXPIRED = "expired", _("the SMS could not be sent in time")
 
 
-# Trying again would change nothing. Every other error concerns the whole queue.
+# These errors concern one message, and are not retried. Every other error concerns the whole queue.
 FINAL_ERRORS = (ErrorType.RECIPIENT, ErrorType.OPTED_OUT, ErrorType.EXPIRED)

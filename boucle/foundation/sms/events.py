@@ -1,4 +1,4 @@
-"""Signals for the packages above this one. All are sent inside the transaction."""
+"""Signals that the SMS app sends."""
 
 from django.dispatch import Signal
 

@@ -24,5 +24,5 @@ def receive_messages() -> int:
     return receive.dispatch_incoming()
 
 
-def check_queue() -> int:
+def expire_and_report_problems() -> int:
     return enqueue.expire_queued() + outcome.report_problems()

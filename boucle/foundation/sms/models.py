@@ -9,11 +9,12 @@ from boucle.foundation.core import clock
 from boucle.foundation.sms.enums import ErrorType, Priority, Status
 from boucle.foundation.territories.models import Territory
 
-MAX_PENDING = timedelta(minutes=2)  # a stopped worker or a paused queue records no error on the message
+# A message still queued after this delay needs a phone call. This covers a stopped worker, which records no error.
+MAX_PENDING = timedelta(minutes=2)
 
 
 class OutgoingSms(models.Model):
-    batch = models.CharField(max_length=60)  # what it is part of: "alert:12"
+    batch = models.CharField(max_length=60)  # groups the messages of one sending, such as "alert:12"
     number = models.CharField(max_length=16, db_index=True)
     text = models.TextField(blank=True)  # cleared once it has left, since it may hold a private link
     segments = models.PositiveSmallIntegerField()  # what the gateway bills

@@ -62,7 +62,7 @@ def get_usage(state: GatewayState | None = None) -> Usage:
 
 
 def _get_daily_limit() -> int:
-    """Return the lower of the limit in SMS and of the number of SMS that the budget pays for; 0 if neither is set."""
+    """Return the daily limit in SMS, or 0 if there is none. If both a count and a budget are set, the lower applies."""
     budget, price = cast(Decimal, settings.BOUCLE["SMS_DAILY_BUDGET"]), compute_cost(1)
     limits = [cast(int, settings.BOUCLE["SMS_DAILY_LIMIT"]), max(1, int(budget / price)) if budget and price else 0]
     return min(filter(None, limits), default=0)

@@ -125,7 +125,7 @@ def start_task(*, task: Task, by: User, note: str = "") -> Task:
 
 @transaction.atomic
 def finish_task(*, task: Task, by: User, evidence: str = "") -> Task:
-    """Mark a task as done; if it already is, update one's own evidence or add to another's. Fail if it was dropped."""
+    """Mark a task as done. If it is already done, only update its evidence. Raise NotAllowedError if it was dropped."""
     locked = _lock_task(task)
     rules.check_perform(locked, by)
     cleaned_evidence = _clean_field("evidence", evidence)
@@ -141,7 +141,11 @@ def finish_task(*, task: Task, by: User, evidence: str = "") -> Task:
 
 
 def _amend_evidence(task: Task, by: User, evidence: str) -> Task:
-    """Record a note on a finished task. One that waited on a phone while a later one arrived only joins the history."""
+    """Add evidence to a finished task.
+
+    The member who finished the task replaces its evidence, and other members append to it. A note that was queued
+    offline and is older than the latest note goes into the history only.
+    """
     is_outdated = task.evidence and task.steps.filter(at__gt=_get_action_time(task)).exclude(note="").exists()
     if not is_outdated:
         if task.ended_by != by and evidence in task.evidence:
@@ -212,7 +216,10 @@ def assign_task(*, task: Task, by: User, to: User | None, role: str = "", note: 
 
 @transaction.atomic
 def reassign_refused(*, task: Task, draft: TaskDraft, by: User) -> Task:
-    """Give a refused task to the draft's role, with its title and deadline. Another role's contacts lose the task."""
+    """Reassign a refused task, using the draft's role, title and deadline.
+
+    If the role changes, the contacts who were assigned to the task are removed from it.
+    """
     locked = _lock_task(task)
     rules.check_task_open(locked)
     role = _clean_field("role", draft.role)
@@ -291,7 +298,7 @@ def attach_evidence(*, task: Task, by: User, files: Sequence[Attachment]) -> Non
 
 
 def check_unchanged(*, task: Task, by: User, seen: str) -> None:
-    """Lock a task, and raise rules.TaskChangedError if somebody else has moved it since `by` saw the version `seen`."""
+    """Lock the task. Raise TaskChangedError if somebody other than `by` has changed it since the version `seen`."""
     locked = _lock_task(task)
     last = locked.steps.select_related("by").order_by("-number").first()
     if locked.version != seen and last is not None and last.by != by:
@@ -346,9 +353,9 @@ def _send_task_assigned(task: Task, by: User | None, step: int) -> None:
 
 
 def forward_alarming_note(*, task: Task, note: str) -> bool:
-    """Forward a note to the crisis room if it suggests danger, whatever the task's status; return whether it did.
+    """Forward a task's note to the crisis room if it suggests danger, and return whether it was forwarded.
 
-    For a team in the field, a task's note is often the only text field at hand.
+    A team in the field may report an emergency in a note, because it often has no other form open.
     """
     note = text.clean(note)
     is_alarming = bool(note) and task.situation is not None and detector.may_be_in_danger(note)

@@ -1,4 +1,4 @@
-"""Tasks, their history and their assignments to contacts."""
+"""Tasks, their history, their evidence files and their assignments to contacts."""
 
 from typing import Self
 
@@ -34,10 +34,10 @@ class Task(models.Model):
     lat = models.FloatField(null=True, blank=True)
     lon = models.FloatField(null=True, blank=True)
     due_at = models.DateTimeField(null=True, blank=True)
-    is_rescue = models.BooleanField(default=False)  # given for an emergency: listed before any deadline
+    is_rescue = models.BooleanField(default=False)  # rescue tasks are listed first, whatever their deadline
     is_refused = models.BooleanField(default=False)  # its assignee cannot do it, and nobody has taken over yet
     standing = models.CharField(max_length=9, choices=TaskStatus.choices, default=TaskStatus.TO_DO)
-    evidence = models.CharField(max_length=1000, blank=True)  # text or URL; if open, a sign that it is done
+    evidence = models.CharField(max_length=1000, blank=True)  # text or URL; an open task may already have some
     reason = models.CharField(max_length=500, blank=True)  # why it was dropped
     form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
     created_at = models.DateTimeField()
@@ -90,7 +90,7 @@ class Task(models.Model):
 
     @property
     def version(self) -> str:
-        """What a form sends back to tell which status and owner its user saw."""
+        """The status and owner as one string. Forms send it back, so that concurrent changes are detected."""
         return f"{self.standing}:{self.owner_id or ''}"
 
     @property

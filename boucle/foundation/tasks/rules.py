@@ -1,7 +1,7 @@
 """Permissions on tasks.
 
-A task's owner and the territory's coordinators may act on it. If it is assigned to a role, so may members who see every
-theme in the territory, and users accepted by a check in `registry`.
+A task's owner and the territory's coordinators may act on it. If the task has a role, two more groups may: members who
+can see every theme of the territory, and users accepted by one of `registry.ROLE_CHECKS`.
 """
 
 from django.utils.translation import gettext as _
@@ -18,7 +18,7 @@ from boucle.foundation.tasks.models import Task
 
 
 class TaskChangedError(NotAllowedError):
-    """Somebody else moved the task after the user's page was loaded."""
+    """Somebody else changed the task's status or owner after the user's page was loaded."""
 
 
 def check_create(territory_id: int, user: AnyUser) -> None:

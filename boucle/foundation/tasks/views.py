@@ -88,7 +88,8 @@ def update_task(request: HttpRequest, uid: UUID) -> HttpResponseBase:
     user = current_user.get_member(request)
     try:
         with transaction.atomic():
-            # Any other change to an ended task is either refused or the same outcome.
+            # Skip the version check on an ended task, except to reopen it. Other actions either fail or keep its
+            # status.
             if "seen" in request.POST and (task.is_open or wanted == "reopen"):
                 actions.check_unchanged(task=task, by=user, seen=request.POST["seen"])
             TASK_ACTIONS[wanted](task, user, form.cleaned_data if form else {})
@@ -142,8 +143,7 @@ def contact_task_list(request: HttpRequest, token: str) -> HttpResponseBase:
         return _update_as_contact(request, contact)
     tasks = list(queries.list_contact_tasks(contact)[:MAX_LISTED_TASKS])
     if tasks:
-        # The exercise ribbon says that nothing on the page is real, so take the layout from a real task if there is
-        # one.
+        # Prefer a real task's situation for the layout. An exercise's layout has a banner saying that nothing is real.
         real = (
             task for task in tasks if task.situation is None or not layout.is_exercise_or_test(task.situation.nature)
         )
@@ -161,7 +161,7 @@ def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
     try:
         if task is None:
             raise NotAllowedError(_("This button is not known: go back to the task and try again."))
-        if wanted != "fail" or not task.is_open:  # a failure on an open task reaches the crisis room in any case
+        if wanted != "fail" or not task.is_open:  # `report_failure` forwards the note itself
             _forward_alarming_note(request, task)
         if wanted == "fail":
             actions.report_failure(task=task, contact=contact, note=note)

@@ -1,4 +1,4 @@
-"""Territory levels, from widest to narrowest."""
+"""Territory levels (widest first), reference datasets and their loading statuses."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -14,7 +14,7 @@ class Level(models.TextChoices):
 
 
 class Dataset(models.TextChoices):
-    """Reference data about a territory, in the order of loading: the extent of the streets comes from the borders."""
+    """Reference data about a territory, in loading order. Borders come first, because they limit the street map."""
 
     BORDERS = "borders", _("Commune borders")
     RISKS = "risks", _("Known risks")

@@ -1,7 +1,7 @@
-"""Territories, their closure table, search names, borders and streets.
+"""Territories, with their hierarchy, search names, borders, streets, known risks and dataset loads.
 
-`Within` is the closure of the hierarchy, in which every territory is within itself. `PostalName` indexes names and
-postal codes. `StreetWord` and `StreetWordUse` are an inverted index of street names.
+`Within` is the closure table of the hierarchy, in which every territory is within itself. `PostalName` indexes names
+and postal codes. `StreetWord` and `StreetWordUse` are an inverted index of street names.
 """
 
 from typing import Self

@@ -41,7 +41,7 @@ class DirectoryConfig(AppConfig):
                 follow_name="directory:follow",
                 form_class="boucle.together.directory.forms.actor.ActorForm",
                 initial=actor.build_initial,
-                words=fields.format_actor_field,
+                format_value=fields.format_actor_field,
                 panels=(moderation.build_consent_panel,),
                 check=rules.check_consent,
             )

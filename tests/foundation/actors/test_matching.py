@@ -14,7 +14,7 @@ profiles = st.builds(
     seeks=themes,
     offers=themes,
     place=st.integers(0, 4),
-    circles=st.frozensets(st.integers(10, 13), max_size=2),
+    nearby_territories=st.frozensets(st.integers(10, 13), max_size=2),
     is_research=st.booleans(),
 )
 # A machine that others keep busy is slow for a moment; what is tested here is not speed.
@@ -29,7 +29,7 @@ WATER, HEAT, CARE = 1, 2, 3
 
 
 def grounds(found: matching.Match | None) -> list[ReasonType]:
-    return [reason.ground for reason in found.reasons] if found else []
+    return [reason.type for reason in found.reasons] if found else []
 
 
 @steady
@@ -42,8 +42,8 @@ def test_a_pair_is_worth_as_much_from_both_sides(one: Profile, other: Profile) -
     assert (there is None) == (back is None)
     if there is not None and back is not None:
         assert there.score == back.score
-        mirrored = {(MIRROR.get(reason.ground, reason.ground), reason.themes) for reason in back.reasons}
-        assert mirrored == {(reason.ground, reason.themes) for reason in there.reasons}
+        mirrored = {(MIRROR.get(reason.type, reason.type), reason.themes) for reason in back.reasons}
+        assert mirrored == {(reason.type, reason.themes) for reason in there.reasons}
 
 
 @steady
@@ -100,9 +100,9 @@ def test_an_offered_theme_is_not_also_reported_as_known_or_shared() -> None:
 
 
 def test_research_beside_practice_and_nearness_add_to_a_theme() -> None:
-    one = Profile(1, seeks=frozenset({WATER}), place=4, circles=frozenset({20}), is_research=True)
-    same = Profile(2, offers=frozenset({WATER}), place=4, circles=frozenset({20}))
-    near = Profile(3, offers=frozenset({WATER}), place=5, circles=frozenset({20}))
+    one = Profile(1, seeks=frozenset({WATER}), place=4, nearby_territories=frozenset({20}), is_research=True)
+    same = Profile(2, offers=frozenset({WATER}), place=4, nearby_territories=frozenset({20}))
+    near = Profile(3, offers=frozenset({WATER}), place=5, nearby_territories=frozenset({20}))
     far = Profile(4, offers=frozenset({WATER}), place=6, is_research=True)
     assert grounds(matching.compute_match(one, same)) == [
         ReasonType.THEY_OFFER,

@@ -201,7 +201,7 @@ def test_the_order_of_parameters_makes_no_other_page(site: page_cache.PageCache,
 
 
 def test_memory_is_bounded_and_the_most_recently_used_page_stays(place: Territory) -> None:
-    site = page_cache.PageCache(WSGIHandler(), most_bytes=20_000)
+    site = page_cache.PageCache(WSGIHandler(), max_bytes=20_000)
     stored = RecordedResponse(site, f"/plain/{place.slug}?q=0").body
     for number in range(1, 30):
         RecordedResponse(site, f"/plain/{place.slug}?q={number}")

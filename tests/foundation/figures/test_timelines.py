@@ -5,7 +5,7 @@ from xml.etree import ElementTree
 
 from boucle.foundation.figures.engine import figure, shapes, timeline
 from boucle.foundation.figures.engine.chain import Box, ChainDiagram
-from boucle.foundation.figures.engine.levels import Level, LevelChart
+from boucle.foundation.figures.engine.horizontal_bars import Level, LevelChart
 from boucle.foundation.figures.engine.timeline import Line, Span, TimelineChart
 
 

@@ -38,14 +38,14 @@ def test_maintenance_is_turned_on_and_off_through_the_database(db, client):
 
 @on_postgresql
 def test_a_server_with_another_key_does_not_join_a_running_site(db, settings, tmp_path):
-    servers.join_site()
+    servers.register_server()
     settings.DATA = tmp_path
-    servers.join_site()
+    servers.register_server()
     settings.SECRET_KEY = "the key that a second machine made for itself"
     with pytest.raises(CommandError, match="une autre clé secrète"):
-        servers.join_site()
+        servers.register_server()
     Heartbeat.objects.update(at=clock.now() - timedelta(minutes=3))
-    servers.join_site()
+    servers.register_server()
 
 
 @on_postgresql
@@ -55,13 +55,13 @@ def test_a_basemap_and_its_removal_reach_the_other_server(db, settings, tmp_path
     first.mkdir(), second.mkdir()
     settings.DATA = first
     tilefile.write_tiles([((12, 1, 2), b"streets")], {})
-    assert servers.stay_in_step()
+    assert servers.sync_with_other_servers()
     settings.DATA = second
-    assert servers.stay_in_step() and not servers.stay_in_step()
+    assert servers.sync_with_other_servers() and not servers.sync_with_other_servers()
     assert (second / tilefile.FILE_NAME).read_bytes() == (first / tilefile.FILE_NAME).read_bytes()
     call_command("basemap", "remove", stdout=StringIO())
     settings.DATA = first
-    assert servers.stay_in_step() and not tilefile.get_path().exists()
+    assert servers.sync_with_other_servers() and not tilefile.get_path().exists()
 
 
 @on_postgresql

@@ -36,8 +36,8 @@ def later(**delay):
 
 
 def list_email_subjects():
-    jobs.check_queue()
-    jobs.check_queue()
+    jobs.expire_and_report_problems()
+    jobs.expire_and_report_problems()
     messages_jobs.send_due()
     return [each.subject for each in mail.outbox]
 
@@ -122,7 +122,7 @@ def test_a_budget_in_euros_warns_then_holds_messages(gateway, coordinator, monke
 def test_an_expired_message_is_not_sent_and_old_ones_are_purged(gateway):
     queue_alert()
     with later(hours=25):
-        assert (jobs.send_all_due(), jobs.check_queue()) == (0, 10)
+        assert (jobs.send_all_due(), jobs.expire_and_report_problems()) == (0, 10)
     assert queries.count_by_status("alert:1")["failed"] == 10
     with later(days=31):
         assert enqueue.purge_messages() == 10

@@ -174,7 +174,7 @@ def _render_chapter(
             blocks += (
                 booklets.render_full_article(article, figures)
                 if article
-                else [registry.get_kind(contribution.kind).whole(contribution)]
+                else [registry.get_kind(contribution.kind).render_markdown(contribution)]
             )
         url = f"<{settings.ORIGIN}{entry.url}>"
         blocks.append(f"{url}  \n{escape_markdown(_format_licence(contribution))}" if is_mixed else url)

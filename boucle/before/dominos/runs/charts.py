@@ -15,7 +15,7 @@ from boucle.before.dominos.runs import results
 from boucle.before.dominos.runs.results import Results
 from boucle.before.dominos.runs.simulation import Run
 from boucle.foundation.figures.engine.figure import Figure, Table
-from boucle.foundation.figures.engine.levels import Level, LevelChart
+from boucle.foundation.figures.engine.horizontal_bars import Level, LevelChart
 
 MAX_BARS = 8
 MIN_PERSON_HOURS = 0.5  # less is shown as zero

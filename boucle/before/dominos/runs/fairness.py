@@ -13,7 +13,7 @@ from boucle.before.dominos.models import Inventory, Schedule
 from boucle.before.dominos.queries import formatting
 from boucle.before.dominos.runs import simulation
 from boucle.foundation.figures.engine.figure import Figure, Table
-from boucle.foundation.figures.engine.levels import Level, LevelChart
+from boucle.foundation.figures.engine.horizontal_bars import Level, LevelChart
 
 UNFAIR_RATIO = 1.5  # relative to the mean
 MIN_PEOPLE, MIN_SERVICES = 5, 2

@@ -72,7 +72,7 @@ def _merge_phones(stored: str, form: Any, name: str) -> str:
     if len(new_mobiles) >= len(old_mobiles) and len(new) - len(new_mobiles) >= len(old) - len(old_mobiles):
         return given
     merged = ", ".join([given, *(each for key, each in old.items() if key not in new and key not in replaced)])
-    merged = merged if len(merged) <= limit else scalars.format_phones(merged, country, most=limit)
+    merged = merged if len(merged) <= limit else scalars.format_phones(merged, country, max_length=limit)
     return merged if len(merged) <= limit else given
 
 

@@ -141,7 +141,7 @@ class RowParser:
         if name == "access" and (answer := scalars.parse_boolean(cell)) is not None:
             return f"{column} : {_('yes') if answer else _('no')}"
         if name in PHONE_FIELDS:
-            return scalars.format_phones(cell, most=100 if name == "contact_phone" else 30)
+            return scalars.format_phones(cell, max_length=100 if name == "contact_phone" else 30)
         if name in self.choices and name != "variety":
             known = keywords.OWNERSHIP if name == "ownership" else {}
             return engine.find_choice(cell, self.choices[name]) or kinds.guess_kind(cell, known) or cell

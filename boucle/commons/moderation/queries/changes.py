@@ -96,7 +96,7 @@ def _build_field(kind: str, name: str, value: Any, names: Mapping[tuple[str, Any
 
 
 def _format_value(kind: str, name: str, value: Any, names: Mapping[tuple[str, Any], str]) -> str:
-    custom = registry.get_kind(kind).words(name, value)
+    custom = registry.get_kind(kind).format_value(name, value)
     if custom is not None:
         return str(custom)
     if name == "language" and value in LANG_INFO:

@@ -35,7 +35,7 @@ def start_import(*, run: ImportRun) -> None:
 
 
 def _start_stage(run: ImportRun, stage: Stage) -> None:
-    # The matches of a dry run are cleared too: a fiche that a row still points to would count as taken.
+    # Also clear the dry run's matches. FicheMatcher skips a fiche that a row of this run already points to.
     run.rows.update(outcome="", sentence="", title="", has_personal_data=False, contribution=None)
     run.stage = stage
     run.save(update_fields=["stage"])
@@ -100,11 +100,11 @@ def _save_unknown_places(run: ImportRun, unknown: Mapping[str, str]) -> None:
 
 
 def _finish_run(run: ImportRun) -> None:
-    """Finish the run. After a real import the stored cells are cleared, since the user still has the file."""
+    """Mark the run as finished. After a real import, clear the stored cells, which may hold personal data."""
     is_dry_run = run.stage == Stage.DRY_RUNNING
     run.stage = Stage.DRY_RUN_DONE if is_dry_run else Stage.DONE
     run.finished_at = clock.now()
     run.save(update_fields=["stage", "finished_at"])
     if not is_dry_run:
         run.rows.update(cells={})
-        follow.record_import(run=run)
+        follow.finish_followed_import(run=run)

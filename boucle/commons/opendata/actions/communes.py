@@ -17,9 +17,10 @@ MAX_CANDIDATES = 60  # some postal codes serve over forty communes
 
 @dataclass(frozen=True)
 class Resolution:
-    """The commune's code and what was assumed to find it, or else why the row must be skipped.
+    """The result of looking up a row's commune.
 
-    Everything is empty if several communes match, because the row's coordinates may still decide.
+    `note` explains a guess. `error` says why the row must be skipped. All fields are empty if no commune or several
+    communes match. The row's coordinates may then identify the commune.
     """
 
     code: str = ""
@@ -30,12 +31,12 @@ class Resolution:
 class CommuneResolver:
     """Finds the commune that a postal code and a name refer to, within one territory.
 
-    `answers` holds the user's corrections. `unknown` collects the places that were not found.
+    `corrections` holds the user's corrections. `unknown` collects the places that were not found.
     """
 
-    def __init__(self, territory: Territory, answers: Mapping[str, str]) -> None:
+    def __init__(self, territory: Territory, corrections: Mapping[str, str]) -> None:
         self.territory = territory
-        self.answers = answers
+        self.corrections = corrections
         self.cache: dict[tuple[str, str], Resolution] = {}
         self.unknown: dict[str, str] = {}
 
@@ -44,13 +45,13 @@ class CommuneResolver:
         if not query:
             return Resolution()
         if (postal_code, name) not in self.cache:
-            answer = self.answers.get(query, "")
+            correction = self.corrections.get(query, "")
             self.cache[postal_code, name] = (
-                Resolution(self._match([], answer).code) if answer else self._match_cells(postal_code, name)
+                Resolution(self._match([], correction).code) if correction else self._match_cells(postal_code, name)
             )
         resolution = self.cache[postal_code, name]
         if not resolution.code:
-            self.unknown[query] = self.answers.get(query, "")
+            self.unknown[query] = self.corrections.get(query, "")
         return resolution
 
     def _match_cells(self, postal_code: str, name: str) -> Resolution:
@@ -60,7 +61,7 @@ class CommuneResolver:
         return self._match(codes, "" if name.isdecimal() else name)
 
     def _match(self, codes: list[str], name: str) -> Resolution:
-        """Prefer a commune that has both the name and the code, then the exact name, the code, and a similar name."""
+        """Choose a commune. Try in order: name and postal code together, exact name, postal code, similar name."""
         if name.casefold() == self.territory.name.casefold() and not codes:
             return Resolution(self.territory.code)
         named, coded = self._search(name), [each for code in codes for each in self._search(code) if each.is_exact]

@@ -37,7 +37,10 @@ class RowResult:
 
 
 class FicheWriter:
-    """Saves a batch of rows. With `is_bulk`, new fiches exist only after `flush`. A dry run writes none."""
+    """Saves the fiches of a batch of rows.
+
+    With `is_bulk`, new fiches are saved only when `flush` is called. A dry run saves nothing.
+    """
 
     def __init__(self, run: ImportRun, drafts: Collection[Draft]) -> None:
         self.run, self.is_dry_run = run, run.stage == Stage.DRY_RUNNING
@@ -118,7 +121,10 @@ class FicheWriter:
 
 
 def _is_unchanged(fiche: Contribution, content: Content, digest: str) -> bool:
-    """Return whether the row is as it was last imported, so that later edits on the site are not undone."""
+    """Return whether the row is the same as at its last import.
+
+    Such a row must not overwrite edits made on the site.
+    """
     revisions = sorted(fiche.revisions.all(), key=lambda revision: revision.number)
     matches = [all(each.content.get(name) == value for name, value in content.items()) for each in revisions]
     if matches[-1]:

@@ -29,7 +29,7 @@ logger = logging.getLogger(__name__)
 
 
 def create_run_from_url(*, url: str, sheet: str = "", **options: Any) -> ImportRun:
-    """Download a file into a run, which takes the options of `create_run`. Raise ImportRefusedError if that fails."""
+    """Download a file and pass it to `create_run` with `options`. Raise ImportRefusedError if either step fails."""
     followed = FollowedFile(url=http_client.normalize_url(url), sheet=sheet, tried_at=clock.now())
     content = _download(followed) or b""
     with transaction.atomic():
@@ -38,7 +38,10 @@ def create_run_from_url(*, url: str, sheet: str = "", **options: Any) -> ImportR
 
 
 def _download(followed: FollowedFile) -> bytes | None:
-    """Return the content, or None if it has not changed. Set the file's validators without saving them."""
+    """Return the file's content, or None if it has not changed.
+
+    This also sets the ETag, Last-Modified date and digest on `followed`. The caller must save them.
+    """
     conditions = {"If-None-Match": followed.etag, "If-Modified-Since": followed.last_modified}
     try:
         response = http_client.fetch(
@@ -75,7 +78,7 @@ def set_interval(*, followed: FollowedFile, hours: int) -> None:
 
 
 def start_refresh_thread() -> int:
-    """Refresh the files that are due in a background thread, because a download may take a minute."""
+    """Refresh the due files in a background thread, because a download may take a minute. Return their count."""
     if background.is_running(THREAD_NAME) or not (due := followed_queries.list_due()):
         return 0
     background.start(THREAD_NAME, refresh_due_files)
@@ -103,7 +106,8 @@ def _refresh(followed: FollowedFile) -> None:
     if not rules.can_import(last.user, last.territory):
         raise rules.ImportRefusedError(_("The person who added this file no longer coordinates here: add it again."))
     content = _download(followed)
-    # Nobody previews these rows, so those with personal details always go to the referents.
+    # `publishes_personal_data` is not copied: nobody previews a refresh, so rows with personal details go to
+    # moderation.
     choices = runs.ImportChoices(
         columns=last.ordered_mapping,
         **{
@@ -119,8 +123,11 @@ def _refresh(followed: FollowedFile) -> None:
         followed.save(update_fields=["etag", "last_modified", "digest", "checked_at", "error"])
 
 
-def record_import(*, run: ImportRun) -> None:
-    """After a followed file's import, flag the fiches whose row has left it, and make their review due."""
+def finish_followed_import(*, run: ImportRun) -> None:
+    """Make this run the followed file's last run, and delete the earlier runs.
+
+    Fiches whose row is no longer in the file are added to `vanished` and become due for review today.
+    """
     if run.followed is None:
         return
     followed = run.followed

@@ -1,4 +1,7 @@
-"""Match import rows to the fiches of earlier imports. In doubt a row is new, since a wrong match overwrites."""
+"""Match import rows to the fiches of earlier imports.
+
+An uncertain row is treated as new, because a wrong match would overwrite another fiche.
+"""
 
 import re
 import uuid
@@ -19,7 +22,8 @@ from boucle.foundation.lifecycle.enums import Origin
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories import queries as territories_queries
 
-MIN_SIMILARITY, MIN_SIMILARITY_ALONE = 60, 88  # of two titles, in percent: with another clue, and without one
+# Similarity of two titles, in percent. The higher threshold applies when no other detail matches.
+MIN_SIMILARITY, MIN_SIMILARITY_ALONE = 60, 88
 MAX_RENAME_CANDIDATES = 2000
 
 Content = dict[str, Any]
@@ -34,19 +38,22 @@ class FicheMatcher:
         self.is_inside = cache(partial(territories_queries.is_within, outside_id=run.territory_id))
         self.uids = {draft.key: uid for draft in drafts if draft.has_identifier and (uid := _parse_uid(draft.key))}
         # These exclusions let the database use the partial indexes. Without them, each batch scans every fiche.
-        self.of_sources = Contribution.objects.filter(source__in=set(map(self.get_source, drafts))).exclude(source="")
+        self.same_source = Contribution.objects.filter(source__in=set(map(self.get_source, drafts))).exclude(source="")
         keys = {key for draft in drafts for key in (draft.key, draft.spare_key)}
-        keyed = _select_with_relations(self.of_sources.filter(source_key__in=keys).exclude(source_key=""))
+        keyed = _select_with_relations(self.same_source.filter(source_key__in=keys).exclude(source_key=""))
         self.by_key = {(fiche.source, fiche.source_key): fiche for fiche in keyed}
         own = Contribution.objects.filter(uid__in=self.uids.values(), kind=run.kind) if self.uids else ()
         self.by_uid = {fiche.uid: fiche for fiche in (_select_with_relations(own) if own else ())}
-        self.earlier = self.of_sources.filter(created_at__lte=run.created_at)
+        self.earlier = self.same_source.filter(created_at__lte=run.created_at)
         self.by_title: dict[tuple[str, str], list[Contribution]] = defaultdict(list)
-        for fiche in _select_with_relations(self.earlier.filter(self._match_titles(drafts))):
+        for fiche in _select_with_relations(self.earlier.filter(self._build_title_filter(drafts))):
             self.by_title[fiche.source, fiche.title].append(fiche)
 
-    def _match_titles(self, drafts: Collection[Draft]) -> Q:
-        """Match the batch's titles. A shared title also needs its address, or a common one would load every fiche."""
+    def _build_title_filter(self, drafts: Collection[Draft]) -> Q:
+        """Return a filter for the fiches that have one of the batch's titles.
+
+        If several rows share a title, the address must match too. Otherwise a common title would load too many fiches.
+        """
         titles, shared = {draft.data["title"] for draft in drafts} - {""}, set(self.run.namesakes)
         addresses = {draft.data.get("address", "") for draft in drafts}
         return Q(title__in=titles) & (Q(title__in=titles - shared) | Q(address__in=addresses))
@@ -55,7 +62,7 @@ class FicheMatcher:
         return draft.source[:200] or self.run.source
 
     def choose_key(self, draft: Draft) -> str:
-        """Return the key of a new fiche. It is the spare one if another fiche of the source has the row's number."""
+        """Return the `source_key` for a new fiche: the row's key, or `spare_key` if another fiche already uses it."""
         return draft.spare_key if (self.get_source(draft), draft.key) in self.by_key else draft.key
 
     def find(self, draft: Draft, content: Content) -> Contribution | None:
@@ -71,15 +78,17 @@ class FicheMatcher:
         return fiche
 
     def _is_same(self, fiche: Contribution, draft: Draft, content: Content) -> bool:
-        """Return whether the fiche that has the row's key is really the same thing."""
+        """Return whether a fiche found by key describes the same thing as the row. Short keys may have been reused."""
         if draft.has_stable_identifier or not draft.has_identifier:
             return fiche.pk not in self.claimed
-        if not self._is_free(fiche) or not (_is_in_same_commune(fiche, content) or _shares_a_detail(fiche, content)):
+        if not self._is_unmatched(fiche) or not (
+            _is_in_same_commune(fiche, content) or _shares_a_detail(fiche, content)
+        ):
             return False
         if text.fold(fiche.title) == text.fold(content["title"]):
             return content["title"] not in self.run.namesakes or _has_same_place_and_day(fiche, content)
         is_close = _shares_a_detail(fiche, content) or _compare_titles(fiche, content) >= MIN_SIMILARITY
-        return is_close and not self._is_listed(fiche)
+        return is_close and not self._has_title_in_file(fiche)
 
     def _find_by_title(self, draft: Draft, content: Content) -> Contribution | None:
         named = self.by_title.get((self.get_source(draft), content["title"]), [])
@@ -88,26 +97,27 @@ class FicheMatcher:
             candidates = [
                 each for each in named if _is_in_same_commune(each, content) or _shares_a_detail(each, content)
             ]
-        return next(filter(self._is_free, candidates), None)
+        return next(filter(self._is_unmatched, candidates), None)
 
     def _find_renamed(self, draft: Draft, content: Content) -> Contribution | None:
-        """Return the one fiche that has left the list and whose title the row seems to correct."""
-        missing = _list_missing(self.run.uid, self.get_source(draft), _get_title_columns(self.run))
+        """Find a fiche whose title is similar to the row's and is no longer in the file. Return None unless unique."""
+        missing = _list_missing_titles(self.run.uid, self.get_source(draft), _get_title_columns(self.run))
         similar = [pk for pk, title in missing if fuzz.ratio(title, text.fold(content["title"])) >= MIN_SIMILARITY]
         candidates = [
             each
             for each in (_select_with_relations(Contribution.objects.filter(pk__in=similar)) if similar else ())
             if _has_same_place_and_day(each, content)
-            and re.findall(r"\d+|\b\w$", each.title) == re.findall(r"\d+|\b\w$", content["title"])  # “Salle B”
+            # “Salle A” and “Salle B” are different places.
+            and re.findall(r"\d+|\b\w$", each.title) == re.findall(r"\d+|\b\w$", content["title"])
             and (_shares_a_detail(each, content) or _compare_titles(each, content) >= MIN_SIMILARITY_ALONE)
-            and self._is_free(each)
+            and self._is_unmatched(each)
         ]
         return candidates[0] if len(candidates) == 1 else None
 
-    def _is_free(self, fiche: Contribution) -> bool:
+    def _is_unmatched(self, fiche: Contribution) -> bool:
         return fiche.pk not in self.claimed and not ImportRow.objects.filter(contribution=fiche, run=self.run).exists()
 
-    def _is_listed(self, fiche: Contribution) -> bool:
+    def _has_title_in_file(self, fiche: Contribution) -> bool:
         return hash(text.fold(fiche.title)) in _hash_titles(self.run.uid, _get_title_columns(self.run))
 
 
@@ -116,7 +126,10 @@ def _is_in_same_commune(fiche: Contribution, content: Content) -> bool:
 
 
 def _shares_a_detail(fiche: Contribution, content: Content) -> bool:
-    """Return whether both have the same point, or the same description and address. A bare title proves nothing."""
+    """Return whether the fiche and the row have the same coordinates, or the same description and address.
+
+    A description that the import generated does not count.
+    """
     has_description = not content["text"].startswith("- ") and content["text"] != content["title"]
     has_same_text = has_description and fiche.text == content["text"] and fiche.address == content.get("address", "")
     return has_same_text or (
@@ -150,7 +163,7 @@ def _hash_titles(run_uid: uuid.UUID, columns: tuple[str, ...]) -> frozenset[int]
 
 
 @lru_cache(maxsize=4)
-def _list_missing(run_uid: uuid.UUID, source: str, columns: tuple[str, ...]) -> list[tuple[int, str]]:
+def _list_missing_titles(run_uid: uuid.UUID, source: str, columns: tuple[str, ...]) -> list[tuple[int, str]]:
     """Return the id and folded title of the source's fiches whose title is no longer in the file."""
     fiches = Contribution.objects.filter(source=source, origin=Origin.IMPORT).exclude(source="")
     titles = ((pk, text.fold(title)) for pk, title in fiches.values_list("pk", "title").iterator(chunk_size=2000))

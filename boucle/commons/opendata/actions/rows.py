@@ -1,4 +1,4 @@
-"""Validate an import's rows with their kind's form."""
+"""Validate an import's rows with the form of their kind, then pass the valid rows to `FicheWriter`."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -41,7 +41,7 @@ class RowImporter:
         self.labels = imports.get_column_targets(run.kind)
         self.communes = _get_resolver(run.uid, run.territory, tuple(item for item in run.places.items() if item[1]))
         self.choices = imports.get_choice_labels(run.kind)
-        self.theme_words = imports.list_theme_names(run.situation)
+        self.theme_names = imports.list_theme_names(run.situation)
         shared, columns = frozenset(run.namesakes), run.ordered_mapping
         readable = (row for row in rows if row.problem in ImportRow.READABLE)
         self.drafts = {row.pk: drafts.build_draft(row.cells, columns, shared) for row in readable}
@@ -70,7 +70,7 @@ class RowImporter:
             )
         if error := self._find_exclusion(row) or self.communes.resolve(draft.postal_code, draft.commune).error:
             return RowResult(Outcome.SKIPPED, error, draft.data["title"])
-        notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.readings)]
+        notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.parser_notes)]
         data = self.build_form_data(draft, notes)
         self.form.data = data
         self.form.full_clean()
@@ -81,7 +81,7 @@ class RowImporter:
         return self._save_row(row, draft, notes)
 
     def _find_exclusion(self, row: ImportRow) -> str:
-        """Return why the file itself says that this row should not be published, or ""."""
+        """Return an error message if the file marks this row as closed or not to be published, or else ""."""
         closed = _("Its status is “%(status)s”, so it is not imported. If it was published earlier, archive it.")
         if status := cells.find_closed_status(row.cells, self.status_columns):
             return closed % {"status": status[:60]}
@@ -110,12 +110,12 @@ class RowImporter:
         result = self.writer.save(row, draft, content, place, " ".join(notes), publishes=publishes)
         return self._add_privacy_warning(result, details, publishes=publishes) if details else result
 
-    def _add_privacy_warning(self, verdict: RowResult, details: list[str], *, publishes: bool) -> RowResult:
+    def _add_privacy_warning(self, result: RowResult, details: list[str], *, publishes: bool) -> RowResult:
         """Warn in a row's result that the row contains personal data.
 
         The warning quotes the data only in a dry run, because the report of a real import is stored.
         """
-        fiche = verdict.contribution
+        fiche = result.contribution
         if self.run.stage == Stage.DRY_RUNNING:
             warning = _("Personal details that publication would show: %(details)s.") % {"details": ", ".join(details)}
         elif (
@@ -126,8 +126,8 @@ class RowImporter:
         ):
             warning = _("Not published: it may show personal details. A referent decides.")
         else:
-            return verdict
-        return replace(verdict, message=f"{warning} {verdict.message}".strip())
+            return result
+        return replace(result, message=f"{warning} {result.message}".strip())
 
     def build_form_data(self, draft: drafts.Draft, notes: list[str]) -> dict[str, Any]:
         data: dict[str, Any] = {**draft.data, "theme": self.choose_theme(draft, notes)}
@@ -141,7 +141,7 @@ class RowImporter:
                 cell, label = data[name], self.labels[name]
                 matched, unmatched = mapping.match_choices(cell, offered)
                 data[name] = matched if self.is_multiple_choice(name) else "".join(matched[:1])
-                if unmatched and name == "audiences":  # it may be a condition of access, which people must know
+                if unmatched and name == "audiences":  # the text may restrict who can come, so keep it
                     data["text"] += "\n\n" + cells.format_cell_list({str(label): cell}, [str(label)])
                     notes.append(
                         _("%(field)s: “%(cell)s” is added to the description.") % {"field": label, "cell": cell[:60]}
@@ -178,15 +178,15 @@ class RowImporter:
         return notes
 
     def choose_theme(self, draft: drafts.Draft, notes: list[str]) -> str:
-        """Return the row's theme. If the user chose none, guess it and say so in `notes`."""
+        """Return the row's theme. If the user chose none, guess one and add a warning to `notes`."""
         decided = self.run.themes.get(draft.category) if draft.category else ""
         if decided or self.run.default_theme:
             return decided or self.run.default_theme
         hints = (draft.keywords, draft.data["title"], draft.data["text"][:THEME_HINT_LENGTH])
-        own = (mapping.guess_theme(raw, self.theme_words) for raw in hints)
+        own = (mapping.guess_theme(raw, self.theme_names) for raw in hints)
         guessed, usual = next(filter(None, own), ""), self.run.themes.get("", "")
         if guessed or usual:
-            names = next(theme.names for theme in self.theme_words if theme.slug == (guessed or usual))
+            names = next(theme.names for theme in self.theme_names if theme.slug == (guessed or usual))
             raw = {"theme": names[0]}
             notes.append(
                 _("Theme: “%(theme)s” is a guess from its words, to be checked.") % raw
@@ -207,9 +207,9 @@ class RowImporter:
 
 
 @lru_cache(maxsize=1)
-def _get_resolver(_run_uid: UUID, territory: Territory, answers: tuple[tuple[str, str], ...]) -> CommuneResolver:
+def _get_resolver(_run_uid: UUID, territory: Territory, corrections: tuple[tuple[str, str], ...]) -> CommuneResolver:
     """Return the same resolver for each batch of a run, so that every place is searched once."""
-    return CommuneResolver(territory, dict(answers))
+    return CommuneResolver(territory, dict(corrections))
 
 
 def format_parse_error(problem: str) -> str:

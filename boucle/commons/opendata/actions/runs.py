@@ -77,7 +77,8 @@ def create_run(
         created_at=clock.now(),
     )
     run.total = _save_rows(run, table.rows)
-    notes = sorted(table.notes, key=lambda note: "hidden_column" not in note.values)  # these must not be cut off
+    # Put the notes on hidden columns first, so that MAX_NOTES does not drop them. `_drop_hidden_columns` reads them.
+    notes = sorted(table.notes, key=lambda note: "hidden_column" not in note.values)
     run.notes = [[note.message, dict(note.values)] for note in notes[:MAX_NOTES]]
     save_choices(run=run, choices=choices or ImportChoices())
     return run
@@ -169,7 +170,7 @@ def _guess_columns(run: ImportRun, sample: list[dict[str, str]], targets: frozen
 
 
 def _drop_hidden_columns(run: ImportRun, columns: dict[str, str]) -> dict[str, str]:
-    """Publish nothing from a column that the workbook hides, unless the user maps it."""
+    """Remove the workbook's hidden columns from a guessed mapping, unless their target is never published."""
     hidden = {values.get("hidden_column") for _message, values in run.notes}
     unpublished = (synonyms.ID, *synonyms.CONTACTS)
     return {column: target for column, target in columns.items() if column not in hidden or target in unpublished}

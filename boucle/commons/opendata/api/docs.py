@@ -20,7 +20,7 @@ def openapi_json(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def api_docs(request: HttpRequest) -> HttpResponse:
-    """Show the API documentation."""
+    """Show the API documentation page, built from the OpenAPI schema."""
     schema = openapi_schema.build_schema()
     operations = [
         _build_operation_context(path, verb, content)

@@ -99,7 +99,7 @@ def _ref(name: str) -> dict[str, str]:
 
 def _describe_parameters(operations: dict[str, Any]) -> None:
     parameters = {each["name"]: each for each in operations["fiches"]["parameters"]}
-    # The API also accepts no territory, but only while the site has a single one, so clients must not rely on that.
+    # `territory` is optional only while the site has a single open territory, so the schema declares it as required.
     parameters["territory"] |= {"required": True, "schema": {"type": "string", "minLength": 1}}
     parameters["kind"]["schema"] = {"type": "string", "enum": sorted(registry.KINDS)}
     parameters["format"]["schema"] = {"type": "string", "enum": list(exports.FORMATS), "default": "json"}

@@ -32,8 +32,8 @@ def _build_problem(status: int, title: str, **more: Any) -> HttpResponse:
 def register_handlers(api: NinjaAPI) -> None:
     """Register handlers that return the API's exceptions as problem details, never as HTML or a traceback."""
 
-    def on(exception: type[Exception], answer: Any) -> None:
-        api.exception_handler(exception)(lambda request, error: answer(error))
+    def on(exception: type[Exception], build_response: Any) -> None:
+        api.exception_handler(exception)(lambda request, error: build_response(error))
 
     on(InvalidInputError, handle_invalid_input)
     on(ValidationError, _handle_validation_error)

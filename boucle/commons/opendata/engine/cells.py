@@ -1,4 +1,4 @@
-"""Normalise import cells for the fiche forms: decimal commas, dates, booleans, long titles."""
+"""Normalise import cells for the fiche forms, and detect the rows that a file marks as closed or private."""
 
 import hashlib
 import re
@@ -46,7 +46,7 @@ def _to_iso_date(value: str, parsed: ParsedCell[date]) -> ParsedCell[str]:
 
 
 def split_period(value: str) -> tuple[str, str]:
-    """Return the first and last day of `du 3 au 5 janvier 2027`. A single date is both."""
+    """Return the start and end of a period such as `du 3 au 5 janvier 2027`. A single date is returned twice."""
     value = TRAILING_HOURS.sub("", value.strip())
     if until := DEADLINE.match(value):
         return "", value[until.end() :]
@@ -82,7 +82,10 @@ def find_closed_status(cells: Mapping[str, str], columns: Iterable[str]) -> str:
 
 
 def list_remark_columns(columns: Iterable[str], mapping: Mapping[str, str]) -> list[str]:
-    """Return the columns in which “fermé” or “annulé” is about the whole row, unlike under “Dimanche” or “Août”."""
+    """Return the columns in which “fermé” or “annulé” applies to the whole row.
+
+    These are the title, address, date and remark columns. In a column such as “Dimanche”, the word applies to one day.
+    """
     return [
         column
         for column in columns
@@ -92,14 +95,17 @@ def list_remark_columns(columns: Iterable[str], mapping: Mapping[str, str]) -> l
 
 
 def find_closure(cells: Mapping[str, str], mapping: Mapping[str, str], remark_columns: Iterable[str]) -> str:
-    """Return the words that say the row no longer holds, or "". A description counts only if it says nothing else."""
+    """Return the word that marks the row as closed or cancelled, or "".
+
+    The remark columns are searched first. A description counts only if that word is its whole text.
+    """
     remarks = (statuses.find_closure(cells.get(column, "")) for column in remark_columns)
     texts = (cell for column, cell in cells.items() if mapping.get(column) == "text" and len(cell) < 30)
     return next(filter(None, remarks), "") or next((cell for cell in texts if statuses.find_closure(cell) == cell), "")
 
 
 def list_flag_columns(columns: Iterable[str]) -> dict[str, tuple[bool | None, ...]]:
-    """Map each yes/no column that can keep a row out, such as "Ne pas publier", to the answers that do."""
+    """Map each yes/no column such as "Ne pas publier" to the values that exclude a row from the import."""
     headers = {column: re.sub(" (oui non|o n)$", "", files.normalize_header(column)) for column in columns}
     patterns = {
         synonyms.EXCLUDING_HEADER: (True,),
@@ -135,7 +141,7 @@ def format_cell_list(cells: Mapping[str, str], columns: Iterable[str]) -> str:
 
 
 def _format_detail(column: str, value: str) -> str:
-    """Restore what a spreadsheet's cell format showed: a yes or no, a day-first date, or a price in euros."""
+    """Format a raw cell for French readers: `oui` or `non`, a day-first date, or a price in euros."""
     if AMOUNT.fullmatch(value) and PRICE_HEADER.fullmatch(files.normalize_header(column)):
         return f"{float(value.replace(',', '.')):.2f} €".replace(".00", "").replace(".", ",")
     if found := ISO_DAY.fullmatch(value):

@@ -12,7 +12,7 @@ MIN_SHARE = 0.7  # of a column's filled cells
 MIN_DESCRIPTION_WORDS = 7
 POSITION = re.compile(r"\d[.,]\d{3}|\d ?°|\d{6}[ ,;]+\d{6}|\d[.,]\d+[,;] ?-?\d")
 DATE = re.compile(r"\d[/-]\d\d?[/-]\d|\b20\d\d\b")
-# Without a header that says so, a phone number or an email address is not known to be public.
+# Phone numbers and email addresses found by content alone go to the private fields.
 CONTENT_PATTERNS = {
     "contact_email": re.compile(r"^\S+@\S+\.\w+$"),
     "contact_phone": re.compile(r"^(?:\+|0)(?:[\s./()-]*\d){8,12}$"),
@@ -29,7 +29,7 @@ def complete_mapping(
     # "Coordonnées" holds contact details as often as a position.
     guessed = {each: target for each, target in mapping.items() if target != "point" or _has_positions(cells[each])}
     headers = {column: files.normalize_header(column) for column in columns}
-    guessed |= dict.fromkeys(_find_house_numbers(headers, cells), "address")
+    guessed |= dict.fromkeys(_find_address_columns(headers, cells), "address")
     guessed |= _find_schedule_columns(guessed, cells) if "hours" in targets else {}
     private = {column for column in columns if synonyms.PERSON_WORDS & set(headers[column].split())}
     unknown = []
@@ -40,7 +40,8 @@ def complete_mapping(
         elif target in targets and (target == synonyms.DETAILS or target not in guessed.values()):
             guessed[column] = target
     for target, fits in _list_content_tests():
-        # Beside named columns, long texts under an unknown header are as often private remarks.
+        # Guess the description from content only in a file without headers. In other files, long texts under an unknown
+        # header are often private remarks.
         candidates = unknown if target != "text" or all(each.startswith("#") for each in columns) else []
         column = next((each for each in candidates if each not in guessed and fits(cells[each])), "")
         if column and target in targets and target not in guessed.values():
@@ -51,7 +52,10 @@ def complete_mapping(
 
 
 def _find_schedule_columns(guessed: Mapping[str, str], cells: Mapping[str, Sequence[str]]) -> dict[str, str]:
-    """Map the columns that hold a part of the hours. Under “Jour” or “Fermeture”, a date is not one."""
+    """Map the columns that hold opening days or times to "hours".
+
+    A column that contains dates is never mapped to "hours". If its header is like “Jour”, it is mapped to the dates.
+    """
     parts = {column: schedules.classify_column(column)[0] for column in cells if column not in guessed}
     dated = [column for column in parts if any(DATE.search(cell) for cell in cells[column])]
     found = {column: synonyms.DATES for column in dated if parts[column] == "days"}
@@ -77,16 +81,16 @@ def _list_content_tests() -> list[tuple[str, Callable[[Sequence[str]], bool]]]:
     return [*by_pattern, ("text", is_description), ("title", is_title)]
 
 
-def _find_house_numbers(headers: Mapping[str, str], cells: Mapping[str, Sequence[str]]) -> list[str]:
-    """Return the column of house numbers and the street columns beside it. A column that counts the rows is not one."""
+def _find_address_columns(headers: Mapping[str, str], cells: Mapping[str, Sequence[str]]) -> list[str]:
+    """Return the house number column followed by the street columns, or []. A column of row numbers is ignored."""
     columns = list(headers)
     streets = [column for column in columns if synonyms.STREET_HEADER.fullmatch(headers[column])]
     if not streets or any(re.search(r"^\d|\d$", cell) for column in streets for cell in cells[column][:3]):
         return []
     for index, column in enumerate(columns):
         found = synonyms.HOUSE_NUMBER_HEADER.fullmatch(re.sub(r" \d+$", "", headers[column]))
-        is_beside = bool(set(columns[max(0, index - 1) : index + 2]) & set(streets))
+        is_adjacent = bool(set(columns[max(0, index - 1) : index + 2]) & set(streets))
         is_counter = index == 0 and list(cells[column]) == [str(each + 1) for each in range(len(cells[column]))]
-        if found and (found["street"] or (is_beside and not is_counter)):
+        if found and (found["street"] or (is_adjacent and not is_counter)):
             return [column, *streets]
     return []

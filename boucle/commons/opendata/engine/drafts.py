@@ -54,7 +54,7 @@ TOWN_IN_ADDRESS = re.compile(
 class Draft:
     """A row converted to form data.
 
-    `fixes` lists the automatic corrections: "title_cut", "title_made" or "text_made". `readings` holds the parsers'
+    `fixes` lists the automatic corrections: "title_cut", "title_made" or "text_made". `parser_notes` holds the parsers'
     notes on ambiguous cells.
     """
 
@@ -68,7 +68,7 @@ class Draft:
     has_identifier: bool
     source: str
     fixes: list[str] = field(default_factory=list)
-    readings: list[ParsedCell[str]] = field(default_factory=list)
+    parser_notes: list[ParsedCell[str]] = field(default_factory=list)
     has_stable_identifier: bool = False
     spare_key: str = ""  # used if another fiche of the source has the same identifier
 
@@ -76,15 +76,16 @@ class Draft:
 def build_draft(cells: Mapping[str, str], mapping: Mapping[str, str], shared: Container[str] = ()) -> Draft:
     """Convert a row's cells to a draft, using the column mapping. The theme is not resolved yet.
 
-    `shared` lists the titles and identifiers that several rows use. The key of such a row also has its dates and hours.
+    `shared` lists the titles and identifiers that several rows use. To keep keys distinct, a shared title is combined
+    with the row's dates and hours, and a shared identifier with the row's title.
     """
-    readings: list[ParsedCell[str]] = []
-    fields = _group_cells(cells, mapping, readings)
+    parser_notes: list[ParsedCell[str]] = []
+    fields = _group_cells(cells, mapping, parser_notes)
     fixes: list[str] = []
     category = fields.get("theme", "")
     data = {name: value for name, value in fields.items() if name not in NON_FORM_TARGETS}
     data["title"] = _build_title(fields, category, fixes)
-    data["text"] = _build_text(fields, cells, mapping, fixes)
+    data["text"] = _build_description(fields, cells, mapping, fixes)
     data.pop("commune", None)
     identifier = fields.get(synonyms.ID, "")
     where = [fields.get(name, "") for name in ("commune", "address", "lat", "lon", "point")]
@@ -106,7 +107,7 @@ def build_draft(cells: Mapping[str, str], mapping: Mapping[str, str], shared: Co
         bool(identifier),
         fields.get(synonyms.SOURCE, ""),
         fixes,
-        readings,
+        parser_notes,
         has_stable_identifier=len(fields.get(synonyms.ID, "")) >= MIN_STABLE_LENGTH,
         spare_key=opendata_cells.make_row_key([identifier, own_key]),
     )
@@ -119,31 +120,31 @@ def _find_town(address: str) -> re.Match[str] | None:
 
 
 def _group_cells(
-    cells: Mapping[str, str], mapping: Mapping[str, str], readings: list[ParsedCell[str]]
+    cells: Mapping[str, str], mapping: Mapping[str, str], parser_notes: list[ParsedCell[str]]
 ) -> dict[str, str]:
     found: dict[str, list[str]] = {}
     for column, target in mapping.items():
         value = cells.get(column, "")
         if target == synonyms.DATES and value:
             for name, part in zip(("starts_on", "ends_on"), opendata_cells.split_period(value), strict=True):
-                found.setdefault(name, [_clean_cell(name, part, readings)])
+                found.setdefault(name, [_clean_cell(name, part, parser_notes)])
         elif target and target != "hours" and value:
-            found.setdefault(target, []).append(_clean_cell(target, value, readings))
+            found.setdefault(target, []).append(_clean_cell(target, value, parser_notes))
     if columns := [column for column, target in mapping.items() if target == "hours"]:
         is_one_day = "starts_on" in found and found["starts_on"] == found.get("ends_on") != [""]
         hours = schedules.parse_hours(cells, columns, is_one_day=is_one_day)
-        readings += [hours] if hours.note else []
+        parser_notes += [hours] if hours.note else []
         found |= {"hours": [hours.value]} if hours.value else {}
     return {target: SEPARATORS.get(target, " ").join(parts) for target, parts in found.items()}
 
 
-def _clean_cell(target: str, value: str, readings: list[ParsedCell[str]]) -> str:
+def _clean_cell(target: str, value: str, parser_notes: list[ParsedCell[str]]) -> str:
     if target not in PARSERS:
         return CLEANERS.get(target, str)(value)
-    reading = PARSERS[target](value)
-    if reading.note and str(reading) not in map(str, readings):
-        readings.append(reading)
-    return reading.value or ""
+    parsed = PARSERS[target](value)
+    if parsed.note and str(parsed) not in map(str, parser_notes):
+        parser_notes.append(parsed)
+    return parsed.value or ""
 
 
 def _build_title(fields: Mapping[str, str], category: str, fixes: list[str]) -> str:
@@ -159,13 +160,13 @@ def _build_title(fields: Mapping[str, str], category: str, fixes: list[str]) -> 
     return short
 
 
-def _build_text(
+def _build_description(
     fields: Mapping[str, str], cells: Mapping[str, str], mapping: Mapping[str, str], fixes: list[str]
 ) -> str:
     """Return the description, preceded by the full title if the title was truncated.
 
     Without a description, use the DESCRIPTION_FALLBACKS columns, then the title. Unmapped columns are never used,
-    because they may hold personal data. A date that says more than its field can hold is added as written.
+    because they may hold personal data. A date cell is appended if it includes a time or could not be parsed.
     """
     parts: Iterable[str] = [fields.get("text", "")]
     if not fields.get("text"):

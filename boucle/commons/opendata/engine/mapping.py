@@ -30,6 +30,8 @@ SECOND_NAME = re.compile(r"nom \(\d+\)", re.IGNORECASE)  # the reader numbers a 
 
 
 class KnownHeaders:
+    """A container of the normalized headers that the import recognises. `read_table` uses it to find the header row."""
+
     def __contains__(self, name: object) -> bool:
         return isinstance(name, str) and (
             name in FULL_HEADERS or _strip_filler_words(name) in SHORT_HEADERS or name in SUBHEADERS
@@ -93,7 +95,7 @@ def _guess_place_title(folded: Mapping[str, str]) -> dict[str, str]:
 def guess_theme(value: str, themes: Sequence[ThemeNames]) -> str:
     """Return the slug of the theme that matches a category in the file, or "".
 
-    Compare slugs, then names, then stems, then synonyms. If the matching theme is not offered, use its parent.
+    Compare slugs and names, then stems, then synonyms. If a synonym's theme is not offered, use that theme's parent.
     """
     value = re.sub(r"(?<=[a-z])(?=[A-Z])", " ", value)  # split camel case, such as `faceShields`
     folded = text.fold(value).strip()
@@ -102,9 +104,9 @@ def guess_theme(value: str, themes: Sequence[ThemeNames]) -> str:
     for theme in themes:
         if folded in (theme.slug, *(text.fold(name) for name in theme.names)):
             return theme.slug
-    if CONTRARY.search(folded):
+    if NEGATIVE_PHRASE.search(folded):
         return ""
-    if folded in PLAIN_WORDS and (slug := _match_by_synonym(folded, themes)):
+    if folded in SYNONYM_FIRST_WORDS and (slug := _match_by_synonym(folded, themes)):
         return slug
     return _match_by_stems(set(_list_stems([value])), themes) or _match_by_synonym(folded, themes)
 
@@ -170,9 +172,10 @@ def _list_stems(names: Iterable[str]) -> list[str]:
     return [stem for name in names for stem in text.list_stems(name)]
 
 
-PLAIN_WORDS = frozenset({"sante", "health"})  # by their stems, these would go to mental health
-CONTRARY = re.compile(r"\b(non potable|hors service|interdite?s?)\b")  # “eau non potable” is not drinking water
-# Too vague to identify a theme: an information meeting is not a warning.
+# matched by synonym first, because their stems also match the mental health theme
+SYNONYM_FIRST_WORDS = frozenset({"sante", "health"})
+NEGATIVE_PHRASE = re.compile(r"\b(non potable|hors service|interdite?s?)\b")  # “eau non potable” is not drinking water
+# These words are too vague to identify a theme.
 IGNORED_STEMS = frozenset(text.list_stems("aide accueil information reseau soutien urgence lieu activite aid support"))
 WEAK_STEMS = frozenset(text.list_stems("prêt don collecte domicile téléphone téléphonique atelier permanence matériel"))
 

@@ -33,7 +33,7 @@ WEBMAIL = re.compile(
 )
 NAMED_EMAIL = re.compile(r"\b([a-z-]{2,30})[._][a-z-]{2,40}@[\w.-]+\w", re.IGNORECASE)
 PLAIN_CONTACT_WORDS = synonyms.PHONE_WORDS | synonyms.EMAIL_WORDS | {"n", "de"}
-# With any other word, as in “Tél. le soir”, the header does not show that the number or address is public.
+# A phone or email column stays public only if every word of its header is listed here. “Tél. le soir” is private.
 PUBLIC_CONTACT_WORDS = frozenset(
     "accueil adresse boutique bureau commerce contact courriels electronique emails fixe general generique info infos"
     " inscription inscriptions magasin mails mairie permanence principal pro professionnel public publique"
@@ -80,14 +80,14 @@ PLACE_WORDS = frozenset(
     " parc pharmacie place residence saint sainte salle stade".split()
 )
 MAX_ACRONYM_LENGTH = 5
-MIN_BIRTH_AGE = 10  # years: nobody lists an event that old, so its date is probably a date of birth
+MIN_BIRTH_AGE = 10  # years: an end date this old is probably a date of birth
 CONTACT_FIELDS = ("public_phone", "public_email", "address", "lat", "point")
 
 
 def is_list_of_people(mapping: Mapping[str, str], columns: Iterable[str], rows: Sequence[Mapping[str, str]]) -> bool:
     """Return whether each row of the file describes a person, judging by the headers and the titles.
 
-    Contact columns prove nothing, because lists of organisations have them too.
+    Contact columns are ignored, because lists of organisations have them too.
     """
     headers = (name for name in map(files.normalize_header, columns) if not CONTACT_WORDS & set(name.split()))
     return any(map(PERSON_HEADER.search, headers)) or bool(_find_name_columns(mapping, rows))
@@ -126,9 +126,10 @@ def make_private(
 
 
 def protect_columns(mapping: Mapping[str, str], columns: Sequence[str]) -> dict[str, str]:
-    """Change a guessed mapping so that a column stays private if its header says so, or if it follows a person's name.
+    """Return the mapping with its private columns moved to private fields, or removed.
 
-    In `Association;Président;Téléphone`, the number is probably the president's.
+    A column is private if its header says so, or if it holds contact details and follows a column of people's names. In
+    `Association;Président;Téléphone`, the number is probably the president's.
     """
     protected, person = dict(mapping), ""
     for index, column in enumerate(columns):
@@ -181,7 +182,7 @@ def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: 
 
 
 def _find_homes(data: Mapping[str, str]) -> list[str]:
-    """Return the words that point to somebody's home. A title such as “Chez Marcel” is taken for a shop's."""
+    """Return the phrases that suggest a private home, such as “chez Anne”. A title like “Chez Marcel” is a shop."""
     is_shop = SHOP_TITLE.fullmatch(files.normalize_header(data["title"]))
     hosts = [host for name, value in data.items() if not (is_shop and name == "title") for host in HOST.findall(value)]
     return [data["address"], *hosts] if HOME_ADDRESS.search(data.get("address", "")) else hosts

@@ -10,7 +10,7 @@ from boucle.foundation.files.cells.result import ParsedCell
 
 WEEKDAY = r"(?:lun|mar|mer|jeu|ven|sam|dim|lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche|week end)"
 PREFIX = r"(?:(?:horaires?|ouverture|permanences?) (?:d[eu] |le )?)?"
-# The first pattern that matches a folded header gives the part of the hours that its column holds.
+# Column type → pattern of its normalized header. The first match wins.
 PARTS = {
     "weekday": re.compile(rf"{PREFIX}({WEEKDAY}(?: (?:au )?{WEEKDAY})?)(?: matin| apres midi)?"),
     "days": re.compile(rf"{PREFIX}jours?(?: (?:d ouverture|de (?!fermeture)[\w ]+))?"),
@@ -19,12 +19,12 @@ PARTS = {
 }
 LONE_TIME = re.compile(r"\d{1,2} ?[h:] ?(\d\d)?", re.IGNORECASE)
 HOURS_OR_CLOSED = re.compile(r"\d|ferm|closed|gesloten|^\W*$", re.IGNORECASE)
-OSM_COLUMNS = frozenset({"hours", "opening_hours"})  # in that syntax, hours without days do mean every day
+OSM_COLUMNS = frozenset({"hours", "opening_hours"})  # in OpenStreetMap syntax, hours without days mean every day
 
 
 @lru_cache(maxsize=256)
 def classify_column(column: str) -> tuple[str, str]:
-    """Return the part of the hours that a column holds, or "", and the days that its header names."""
+    """Return the column's type (a key of PARTS, or "") and, for a weekday column, the days in its header."""
     name = files.normalize_header(column)
     part, found = next(((part, found) for part, each in PARTS.items() if (found := each.fullmatch(name))), ("", None))
     return part, re.sub(r"(?<!week) (au )?", "-", found[1]) if found and part == "weekday" else ""
@@ -44,7 +44,7 @@ def parse_hours(cells: Mapping[str, str], columns: Sequence[str], *, is_one_day:
             joined += f"-{cell}"
         else:
             joined += ", " * bool(joined) + (f"fermé {cell}" if part == "closed" else cell)
-    if has_day_without_hours:  # such as “sur RDV”: parsing would give that day the next one's hours
+    if has_day_without_hours:  # with a cell like “sur RDV”, that day would get the next day's hours
         return opening_hours.keep_unparsed(joined)
     is_explicit = is_one_day or (":" in joined and OSM_COLUMNS.issuperset(columns))
     return opening_hours.parse_opening_hours(joined) if is_explicit else opening_hours.parse_weekly_hours(joined)

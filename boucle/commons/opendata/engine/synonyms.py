@@ -68,7 +68,8 @@ REMARK_HEADER = re.compile(r"observation|\bobs\b|remarque|comment|\bnotes?\b|pre
 REMARK_HEADERS = frozenset({"commentaire", "commentaires", "notes"})
 MULTI_COLUMN_TARGETS = frozenset({"text", "keywords", "address", "theme", "details", "contact_name"})
 
-# For the headers that are not listed above: a folded header that matches goes to the first such target that is free.
+# Patterns for the headers that HEADERS does not list. The first match gives the target, unless another column already
+# has that target. The target "" means that the column is ignored.
 HEADER_PATTERNS = {
     target: re.compile(pattern)
     for target, pattern in {
@@ -147,7 +148,7 @@ AUDIENCE_SYNONYMS: dict[str, frozenset[str]] = {
     }.items()
 }
 EVERYBODY_WORDS = frozenset("tout tous toute toutes everybody everyone all any".split())
-# Words that may stand beside an audience without changing it. Any other word may restrict it: “femmes seules”.
+# These words are ignored when matching an audience. Any other word may narrow the audience, as in “femmes seules”.
 AUDIENCE_FILLERS = LINKING_WORDS | frozenset(
     "personne personnes people public publics pour for situation sans fixe monde ouvert gens qui vivent vivant".split()
 )
@@ -155,7 +156,7 @@ NEGATION = re.compile(
     r"\b(sauf|pas|non|hors|ni|excepte|exclu\w*|interdit\w*|except|not|no)\b|\bsans\b(?! (abri|domicile))"
 )
 STATUS_HEADER = re.compile(r"\b(statut|status|etat|situation|actif)\b")
-# A yes in the first kind of column, or a no in the second, keeps the row out.
+# A row is skipped if it has a yes under EXCLUDING_HEADER, or a no under INCLUDING_HEADER.
 EXCLUDING_HEADER = re.compile(
     r"(a )?ne pas (publier|diffuser|afficher)|do not publish|non publi\w+|confidentiel(le)?|masquer?"
     r"|a (supprimer|retirer)|(fermee?|annulee?|supprimee?|closed|cancelled)( definitivement)?"

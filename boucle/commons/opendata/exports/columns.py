@@ -13,35 +13,31 @@ from boucle.foundation.lifecycle import queries, registry
 from boucle.foundation.lifecycle.registry import Column
 
 
-def _build_getter(name: str) -> Callable[[Any], Any]:
-    return attrgetter(name)
-
-
 def build_record_url(record: Record) -> str:
     return settings.ORIGIN.rstrip("/") + queries.build_detail_path(record.kind, record.reference)
 
 
 SHARED_COLUMNS = (
     Column("id", _("identifier that never changes (UUIDv7)"), lambda record: str(record.uid)),
-    Column("reference", _("short reference, said aloud or typed"), _build_getter("reference")),
-    Column("kind", _("kind of fiche"), _build_getter("kind")),
-    Column("title", _("title"), _build_getter("title")),
-    Column("text", _("description, Markdown"), _build_getter("text")),
-    Column("theme", _("theme, see /api/v1/themes"), _build_getter("theme")),
-    Column("territory", _("code of the commune or territory (INSEE, NIS)"), _build_getter("territory_code")),
-    Column("territory_name", _("its name"), _build_getter("territory_name")),
-    Column("address", _("public address"), _build_getter("address")),
-    Column("lat", _("latitude, degrees, WGS 84"), _build_getter("lat"), type="number"),
-    Column("lon", _("longitude, degrees, WGS 84"), _build_getter("lon"), type="number"),
+    Column("reference", _("short reference, said aloud or typed"), attrgetter("reference")),
+    Column("kind", _("kind of fiche"), attrgetter("kind")),
+    Column("title", _("title"), attrgetter("title")),
+    Column("text", _("description, Markdown"), attrgetter("text")),
+    Column("theme", _("theme, see /api/v1/themes"), attrgetter("theme")),
+    Column("territory", _("code of the commune or territory (INSEE, NIS)"), attrgetter("territory_code")),
+    Column("territory_name", _("its name"), attrgetter("territory_name")),
+    Column("address", _("public address"), attrgetter("address")),
+    Column("lat", _("latitude, degrees, WGS 84"), attrgetter("lat"), type="number"),
+    Column("lon", _("longitude, degrees, WGS 84"), attrgetter("lon"), type="number"),
     Column("url", _("its page"), build_record_url),
-    Column("state", _("state: always published in open data"), _build_getter("state")),
-    Column("published_at", _("first published, UTC"), _build_getter("published_at"), type="datetime"),
-    Column("verified_at", _("last said to be true, UTC"), _build_getter("verified_at"), type="datetime"),
-    Column("review_on", _("day of its next check"), _build_getter("review_on"), type="date"),
-    Column("licence", _("licence, SPDX identifier"), _build_getter("licence")),
-    Column("source", _("where it comes from"), _build_getter("source")),
-    Column("nature", _("real or planned; exercises never leave"), _build_getter("nature")),
-    Column("language", _("language of the text"), _build_getter("language")),
+    Column("state", _("state: always published in open data"), attrgetter("state")),
+    Column("published_at", _("first published, UTC"), attrgetter("published_at"), type="datetime"),
+    Column("verified_at", _("last said to be true, UTC"), attrgetter("verified_at"), type="datetime"),
+    Column("review_on", _("day of its next check"), attrgetter("review_on"), type="date"),
+    Column("licence", _("licence, SPDX identifier"), attrgetter("licence")),
+    Column("source", _("where it comes from"), attrgetter("source")),
+    Column("nature", _("real or planned; exercises never leave"), attrgetter("nature")),
+    Column("language", _("language of the text"), attrgetter("language")),
 )
 
 # https://hxlstandard.org: an optional second header row, used by humanitarian partners to join files.
@@ -80,8 +76,8 @@ HXL_TAGS: Mapping[str, str] = {
 def list_columns() -> list[Column]:
     """Return the columns of all kinds in CSV order, each name once.
 
-    The undated columns come first, kind after kind, and a name that several kinds use takes its last position. The
-    columns that have `added_on` follow by date, so that adding a column never moves another.
+    Columns without `added_on` come first, ordered by kind. A name that several kinds use appears at its last position.
+    Columns with `added_on` follow in date order, so adding a column never moves an existing one.
     """
     kinds = sorted(registry.KINDS.values(), key=lambda kind: kind.number)
     named = [*SHARED_COLUMNS, *(column for kind in kinds for column in kind.columns)]

@@ -28,11 +28,11 @@ def _build_row_formatter(kind: str, names: Sequence[str]) -> Callable[[Record], 
     filled = [(index, getters[name], name in TRUSTED_COLUMNS) for index, name in enumerate(names) if name in getters]
     blank = [None] * len(names)  # most columns belong to other kinds
 
-    def write_row(record: Record) -> list[Any]:
+    def format_row(record: Record) -> list[Any]:
         row: list[Any] = blank.copy()
         for index, read, is_trusted in filled:
             value = read(record)
             row[index] = value if is_trusted or value is None else csv_writer.format_cell(value)
         return row
 
-    return write_row
+    return format_row

@@ -85,17 +85,14 @@ def _compute_etag(request: HttpRequest, search_filter: BaseFilter) -> str:
     return 'W/"' + hashlib.sha256("\n".join(parts).encode()).hexdigest()[:24] + '"'
 
 
-def stream_records(search_filter: BaseFilter) -> Iterator[Record]:
-    return records.iter_records(search_filter)
-
-
-def _prefetch_first(records: Iterator[Record]) -> Iterator[Record]:
+def _prefetch_first(rows: Iterator[Record]) -> Iterator[Record]:
     """Read the first record before streaming, so that an early failure gives an HTTP error, not an empty file."""
-    return chain(list(islice(records, 1)), records)
+    return chain(list(islice(rows, 1)), rows)
 
 
 def _json_response(request: HttpRequest, search_filter: BaseFilter) -> HttpResponse:
-    if request.GET.get("apres") and search_filter.after is None:  # given page 1 again, a harvester would never end
+    # Reject an invalid cursor. Returning page 1 instead would make a harvester loop forever.
+    if request.GET.get("apres") and search_filter.after is None:
         detail = _("This page link is not valid. Start again from the first page.")
         return HttpResponse(json_page.encode_json({"status": 400, "detail": detail}), status=400)
     return HttpResponse(json_page.encode_json(json_page.serialize_page(request, search_filter)))
@@ -104,7 +101,9 @@ def _json_response(request: HttpRequest, search_filter: BaseFilter) -> HttpRespo
 def _csv_response(request: HttpRequest, search_filter: BaseFilter) -> StreamingHttpResponse:
     has_hxl, is_for_excel = "hxl" in request.GET, "tableur" in request.GET
     return _attachment_response(
-        csv_file.stream(_prefetch_first(stream_records(search_filter)), has_hxl=has_hxl, is_for_excel=is_for_excel),
+        csv_file.stream(
+            _prefetch_first(records.iter_records(search_filter)), has_hxl=has_hxl, is_for_excel=is_for_excel
+        ),
         search_filter,
         "csv",
     )
@@ -112,7 +111,7 @@ def _csv_response(request: HttpRequest, search_filter: BaseFilter) -> StreamingH
 
 def _geojson_response(request: HttpRequest, search_filter: BaseFilter) -> StreamingHttpResponse:
     return _attachment_response(
-        geojson.stream(_prefetch_first(stream_records(search_filter))), search_filter, "geojson"
+        geojson.stream(_prefetch_first(records.iter_records(search_filter))), search_filter, "geojson"
     )
 
 
@@ -121,7 +120,7 @@ def _atom_response(request: HttpRequest, search_filter: BaseFilter) -> HttpRespo
     page.pop("format", None)
     return HttpResponse(
         atom.render_feed(
-            islice(stream_records(_sort_for_feed(search_filter)), atom.MAX_ENTRIES),
+            islice(records.iter_records(_sort_for_feed(search_filter)), atom.MAX_ENTRIES),
             title=_format_feed_title(search_filter),
             feed_url=request.build_absolute_uri(),
             page=request.build_absolute_uri("?" + page.urlencode()),

@@ -41,7 +41,7 @@ EXCLUDED_FIELDS = {
 SAMPLE_SIZE = 5
 PRIVACY_SAMPLE_SIZE = 50
 MAX_CATEGORIES = 200
-MAX_MISSING = 10  # titles quoted
+MAX_MISSING = 10  # titles listed in the report
 
 
 def get_form_class(kind: str) -> type[forms.Form]:
@@ -142,7 +142,7 @@ def select_missing_fiches(run: ImportRun) -> QuerySet[Contribution]:
 
 
 def list_guessed_themes(run: ImportRun) -> dict[str, str]:
-    """Map the file's categories to their theme's name, if it was guessed from other words than that name."""
+    """Map each category of the file to its theme's name, if that theme was guessed and the two names differ."""
     themes = list_theme_names(run.situation)
     names = {theme.slug: theme.names for theme in themes}
     return {

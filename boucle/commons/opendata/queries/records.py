@@ -129,7 +129,7 @@ class RecordLoader:
 
     def filter_shareable(self, ids: Sequence[int]) -> Sequence[int]:
         """Return the ids that may be shared as open data. This runs for every export, whatever its filter."""
-        if not ids or not (self.kind.open_data_filter or self.kind.closed):
+        if not ids or not (self.kind.open_data_filter or self.kind.hidden):
             return ids
         contributions = Contribution.objects.filter(pk__in=ids).exclude(registry.match_hidden())
         if self.kind.open_data_filter:

@@ -1,4 +1,4 @@
-"""Name the source of an import. Rows are matched only to fiches of their source, so a file name is not enough."""
+"""Choose an import's source name. Rows only match fiches of the same source, so a renamed file must keep its source."""
 
 from collections import defaultdict
 from collections.abc import Collection
@@ -17,7 +17,8 @@ from boucle.foundation.territories.engine import names
 SAMPLE_ROWS = 500  # rows compared to recognise a list
 MAX_EARLIER_RUNS = 50
 MIN_DESCRIPTION_WORDS = 5
-MIN_NAMESAKES, NAMESAKE_SHARE = 3, 0.7  # of the rows: too many identical titles for another list
+# If at least this many rows, and this share of them, have a known title and commune, the file is the same list.
+MIN_NAMESAKES, NAMESAKE_SHARE = 3, 0.7
 MIN_ADDRESS_SIMILARITY = 85
 
 
@@ -31,7 +32,10 @@ def guess_source(run: ImportRun, name: str, drafts: Collection[Draft]) -> str:
 
 
 def _find_earlier_source(run: ImportRun, name: str, drafts: Collection[Draft]) -> str:
-    """Return the source that shares the most rows with the file, if that is at least half of the shorter list."""
+    """Return the earlier source that shares the most rows with the file, or "".
+
+    The shared rows must make up at least half of the file or half of the source.
+    """
     runs = ImportRun.objects.filter(territory=run.territory, kind=run.kind).exclude(pk=run.pk).order_by("-pk")
     sources = {name, *runs.values_list("source", flat=True)[:MAX_EARLIER_RUNS]}
     fiches = Contribution.objects.filter(source__in=sources, origin=Origin.IMPORT).exclude(source="")

@@ -147,7 +147,10 @@ def _iter_report_lines(run: ImportRun) -> Iterator[list[object]]:
 @login_required
 @require_POST
 def stop_or_delete_run(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
-    """Stop a running import, or delete one that is not running, which ends the following of its URL. Fiches stay."""
+    """Stop the import if it is running, and otherwise delete it. The imported fiches are kept.
+
+    Deleting a followed file's last import also stops the scheduled downloads.
+    """
     run = _get_run_or_404(request, slug, uid)
     if run.stage in RUNNING_STAGES:
         opendata_runs.stop_run(run=run)

@@ -17,7 +17,7 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock
 
-RECENT = timedelta(minutes=30)
+MAX_SIGN_IN_AGE = timedelta(minutes=30)
 TYPING_ALLOWANCE = timedelta(minutes=30)  # so that a form opened in time is not lost when it is submitted
 
 
@@ -31,22 +31,25 @@ def administrator_required(view: current_user.View) -> current_user.View:
     @current_user.require_sign_in
     def checked(request: HttpRequest, *args: Any, **kwargs: Any) -> Any:
         check_administrator(request)
-        return view(request, *args, **kwargs) if _is_recent(request) else _ask_to_sign_in(request)
+        return view(request, *args, **kwargs) if _has_recent_sign_in(request) else _ask_to_sign_in(request)
 
     return checked
 
 
 @login_required
 def set_first_password(request: HttpRequest) -> Any:
-    """Set a first password. An administrator must sign in first, since that password would count as a sign-in."""
-    is_stale = current_user.get_member(request).is_staff and not _is_recent(request)
+    """Let a user without a password set one. An administrator must have signed in recently.
+
+    Otherwise anybody with an old session could set a password and use it to pass `administrator_required`.
+    """
+    is_stale = current_user.get_member(request).is_staff and not _has_recent_sign_in(request)
     return _ask_to_sign_in(request) if is_stale else password_set(request)
 
 
-def _is_recent(request: HttpRequest) -> bool:
+def _has_recent_sign_in(request: HttpRequest) -> bool:
     confirmations = [record["at"] for record in get_authentication_records(request, request.user)]
     times = [request.session.get(current_user.SIGNED_IN_AT, 0), *confirmations]
-    limit = RECENT + TYPING_ALLOWANCE if request.method == "POST" else RECENT
+    limit = MAX_SIGN_IN_AGE + TYPING_ALLOWANCE if request.method == "POST" else MAX_SIGN_IN_AGE
     return bool(clock.now().timestamp() - max(times) <= limit.total_seconds())
 
 

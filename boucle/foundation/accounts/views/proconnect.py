@@ -1,4 +1,4 @@
-"""What ProConnect, the single sign-on of French public agents, requires beyond standard OpenID Connect."""
+"""ProConnect (single sign-on for French public employees): its additions to standard OpenID Connect."""
 
 from typing import Any
 from urllib.parse import urlencode
@@ -27,7 +27,7 @@ def add_nonce(request: HttpRequest, url: str) -> str:
 
 
 def build_sign_out_url(request: HttpRequest) -> str:
-    """Return the URL that ends the agent's ProConnect session, or "" if they signed in another way."""
+    """Return the URL that ends the user's ProConnect session, or "" if they signed in another way."""
     if SIGN_OUT_KEY not in request.session:
         return ""
     endpoint, id_token = request.session[SIGN_OUT_KEY]

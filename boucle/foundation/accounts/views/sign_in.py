@@ -42,7 +42,7 @@ class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth ha
         return guard_rules.get_client_ip(request)
 
     def render_mail(self, *args: Any, **kwargs: Any) -> EmailMessage:
-        """Queue the email for the worker, so that no page waits for the mail server."""
+        """Build the email with the queue backend, so that no page waits for the mail server."""
         mail: EmailMessage = super().render_mail(*args, **kwargs)
         mail.connection = get_connection(settings.WAITING_MAIL)
         return mail
@@ -88,7 +88,7 @@ def start_single_sign_on(request: HttpRequest, provider_id: str) -> HttpResponse
 
 
 def finish_single_sign_on(request: HttpRequest, provider_id: str) -> Any:
-    """Sign in the agent whom the provider sends back."""
+    """Handle the identity provider's callback and sign the user in."""
     if provider_id != "sso" or not proconnect.is_configured():
         return openid.callback(request, provider_id)
     return OAuth2CallbackView.adapter_view(proconnect.ProConnectAdapter(request, provider_id))(request)

@@ -34,7 +34,7 @@ class Profile:
     seeks: frozenset[int] = frozenset()
     offers: frozenset[int] = frozenset()
     place: int = 0  # territory id
-    circles: frozenset[int] = frozenset()  # enclosing intercommunality and basins
+    nearby_territories: frozenset[int] = frozenset()  # enclosing intercommunality and basins
     is_research: bool = False
 
     @property
@@ -44,7 +44,7 @@ class Profile:
 
 @dataclass(frozen=True)
 class Reason:
-    ground: ReasonType
+    type: ReasonType
     themes: tuple[int, ...] = ()  # sorted ids
 
 
@@ -84,7 +84,7 @@ def _list_theme_reasons(profile: Profile, other: Profile) -> list[Reason]:
         (ReasonType.YOU_KNOW, you_know),
         (ReasonType.SHARED, shared),
     )
-    return [Reason(ground, tuple(sorted(themes))) for ground, themes in found if themes]
+    return [Reason(each, tuple(sorted(themes))) for each, themes in found if themes]
 
 
 def _list_bonus_reasons(profile: Profile, other: Profile) -> list[Reason]:
@@ -93,7 +93,7 @@ def _list_bonus_reasons(profile: Profile, other: Profile) -> list[Reason]:
         reasons.append(Reason(ReasonType.BRIDGE))
     if profile.place and profile.place == other.place:
         reasons.append(Reason(ReasonType.SAME_PLACE))
-    elif profile.circles & other.circles:
+    elif profile.nearby_territories & other.nearby_territories:
         reasons.append(Reason(ReasonType.NEAR))
     return reasons
 
@@ -111,6 +111,6 @@ POINTS = {
 
 
 def _score_reason(reason: Reason) -> int:
-    if reason.ground == ReasonType.SHARED:
+    if reason.type == ReasonType.SHARED:
         return SHARED_POINTS * min(len(reason.themes), MAX_SHARED_THEMES)
-    return POINTS[reason.ground] * max(1, len(reason.themes))
+    return POINTS[reason.type] * max(1, len(reason.themes))

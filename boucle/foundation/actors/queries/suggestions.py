@@ -124,10 +124,10 @@ def _load_profiles(ids: Sequence[int], close: frozenset[int]) -> dict[int, Profi
 
 
 def _build_profile(
-    pk: int, role: str, place: int, themes_by_side: Mapping[Side, Set[int]], circles: frozenset[int]
+    pk: int, role: str, place: int, themes_by_side: Mapping[Side, Set[int]], nearby_territories: frozenset[int]
 ) -> Profile:
     sides = {side.value: frozenset(themes) for side, themes in themes_by_side.items()}
-    return Profile(pk, **sides, place=place, circles=circles, is_research=role in RESEARCH_ROLES)
+    return Profile(pk, **sides, place=place, nearby_territories=nearby_territories, is_research=role in RESEARCH_ROLES)
 
 
 def _get_theme_names(matches: Iterable[matching.Match]) -> dict[int, str]:
@@ -138,7 +138,7 @@ def _get_theme_names(matches: Iterable[matching.Match]) -> dict[int, str]:
 def _format_reasons(match: matching.Match, other: Actor, names: Mapping[int, str]) -> list[str]:
     lines: list[str] = []
     for reason in match.reasons:
-        own = getattr(other, QUOTED_SIDES[reason.ground].value) if reason.ground in QUOTED_SIDES else ""
+        own = getattr(other, QUOTED_SIDES[reason.type].value) if reason.type in QUOTED_SIDES else ""
         is_new = bool(own) and not any(own in line for line in lines)
         lines.append(
             _format_reason(reason, other, names) + (" " + _("They say: “%(words)s”") % {"words": own} if is_new else "")
@@ -162,7 +162,7 @@ def _format_reason(reason: matching.Reason, other: Actor, names: Mapping[int, st
         ReasonType.SAME_PLACE: _("You are both in %(place)s."),
         ReasonType.NEAR: _("%(name)s is close by, in %(place)s."),
     }
-    return known[reason.ground] % values
+    return known[reason.type] % values
 
 
 def explain_match(actor: Actor, other: Actor) -> list[str]:

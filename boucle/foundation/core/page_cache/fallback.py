@@ -1,4 +1,4 @@
-"""While the database is down, serve a public page's last version, marked with its time."""
+"""Serve the last cached version of a public page while the database is down, with a banner that gives its date."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -19,10 +19,10 @@ BODY_TAG = re.compile(rb"<body[^>]*>")
 
 
 def find_page(pages: Mapping[CacheKey, CachedPage], key: CacheKey, revisions: Mapping[int, int]) -> CachedPage | None:
-    """Return the newest usable HTML page for this URL and language, whichever browser asked for it.
+    """Return the newest usable HTML page for this URL and language, ignoring the Accept header it was cached under.
 
-    `revisions` holds each territory's last known revision. Data files and fragments are never served, because they
-    cannot show that they are old.
+    `revisions` holds each territory's last known revision. Data files and fragments are never returned, because they
+    have no place for the outage banner.
     """
     if key.fragment or "text/html" not in key.accepted:
         return None

@@ -30,9 +30,9 @@ def register_revision_getter(revision: Callable[[int], int | None]) -> None:
 class PageCache:
     """LRU page cache in front of Django; one per process, shared by its threads."""
 
-    def __init__(self, application: Application, *, most_bytes: int | None = None) -> None:
+    def __init__(self, application: Application, *, max_bytes: int | None = None) -> None:
         self.application = application
-        self.max_bytes = int(str(settings.BOUCLE["READY_BYTES"])) if most_bytes is None else most_bytes
+        self.max_bytes = int(str(settings.BOUCLE["READY_BYTES"])) if max_bytes is None else max_bytes
         self.pages: OrderedDict[CacheKey, CachedPage] = OrderedDict()
         self.bytes = 0
         self.lock = threading.Lock()

@@ -1,1 +1,1 @@
-"""The two classifiers and their training. A score above zero is a flag."""
+"""The two danger classifiers and their training. A message is flagged if its score is above zero."""

@@ -1,6 +1,6 @@
 """Sentence embeddings from a BERT checkpoint, with mean pooling.
 
-The forward pass is a few matrix products: NumPy runs it, where PyTorch would add gigabytes to an installation.
+The forward pass is written in NumPy, because PyTorch would add gigabytes to an installation.
 """
 
 import json

@@ -9,7 +9,7 @@ from boucle.foundation.figures.engine import shapes
 
 
 class Chart(Protocol):
-    """The interface of charts. A chart has a fixed height, unless it defines a `box` (an SVG viewBox) to scale."""
+    """The interface of charts. A chart has a fixed height. If it also defines `box` (an SVG viewBox), it is scaled."""
 
     @property
     def height(self) -> int: ...
@@ -37,7 +37,7 @@ class Table:
 class Figure:
     key: str  # HTML id, unique in the page
     headline: str  # the chart's main finding
-    reading: str  # what is counted, when and how
+    reading: str  # the caption: what is counted, when and how
     title: str  # for screen readers
     description: str
     picture: Chart

@@ -96,7 +96,7 @@ class TimelineChart:
 
 
 def _add_hatch_pattern(svg: Element) -> None:
-    """Define the hatch pattern, which marks time spent on a reserve without relying on colour."""
+    """Define the SVG pattern that fills the spans whose style is HATCH."""
     defs = shapes.add_element(svg, "defs", "")
     pattern = shapes.add_element(
         defs, "pattern", "", id=HATCH, width=6, height=6, patternUnits="userSpaceOnUse", patternTransform="rotate(45)"

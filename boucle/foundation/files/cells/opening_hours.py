@@ -88,7 +88,10 @@ def parse_opening_hours(cell: str) -> ParsedCell[str]:
 
 @lru_cache(maxsize=512)
 def parse_weekly_hours(cell: str) -> ParsedCell[str]:
-    """Parse like `parse_opening_hours`, but keep hours without days as a remark: `9h-12h` rarely includes Sunday."""
+    """Parse like `parse_opening_hours`, but turn hours without days into a comment.
+
+    OpenStreetMap syntax would read `9h-12h` as every day, including Sunday, which is rarely meant.
+    """
     parsed, value = parse_opening_hours(cell), text.clean_line(cell)
     try:
         kinds = {kind for kind, _value in _tokenize(text.fold(value).replace("’", "'"))}
@@ -177,7 +180,7 @@ class RuleBuilder:
             raise weekly_hours.HoursError("unreadable")
         self.rule.spans.append(span)
 
-    def add_keyword(self, kind: str, said: str) -> None:
+    def add_keyword(self, kind: str, value: str) -> None:
         if kind == "closed":
             if self.rule.has_hours or not self.rule.days:  # "fermé le lundi", after other days' hours
                 self.begin_rule()
@@ -185,9 +188,9 @@ class RuleBuilder:
         elif kind == "all_day":
             self.rule.spans.append((0, weekly_hours.MINUTES_PER_DAY))
         elif kind == "asked":
-            self.rule.remark = said
+            self.rule.remark = value
         elif kind == "also":
-            self.rules.append(Rule(self.rule.days, remark=said))
+            self.rules.append(Rule(self.rule.days, remark=value))
             self.begin_rule()
 
 

@@ -9,9 +9,10 @@ T = TypeVar("T")
 
 @dataclass(frozen=True)
 class ParsedCell(Generic[T]):
-    """The result of parsing a cell. `value` is None if the cell is empty or, with `is_unclear` set, unparsable.
+    """The result of parsing a cell.
 
-    `note` is an English message template, translated by `files.queries.format_cell_note`.
+    `is_unclear` is set if the cell could not be parsed. `value` is None for an empty cell, and usually for an unclear
+    one. `note` is an English message template, translated by `files.queries.format_cell_note`.
     """
 
     value: T | None = None

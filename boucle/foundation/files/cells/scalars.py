@@ -20,14 +20,14 @@ def parse_phones(cell: str, country: str = "FR") -> list[str]:
     return [restore_phone_prefix(part, country) for part in phones.split(text.clean_line(cell))]
 
 
-def format_phones(cell: str, country: str = "FR", most: int = 30) -> str:
+def format_phones(cell: str, country: str = "FR", max_length: int = 30) -> str:
     """Join a cell's phone numbers with commas.
 
-    If the result is longer than `most` characters, the spaces and punctuation inside the numbers are removed.
+    If the result is longer than `max_length` characters, the spaces and punctuation inside the numbers are removed.
     """
     numbers = parse_phones(cell, country)
     joined = ", ".join(numbers)
-    return joined if len(joined) <= most else ", ".join(_compact(each) for each in numbers)
+    return joined if len(joined) <= max_length else ", ".join(_compact(each) for each in numbers)
 
 
 def restore_phone_prefix(phone: str, country: str) -> str:
@@ -41,10 +41,10 @@ def restore_phone_prefix(phone: str, country: str) -> str:
 
 def _compact(phone: str) -> str:
     has_label = any(map(str.isalpha, phone))
-    return re.sub(r"(?<=\d)[\s./-]+(?=\d)" if has_label else r"[\s./()-]", "", _drop_trunk(phone))
+    return re.sub(r"(?<=\d)[\s./-]+(?=\d)" if has_label else r"[\s./()-]", "", _drop_trunk_prefix(phone))
 
 
-def _drop_trunk(phone: str) -> str:
+def _drop_trunk_prefix(phone: str) -> str:
     return phone.replace("(0)", "") if phone.startswith(("+", "00")) else phone
 
 

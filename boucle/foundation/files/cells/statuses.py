@@ -1,8 +1,8 @@
-"""Recognise the words that say a row no longer holds: `fermé`, `annulé`, `en panne`, `décédée`."""
+"""Recognise words that mark a row as no longer valid: `fermé`, `annulé`, `en panne`, `décédée`."""
 
 import re
 
-# “Fermé” needs its accent, since “ferme” is a farm. “Fermé le lundi” and “annulé si pluie” still hold.
+# “Fermé” must have its accent, because “ferme” means a farm. “Fermé le lundi” and “annulé si pluie” do not match.
 CLOSURE = re.compile(
     r"(?:^|[(\[:,;.]|\s[-–—])\s*((?:d[ée]finitivement |actuellement )?"
     r"(?:fermée?s?|annul[ée]e?s?|report[ée]e?s?|supprim[ée]e?s?|suspendue?s?|dissoute?|démolie?|vendue?s?"

@@ -1,4 +1,4 @@
-"""Resolve the cells that cannot be read alone: ditto marks, month-first dates and coordinates."""
+"""Rewrite the cells whose meaning depends on other cells: ditto marks, month-first dates and coordinates."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -29,7 +29,7 @@ LAMBERT_NOTE = _("Coordinates in %(system)s are converted to latitude and longit
 
 
 def resolve_cells(rows: Iterable[Row], columns: Sequence[str], notes: list[Note]) -> Iterator[Row]:
-    return _convert_coordinates(_put_day_first(_repeat_above(rows, notes), notes), columns, notes)
+    return _convert_coordinates(_put_day_first(_resolve_ditto_marks(rows, notes), notes), columns, notes)
 
 
 def _add_once(notes: list[Note], note: Note) -> None:
@@ -37,7 +37,7 @@ def _add_once(notes: list[Note], note: Note) -> None:
         notes.append(note)
 
 
-def _repeat_above(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
+def _resolve_ditto_marks(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
     above: dict[str, str] = {}
     for row in rows:
         for column, cell in row.cells.items():
@@ -54,7 +54,10 @@ def _repeat_above(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
 
 
 def _find_previous_day(row: Row, column: str) -> str:
-    """Return the last filled weekday cell before a weekday column's ditto mark, unless the mark points upwards."""
+    """Return the previous weekday's cell, for a ditto mark in a weekday column.
+
+    Return "" for other columns, and for a mark that refers to the row above, such as “ci-dessus”.
+    """
     days = [each for each in row.cells if WEEKDAY.search(text.fold(each))]
     if column not in days[1:] or re.search("dessus|↑", row.cells[column]):
         return ""
@@ -67,7 +70,7 @@ def _list_dates(row: Row) -> list[tuple[str, re.Match[str]]]:
 
 
 def _put_day_first(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
-    """Rewrite the dates of month-first columns. A column without a clue follows the other columns."""
+    """Rewrite month-first dates as day-first. A column whose order is ambiguous takes that of the other columns."""
     rest = iter(rows)
     sample = list(islice(rest, DATE_SAMPLE_ROWS))
     day_first = set()
@@ -126,5 +129,5 @@ def _convert_position(row: Row, x_column: str, y_column: str, notes: list[Note])
 
 
 def _is_swapped(lat: float, lon: float) -> bool:
-    """Return whether a point is in mainland France or Belgium once swapped. As written, it is near Somalia."""
+    """Return whether swapping latitude and longitude would put the point in mainland France or Belgium."""
     return -6 < lat < 10 and 41 < lon < 52

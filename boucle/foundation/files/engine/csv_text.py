@@ -9,10 +9,10 @@ from boucle.foundation.files.engine.table import Note
 
 
 def read_as_csv(file: BinaryIO, notes: list[Note] | None = None, *, withdrawn_label: str = "") -> str:
-    """Return a text file decoded, or a workbook's table as CSV. Raise UnreadableFileError.
+    """Return a text file's decoded content, or a workbook's table as CSV. Raise UnreadableFileError.
 
-    What CSV cannot hold, such as a workbook's comments, is added to `notes`. If `withdrawn_label` is given, an extra
-    column holds it for hidden and struck-through rows.
+    The workbook's parser notes, such as cell comments, are appended to `notes`. If `withdrawn_label` is given, hidden
+    and struck-through rows get that label in an extra column.
     """
     file.seek(0)
     if not file.read(8).startswith((ZIP_MAGIC, OLE_MAGIC)):

@@ -1,7 +1,8 @@
 """Streaming CSV parser that tolerates any usual delimiter, quoted line breaks and broken rows.
 
-An unclosed quote loses one row, not the rest of the file (compare frictionless-py #1048). If a later row's quote
-seems to close it, the lines between are still read as rows when they have the table's width.
+An unclosed quote loses one row, not the rest of the file (compare frictionless-py #1048). Two stray quotes on different
+lines would join those lines into one record. The parser splits them again if each line has the expected number of
+cells.
 """
 
 import csv
@@ -51,7 +52,7 @@ def read_lines(file: BinaryIO, encoding: str, delimiter: str, notes: list[Note])
         number, text = source.number, "".join(lines)
         if '"' in text:
             width = max(widths, key=lambda count: (count > 1, widths[count], count), default=0)
-            text, used = _check_quotes(lines, delimiter, width, number, notes)
+            text, used = _resolve_quotes(lines, delimiter, width, number, notes)
             source.put_back(lines[used:])
             if not text:
                 yield Line(number, [], "quote")
@@ -61,8 +62,11 @@ def read_lines(file: BinaryIO, encoding: str, delimiter: str, notes: list[Note])
             yield Line(number, [_unescape_formula(cell.strip()) for cell in cells])
 
 
-def _check_quotes(lines: list[str], delimiter: str, width: int, number: int, notes: list[Note]) -> tuple[str, int]:
-    """Return a record's text ("" to reject it), and how many of `lines` belong to it. `width` is the table's."""
+def _resolve_quotes(lines: list[str], delimiter: str, width: int, number: int, notes: list[Note]) -> tuple[str, int]:
+    """Return a record's text, or "" to reject it, and the number of `lines` that it uses.
+
+    `width` is the table's usual number of cells. A note is added to `notes` if the quotes look wrong.
+    """
     text = "".join(lines)
     spans = list(_iter_quoted_spans(text, delimiter))
     if spans and spans[-1][1] < 0:
@@ -81,7 +85,7 @@ def _check_quotes(lines: list[str], delimiter: str, width: int, number: int, not
     if not is_broken and not (width > 2 and {first, *others} == {width}):
         return text, len(lines)
     if not is_broken and (text.count('"') > 2 or delimiter not in lines[0][opening:]):
-        # Valid CSV whose other quotes are sound, or whose first line loses no cell, is probably meant.
+        # The line break is probably intended: the record has other quoted cells, or its first line loses no cell.
         notes.append(Note("long cell", LONG_CELL_NOTE, {"line": number, "last": number + len(lines) - 1}))
         return text, len(lines)
     notes.append(Note("quote", STRAY_QUOTE_NOTE, {"line": number}))
@@ -101,7 +105,7 @@ class _LineSource:
         self.number = self.taken = 0
 
     def take_record(self, delimiter: str) -> list[str]:
-        """Return the next line, with those that its quotes join to it; [] at the end of the file."""
+        """Return the lines of the next record, which has several if a quoted cell spans lines. Return [] at the end."""
         lines: list[str] = []
         while not lines or (len(lines) < MAX_QUOTED_LINES and _has_open_quote("".join(lines), delimiter)):
             line = self.pushed_back.popleft() if self.pushed_back else next(self.rest, None)
@@ -117,7 +121,7 @@ class _LineSource:
 
 
 def _iter_balanced_records(physical: Iterable[str]) -> Iterator[str]:
-    """Yield the records while the delimiter is unknown. One with an odd number of quotes is given as ""."""
+    """Yield the records without knowing the delimiter. Yield "" for a record with an odd number of quotes."""
     source = _LineSource(physical)
     while lines := source.take_record(""):
         is_open = _has_open_quote("".join(lines), "")

@@ -48,7 +48,7 @@ def is_data_row(cells: Sequence[str], known: Container[str]) -> bool:
 
 
 def is_header(line: Line, known: Container[str]) -> bool:
-    """Return whether a line among the rows names columns: it has no digit, and most of its cells are known names."""
+    """Return whether a line in the middle of a table is a header: it has no digit, and mostly known column names."""
     cells = [cell for cell in line.cells if cell]
     if any(sign.isdecimal() for cell in cells for sign in cell):
         return False
@@ -56,7 +56,10 @@ def is_header(line: Line, known: Container[str]) -> bool:
 
 
 def read_header(lines: Sequence[Line], index: int, known: Container[str]) -> tuple[list[str], int, int]:
-    """Return the column names, and the start and end of the header, which may include a line beside `index`."""
+    """Return the column names, and the header's start and end indexes in `lines`.
+
+    The header is the line at `index`, and may include the line above or below it.
+    """
     header = lines[index].cells
     if index + 1 < len(lines) and _is_subheader(header, lines[index + 1], known):
         return _join_headers(header, lines[index + 1].cells, known), index, index + 2
@@ -108,7 +111,7 @@ def _is_subheader(header: Sequence[str], below: Line, known: Container[str]) -> 
 
 
 def _is_group_line(above: Sequence[str], header: Sequence[str]) -> bool:
-    """Return whether the line above the header groups its columns. A title, which may be centred, does not."""
+    """Return whether the line above the header holds names of column groups, and is not the document's title."""
     cells = [cell for cell in above if cell]
     is_short = all(len(cell.split()) <= MAX_GROUP_WORDS and not TITLE.search(text.fold(cell)) for cell in cells)
     is_title = len(cells) == 1 and (bool(above[0]) or not any(header[: above.index(cells[0])]))
@@ -116,7 +119,11 @@ def _is_group_line(above: Sequence[str], header: Sequence[str]) -> bool:
 
 
 def _join_headers(upper: Sequence[str], lower: Sequence[str], known: Container[str]) -> list[str]:
-    """Prefix a name with its group if the group says whose it is, or if the name is repeated or means nothing alone."""
+    """Merge two header lines into column names.
+
+    A name gets its group as a prefix in three cases: the group is personal or private, the name is repeated, or only
+    the group is a known header.
+    """
     group, names = "", []
     for above, cell in zip_longest(upper, lower, fillvalue=""):
         group = above or group

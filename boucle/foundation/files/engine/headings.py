@@ -13,10 +13,11 @@ HEADING_NOTE = _("Line %(line)s is read as a heading, not as a row: â€œ%(said)sâ
 
 
 def apply_headings(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
-    """Remove the headings that stand between rows, and give each row the heading above it.
+    """Remove the section headings from the rows, and set `heading` on each remaining row.
 
-    A lone cell above a fuller row is a heading if it is written like one, or if the list starts with one and has more.
-    The title of a second table is already marked as one.
+    A single cell above a fuller row is a heading if it is in capitals or has marks such as `--` or `:`. If the list
+    starts with a single cell and has several, they are all headings. A row whose `heading` is already set is the title
+    of a second table, and also counts as a heading.
     """
     rest = iter(rows)
     sample = list(islice(rest, SAMPLE_ROWS))

@@ -1,6 +1,6 @@
 """Convert Lambert-93, Belgian Lambert 2008 and Belgian Lambert 72 coordinates to WGS 84, within a few metres.
 
-The three systems use ranges of metres that do not overlap, so a point reveals its own. The formulas are those of the
+The system is detected from the coordinates, because the three ranges do not overlap. The formulas are those of the
 Lambert conformal conic projection with two standard parallels (EPSG method 9802).
 """
 

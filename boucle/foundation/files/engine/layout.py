@@ -79,7 +79,7 @@ def _find_header(sample: Sequence[Line], known: Container[str]) -> int:
 def _build_rows(
     lines: Iterable[Line], columns: Sequence[str], header: Sequence[Line], known: Container[str]
 ) -> Iterator[Row]:
-    """Yield a row for each line that is not a header. A header further down renames the cells under it."""
+    """Yield a row for each line that is not a header. After a second header, rows use that header's column names."""
     repeats = [sorted(map(str.lower, line.cells)) for line in header]
     name_of = dict(zip(map(str.lower, header[0].cells), columns, strict=False)) if len(header) == 1 else {}
     names, problem = columns, ""

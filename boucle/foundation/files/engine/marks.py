@@ -8,7 +8,7 @@ from itertools import groupby
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.engine.table import Note, Row
 
-MAX_ROW_NOTES = 15  # of each kind; the other rows share one note
+MAX_ROW_NOTES = 15  # per kind of mark; further rows share one note
 MAX_RANGES = 200
 MAX_COLOURED_SHARE = 0.4
 ROW_NOTES = {
@@ -28,9 +28,11 @@ UNCHECKED_NOTE = _("Hidden rows, struck-through rows and comments could not be l
 def report_marks(
     rows: Iterable[Row], marks: Mapping[int, Mapping[str, str]] | None, notes: list[Note]
 ) -> Iterator[Row]:
-    """Yield every row, then put the notes on marked rows first, where a shortened report still shows them.
+    """Yield every row, setting `is_withdrawn` on hidden and struck-through rows.
 
-    Marked rows are kept, because a forgotten filter must not take anybody off a register.
+    These rows are not dropped, because a spreadsheet filter left on by mistake would remove people from a register.
+    After the last row, notes about the marks are inserted at the start of `notes`, so that a truncated report keeps
+    them.
     """
     if marks is None:
         notes.insert(0, Note("unchecked", UNCHECKED_NOTE))
@@ -56,7 +58,7 @@ def report_marks(
 
 
 def _report_colours(lines_by_colour: Mapping[str, Sequence[int]]) -> list[Note]:
-    """Report the colours that few rows have. Those of a whole column, or of every other row, mean nothing."""
+    """Return a note listing the rows that have a rare colour. A colour shared by many rows is only decoration."""
     total = sum(map(len, lines_by_colour.values()))
     rare = (lines for colour, lines in lines_by_colour.items() if colour and len(lines) <= MAX_COLOURED_SHARE * total)
     coloured = sorted(line for lines in rare for line in lines)

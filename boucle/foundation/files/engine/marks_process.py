@@ -1,7 +1,8 @@
-"""A script that reads an xlsx or ods file on standard input, and prints what a worksheet says besides its values.
+"""Script that lists the hidden, struck-through, commented and coloured rows of an xlsx or ods worksheet.
 
-Each JSON line is `[line, "hidden" | "struck" | "comment" | "colour", text]`; a hidden column has its negated number
-instead. Like `workbook_process`, it runs in its own process under a memory limit, and imports nothing from Boucle.
+It reads the file on standard input, and prints JSON lines: `[line, "hidden" or "struck" or "comment" or "colour",
+text]`. For a hidden column, `line` is the negated column number. Like `workbook_process`, it runs in its own process
+under a memory limit, and imports nothing from Boucle.
 """
 
 import contextlib
@@ -25,14 +26,14 @@ def main() -> None:
         resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
     archive = ZipFile(io.BytesIO(sys.stdin.buffer.read()))
     scan = _scan_ods if "content.xml" in archive.namelist() else _scan_xlsx
-    for count, (line, kind, said) in enumerate(scan(archive, json.loads(sys.argv[1]))):
+    for count, (line, kind, text) in enumerate(scan(archive, json.loads(sys.argv[1]))):
         if count > MAX_MARKS:
             raise MemoryError
-        sys.stdout.write(json.dumps([line, kind, " ".join(said.split())[:MAX_COMMENT_LENGTH]]) + "\n")
+        sys.stdout.write(json.dumps([line, kind, " ".join(text.split())[:MAX_COMMENT_LENGTH]]) + "\n")
 
 
 def _iter_elements(archive: ZipFile, path: str, *names: str) -> Iterator[Element]:
-    """Yield the elements with these local names, and empty each one afterwards. A missing part has none."""
+    """Yield the XML elements with these local names, clearing each after use. Yield nothing if `path` is missing."""
     if path not in archive.namelist():
         return
     endings = tuple("}" + name for name in names)
@@ -119,8 +120,8 @@ def _scan_xlsx(archive: ZipFile, sheet: str) -> Iterator[Mark]:
             yield line, "colour", " ".join(sorted(used))
     for _key, type_, target in _list_relations(archive, path):
         for comment in _iter_elements(archive, target, "comment") if type_ == "comments" else ():
-            said = "".join(each.text or "" for each in comment.iterfind(".//{*}t"))
-            yield int("".join(filter(str.isdigit, comment.get("ref", "")))), "comment", said
+            text = "".join(each.text or "" for each in comment.iterfind(".//{*}t"))
+            yield int("".join(filter(str.isdigit, comment.get("ref", "")))), "comment", text
 
 
 def _scan_ods(archive: ZipFile, sheet: str) -> Iterator[Mark]:
@@ -135,7 +136,7 @@ def _scan_ods(archive: ZipFile, sheet: str) -> Iterator[Mark]:
             first, column = column, column + int(_get_attribute(element, "number-columns-repeated") or 1)
             marks += _mark_columns(first, column - 1) if _get_attribute(element, "visibility") == "collapse" else []
         elif element.tag.endswith("}table-row"):
-            marks += [(line, kind, said) for kind, said in _scan_ods_row(element, styles)]
+            marks += [(line, kind, text) for kind, text in _scan_ods_row(element, styles)]
             line += int(_get_attribute(element, "number-rows-repeated") or 1)
         elif _get_attribute(element, "name") == sheet:
             yield from marks

@@ -79,7 +79,7 @@ def _read_workbook(file: BinaryIO, wanted: str, known: Container[str]) -> Table:
     if _is_text_document(file):
         raise UnreadableFileError("document")
     sheet = workbooks.read_worksheet(file, wanted)
-    others = [name for name in sheet.others if name != sheet.name]
+    others = [name for name in sheet.all_names if name != sheet.name]
     other_names = ", ".join(others[:MAX_LISTED_WORKSHEETS]) + (
         f" (+{len(others) - MAX_LISTED_WORKSHEETS})" if len(others) > MAX_LISTED_WORKSHEETS else ""
     )
@@ -89,7 +89,7 @@ def _read_workbook(file: BinaryIO, wanted: str, known: Container[str]) -> Table:
     hidden = {index for index, number in enumerate(sheet.column_numbers) if -number in (found or ())}
     columns, rows = layout.extract_table(sheet.lines, known, notes, hidden=hidden)
     rows = marks.report_marks(rows, found, notes)
-    return Table(columns, rows, notes, worksheet=sheet.name, worksheets=sheet.others)
+    return Table(columns, rows, notes, worksheet=sheet.name, worksheets=sheet.all_names)
 
 
 def _is_text_document(file: BinaryIO) -> bool:

@@ -59,7 +59,7 @@ class Row:
 
     `problem` is "quote" (unclosed quote), "cells" (too many cells), "json" (truncated line), "table" (under a
     second header, with other columns), "empty" or "".
-    `heading` is the last heading that stands between the rows above it.
+    `heading` is the nearest section heading above the row.
     `is_withdrawn` is true if the row is hidden or struck through in its workbook.
     """
 

@@ -1,7 +1,7 @@
-"""A script that reads a workbook on standard input, and prints one worksheet as JSON lines.
+"""Script that reads a workbook on standard input, and prints one worksheet as JSON lines.
 
-The reader allocates every cell between the first and the last, and aborts when memory runs out. So it runs in its
-own process, under a memory limit. The script imports nothing from Boucle, so that it starts quickly.
+It runs in its own process under a memory limit, because the calamine library allocates every cell between the first and
+the last, and aborts when memory runs out. It imports nothing from Boucle, so that it starts quickly.
 """
 
 import contextlib
@@ -60,7 +60,10 @@ def read_workbook(content: bytes, wanted: str) -> Iterator[Any]:
 
 
 def _compact_xlsx(content: bytes) -> tuple[bytes, list[int], list[int]]:
-    """Remove the empty rows and columns of a sparse xlsx file. Also return the former numbers of those that remain."""
+    """Remove the empty rows and columns of a sparse xlsx file.
+
+    Return the new file, then the original numbers of the remaining rows and of the remaining columns.
+    """
     if not zipfile.is_zipfile(io.BytesIO(content)):
         return content, [], []
     archive = zipfile.ZipFile(io.BytesIO(content))
@@ -72,7 +75,7 @@ def _compact_xlsx(content: bytes) -> tuple[bytes, list[int], list[int]]:
             count += 1
     if max(rows, default=0) * max(columns, default=0) <= max(MAX_AREA, 4 * count):
         return content, [], []
-    # The row and column after each filled one stay, because gaps and merged cells have a meaning.
+    # Keep one empty row and column after each filled one, because header detection uses gaps and merged cells.
     kept_rows, kept_columns = (sorted({1, *used, *(each + 1 for each in used)}) for used in (rows, columns))
     result = io.BytesIO()
     with zipfile.ZipFile(result, "w") as compacted:

@@ -20,17 +20,17 @@ TIMEOUT_SECONDS = 120
 ENCRYPTION_MARKER = "EncryptedPackage".encode("utf-16-le")  # MS-OFFCRYPTO, 2.3.4
 UNCOMPUTED_FORMULA = re.compile(rb"</f>(?:<v\s*/>|<v></v>)?</c>")
 FORMULA_SCAN_BYTES = 1 << 20  # per worksheet
-MAX_COMMENT_LENGTH = 600  # all those of a row
+MAX_COMMENT_LENGTH = 600  # for all the comments of one row together
 
 
 @dataclass(frozen=True)
 class Worksheet:
-    """The chosen worksheet. `others` names the workbook's non-empty worksheets, in order."""
+    """The chosen worksheet. `all_names` lists the workbook's worksheets in order, including this one."""
 
     name: str
-    others: tuple[str, ...]
+    all_names: tuple[str, ...]
     lines: Iterator[Line]
-    column_numbers: tuple[int, ...] = ()  # of the cells of a line, counted from 1
+    column_numbers: tuple[int, ...] = ()  # each cell's column in the workbook, counted from 1
 
 
 def read_worksheet(file: BinaryIO, wanted: str = "") -> Worksheet:
@@ -51,9 +51,9 @@ def read_worksheet(file: BinaryIO, wanted: str = "") -> Worksheet:
 
 
 def read_marks(file: BinaryIO, sheet: str) -> dict[int, dict[str, str]] | None:
-    """Return the "hidden", "struck", "comment" and "colour" marks of a worksheet by line; None if that fails.
+    """Map a worksheet's line numbers to their "hidden", "struck", "comment" and "colour" marks.
 
-    A hidden column has its number, negated, as its line.
+    A hidden column appears under its negated column number. Return None if the marks cannot be read.
     """
     file.seek(0)
     if not zipfile.is_zipfile(file):
@@ -65,9 +65,9 @@ def read_marks(file: BinaryIO, sheet: str) -> dict[int, dict[str, str]] | None:
     except subprocess.SubprocessError:
         return None
     marks: dict[int, dict[str, str]] = {}
-    for line, kind, said in map(orjson.loads, io.BytesIO(output.stdout)):
+    for line, kind, text in map(orjson.loads, io.BytesIO(output.stdout)):
         row = marks.setdefault(line, {})
-        row[kind] = f"{row[kind]} / {said}"[:MAX_COMMENT_LENGTH] if row.get(kind) else said
+        row[kind] = f"{row[kind]} / {text}"[:MAX_COMMENT_LENGTH] if row.get(kind) else text
     return marks
 
 

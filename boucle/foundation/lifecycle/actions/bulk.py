@@ -21,7 +21,7 @@ from boucle.foundation.situations.enums import Nature
 
 @dataclass(frozen=True)
 class Proposal:
-    """An unsaved contribution, which has its kind, territory, situation and origin, with what to save in it."""
+    """The input of `propose_many`. `contribution` is unsaved, and has its kind, territory, situation and origin set."""
 
     contribution: Contribution
     content: dict[str, Any]
@@ -31,10 +31,10 @@ class Proposal:
 
 @transaction.atomic
 def propose_many(*, proposals: Sequence[Proposal], publisher: rules.Principal) -> None:
-    """Save proposals made by the system. Raise NotAllowedError or IntegrityError, and save none, if one is refused."""
+    """Save proposals on behalf of the system. If one raises NotAllowedError or IntegrityError, none is saved."""
     themes: dict[str, Any] = {}
     for each in proposals:
-        _prepare(each, themes)
+        _set_contribution_fields(each, themes)
     routing.set_first_assignees([each.contribution for each in proposals if not each.is_published])
     histories = [_build_history(each, publisher) for each in proposals]
     contributions = [each.contribution for each in proposals]
@@ -49,8 +49,8 @@ def propose_many(*, proposals: Sequence[Proposal], publisher: rules.Principal) -
     record.enqueue_jobs(transition for history in histories for transition in history)
 
 
-def _prepare(proposal: Proposal, themes: dict[str, Any]) -> None:
-    """Set the contribution's fields. `themes` saves looking up each theme again."""
+def _set_contribution_fields(proposal: Proposal, themes: dict[str, Any]) -> None:
+    """Set the contribution's fields from the proposal. `themes` caches the themes by slug."""
     contribution, content = proposal.contribution, proposal.content
     situation = contribution.situation
     if situation is not None and situation.is_closed:

@@ -1,6 +1,6 @@
-"""Fiches that the site keeps in step with another record, such as a shelter.
+"""Create and update managed fiches, which mirror another record such as a shelter.
 
-They have no author, are never moderated or reviewed, and stay when a situation closes.
+A managed fiche has no author, is never moderated or reviewed, and is not archived when a situation closes.
 """
 
 from typing import Any
@@ -20,10 +20,10 @@ from boucle.foundation.territories.models import Territory
 @transaction.atomic
 def create_managed(*, kind: str, territory: Territory, content: dict[str, Any]) -> Contribution:
     key = f"{MANAGED_PREFIX}{ids.uuid7()}"
-    made = propose(
+    result = propose(
         kind=kind, territory=territory, content=content, by=rules.SYSTEM, origin=Origin.STAFF, source_key=key
     )
-    return decide.publish(contribution=made.contribution, by=rules.SYSTEM)
+    return decide.publish(contribution=result.contribution, by=rules.SYSTEM)
 
 
 @transaction.atomic

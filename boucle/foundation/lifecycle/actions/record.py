@@ -114,4 +114,5 @@ def apply_move(
 
 
 def check(contribution: Contribution, verb: Verb, by: rules.Principal) -> tuple[Move, Role]:
+    """Return the applicable move and the principal's role, or raise. See `rules.check_move`."""
     return rules.check_move(contribution, verb, by)

@@ -28,7 +28,7 @@ def set_first_assignee(contribution: Contribution) -> None:
 
 
 def set_first_assignees(contributions: Sequence[Contribution]) -> None:
-    """Do the same as `set_first_assignee` for new contributions, looking up each territory's moderators once."""
+    """Apply `set_first_assignee` to new contributions, looking up each territory's moderators only once."""
     by_territory = defaultdict(list)
     for each in contributions:
         if registry.get_kind(each.kind).is_moderated:

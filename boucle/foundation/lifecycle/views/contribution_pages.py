@@ -95,11 +95,11 @@ class ContributionPages(ABC):
         return self.render(request, "propose", context, status=status)
 
     def render_receipt(
-        self, request: HttpRequest, made: actions.ProposalResult, context: dict[str, Any]
+        self, request: HttpRequest, result: actions.ProposalResult, context: dict[str, Any]
     ) -> HttpResponseBase:
         """Render the receipt. It includes the private link only on the first submission of the form."""
-        path = self.build_private_path(made.secret) if made.secret else ""
-        contribution, link = made.contribution, request.build_absolute_uri(path) if path else ""
+        path = self.build_private_path(result.secret) if result.secret else ""
+        contribution, link = result.contribution, request.build_absolute_uri(path) if path else ""
         context = {
             **context,
             "row": contribution,

@@ -150,8 +150,8 @@ def _build_sms_text(email: OutgoingEmail) -> str:
     with translation.override(email.language):
         context = _build_template_context(email, "")
         subject, _body = engine.split_subject(render_to_string(f"messages/mail/{email.template}.txt", context))
-    # The SMS holds the whole message, because a phone without Internet cannot open the link. A neighbour's note can
-    # be long, so the SMS only says that there is one.
+    # Put the whole message in the SMS, because a phone without Internet cannot open the link. The exception is a
+    # neighbour's note, which can be long: only its subject line is sent.
     text = subject if context.get("event") == "note" else context.get("words") or subject
     return " ".join(str(part) for part in (text, context.get("phone"), context.get("private_url")) if part)
 

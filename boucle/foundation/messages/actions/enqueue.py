@@ -85,7 +85,7 @@ def cancel_unsent(*, prefix: str) -> int:
 
 
 def cancel_invitation_email(*, invitation: Invitation, **kwargs: Any) -> None:
-    """Delete the queued email that carries an invitation's link, once that link no longer works."""
+    """Delete the queued email that contains this invitation's link. Called when the invitation is closed."""
     queued = OutgoingEmail.objects.filter(template=Template.PRERENDERED, contact__email=invitation.email, sent_at=None)
     for email in queued:
         secrets = re.findall(r"/invitation/([^/\s]+)/", email.once.get("text", ""))
@@ -127,11 +127,11 @@ def build_contribution_context(contribution: Contribution) -> dict[str, Any]:
     }
 
 
-def _enqueue_to_author(
+def notify_author(
+    *,
     contribution: Contribution,
     template: Template,
     dedupe: str,
-    *,
     context: Mapping[str, Any] | None = None,
     once: Mapping[str, Any] | None = None,
 ) -> OutgoingEmail | None:
@@ -149,20 +149,12 @@ def _enqueue_to_author(
     )
 
 
-def notify_author(
-    *,
-    contribution: Contribution,
-    template: Template,
-    dedupe: str,
-    context: Mapping[str, Any] | None = None,
-    once: Mapping[str, Any] | None = None,
-) -> OutgoingEmail | None:
-    return _enqueue_to_author(contribution, template, dedupe, context=context, once=once)
-
-
 def send_receipt(*, contribution: Contribution, path: str) -> OutgoingEmail | None:
-    return _enqueue_to_author(
-        contribution, Template.RECEIPT, f"receipt:{contribution.uid}", once={"private_path": path}
+    return notify_author(
+        contribution=contribution,
+        template=Template.RECEIPT,
+        dedupe=f"receipt:{contribution.uid}",
+        once={"private_path": path},
     )
 
 
@@ -171,10 +163,10 @@ def send_review_request(*, contribution: Contribution, path: str, leaves_on: dat
 
     `path` is the confirmation link. `leaves_on` is the date on which the contribution is archived if unconfirmed.
     """
-    return _enqueue_to_author(
-        contribution,
-        Template.STILL_TRUE,
-        f"still-true:{contribution.uid}:{contribution.review_on}",
+    return notify_author(
+        contribution=contribution,
+        template=Template.STILL_TRUE,
+        dedupe=f"still-true:{contribution.uid}:{contribution.review_on}",
         context={"leaves_on": leaves_on.isoformat()},
         once={"private_path": path},
     )
@@ -194,7 +186,9 @@ def notify_decision(*, transition: Transition, template: Template) -> OutgoingEm
     context["is_correctable"] = registry.get_kind(contribution.kind).is_correctable
     if contribution.merged_into is not None:
         context["merged_path"] = build_contribution_context(contribution.merged_into)["path"]
-    return _enqueue_to_author(contribution, template, f"{template}:{transition.pk}", context=context)
+    return notify_author(
+        contribution=contribution, template=template, dedupe=f"{template}:{transition.pk}", context=context
+    )
 
 
 @transaction.atomic

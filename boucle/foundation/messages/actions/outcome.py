@@ -70,9 +70,9 @@ def mark_sent(email: OutgoingEmail) -> None:
 def handle_failure(email: OutgoingEmail, failure: DeliveryFailure) -> None:
     """Record a failed attempt and schedule a retry.
 
-    After a permanent error or two days of retries, stop trying but keep the content. Raise MailServerDownError if the
-    server accepts nothing. A timeout during the transfer counts as this email's fault if the server recently accepted
-    others.
+    After a permanent error or two days of retries, stop trying but keep the content. If the connection failed, postpone
+    the whole queue and raise MailServerDownError. A timeout affects only this email if the server recently accepted
+    other emails.
     """
     if (
         failure.error_type == ErrorType.CONNECTION

@@ -52,7 +52,11 @@ def notify_task_ended(*, task: Task, user: User | None, **kwargs: Any) -> None:
 
 
 def _needs_cancellation(task: Task, **to: Any) -> bool:
-    """Return False for somebody who received no email about an exercise. A real task may have been given by phone."""
+    """Return whether to tell this recipient that the task was dropped.
+
+    For a real task, always do, because it may have been assigned by phone. For an exercise, do so only if the recipient
+    has been emailed since the exercise began.
+    """
     if task.situation is None or task.situation.nature in PUBLIC_NATURES:
         return True
     return OutgoingEmail.objects.filter(sent_at__gte=task.situation.activated_at, **to).exists()

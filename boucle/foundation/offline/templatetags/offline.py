@@ -14,7 +14,8 @@ register = template.Library()
 def outbox(context: Context, is_anonymous: bool = False) -> str:
     """Render the status banner and its scripts, once per page.
 
-    Items wait for their author to be signed in, unless `is_anonymous` is set, as it must be for a request for help.
+    A member's queued forms are sent only while that member is signed in. With `is_anonymous`, forms are sent whoever is
+    signed in. Pages that take requests for help must set it.
     """
     page_state = context.render_context.dicts[0]
     if "outbox" in page_state:

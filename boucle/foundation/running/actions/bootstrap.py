@@ -15,7 +15,6 @@ from boucle.foundation.territories.models import Territory
 
 
 def has_tables() -> bool:
-    """Return whether the database has any tables."""
     return bool(connection.introspection.table_names())
 
 

@@ -1,7 +1,7 @@
 """Suspend irreversible tasks after a clock jump, until an operator confirms the date.
 
-The last trusted time is stored as a heartbeat. A day of downtime looks like a clock jump, so it must be confirmed too.
-If the clock is set back to the right time, the tasks resume without confirmation.
+The last trusted time is stored as a heartbeat. Downtime longer than MAX_CLOCK_JUMP looks like a clock jump, so it must
+be confirmed too. If the clock is set back to the right time, the tasks resume without confirmation.
 """
 
 from datetime import datetime, timedelta
@@ -13,7 +13,7 @@ from boucle.foundation.running.queries.health import CLOCK_HEARTBEAT, MAX_CLOCK_
 CHECKPOINT_INTERVAL = timedelta(hours=1)
 
 
-def verify_clock(last: datetime | None) -> bool:
+def update_trusted_time(last: datetime | None) -> bool:
     """Return whether the clock is close to `last`, the last trusted time. If so, update the trusted time."""
     now = clock.now()
     if last is None:

@@ -21,7 +21,8 @@ MIN_SLEEP_SECONDS = 0.5  # for work that is due but claimed by another worker
 # A task that runs more often than this is a poll: it only checks for requests. Each worker schedules polls in
 # memory, because recording each one in the database would cost more than the poll itself.
 POLL_THRESHOLD_SECONDS = 30
-INTERACTIVE_SECONDS = 5  # a user is waiting on a page for the result of a poll this frequent
+# Polls that run at least this often do work that a user is waiting for, so the worker wakes up on time for them.
+INTERACTIVE_SECONDS = 5
 RETRY_DELAY_SECONDS = 600
 
 not_before: dict[str, float] = {}  # poll name → next allowed run, in monotonic time
@@ -42,7 +43,7 @@ def run_main_cycle() -> int:
 def _run_due_tasks(tasks: Iterable[registry.PeriodicTask]) -> int:
     """Run the due tasks and return how many did work. Irreversible tasks are skipped after a clock jump."""
     heartbeats = dict(Heartbeat.objects.values_list("name", "at"))
-    is_clock_trusted = clock_guard.verify_clock(heartbeats.get(health.CLOCK_HEARTBEAT))
+    is_clock_trusted = clock_guard.update_trusted_time(heartbeats.get(health.CLOCK_HEARTBEAT))
     _claim_run(WORKER_HEARTBEAT, HEARTBEAT_INTERVAL, heartbeats.get(WORKER_HEARTBEAT))
     done = 0
     for periodic in list(tasks):

@@ -11,30 +11,30 @@ from boucle.foundation.running.queries import health, servers
 from boucle.foundation.territories.basemap import sharing
 
 POLL_SECONDS = 20
-FORGET_AFTER = timedelta(days=1)
+HEARTBEAT_RETENTION = timedelta(days=1)
 
 
-def join_site() -> None:
-    """Announce this server. Raise CommandError if its key would break the others' sessions, forms and links."""
+def register_server() -> None:
+    """Record this server's heartbeat on PostgreSQL. Raise CommandError if a running server has another secret key."""
     if connection.vendor != "postgresql":
         return
     finding = servers.diagnose_shared_key()
     if finding.level != "ok":
         raise CommandError(f"{finding.what}. {finding.mend}")
     Heartbeat.objects.filter(name__startswith=servers.get_own_prefix()).delete()
-    Heartbeat.objects.filter(name__startswith=servers.PREFIX, at__lt=clock.now() - FORGET_AFTER).delete()
-    _beat()
+    Heartbeat.objects.filter(name__startswith=servers.PREFIX, at__lt=clock.now() - HEARTBEAT_RETENTION).delete()
+    _save_heartbeat()
 
 
-def stay_in_step() -> bool:
+def sync_with_other_servers() -> bool:
     """Renew this server's heartbeat and fetch a newer basemap; return whether one was fetched."""
     if connection.vendor != "postgresql":
         return False
-    _beat()
+    _save_heartbeat()
     return sharing.synchronize()
 
 
-def _beat() -> None:
+def _save_heartbeat() -> None:
     now = clock.now()
     row, _is_new = Heartbeat.objects.get_or_create(name=servers.get_heartbeat_name(), defaults={"at": now})
     if abs(now - row.at) > health.WORKER_TIMEOUT / 3:

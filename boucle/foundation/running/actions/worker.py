@@ -24,8 +24,8 @@ GRACE_SECONDS = 8.0  # container engines kill a process after ten seconds
 
 
 class WorkerThread:
-    def __init__(self, name: str, do: Callable[[], object], pause: Callable[[], float], is_stopping: threading.Event):
-        self.do, self.pause, self.is_stopping = do, pause, is_stopping
+    def __init__(self, name: str, work: Callable[[], object], pause: Callable[[], float], is_stopping: threading.Event):
+        self.work, self.pause, self.is_stopping = work, pause, is_stopping
         self.is_woken = threading.Event()
         self.thread = threading.Thread(target=self.run, name=name, daemon=True)
 
@@ -36,7 +36,7 @@ class WorkerThread:
             try:
                 version = wakeup.get_data_version()
                 stored_settings.refresh()
-                if not self.do():
+                if not self.work():
                     self.sleep_until_change(self.pause(), version)
                 failures = 0
             except Exception as error:
@@ -59,10 +59,10 @@ class Worker:
     def __init__(self, parent: int | None = None) -> None:
         self.parent = parent
         self.is_stopping = threading.Event()
-        self.lines = [WorkerThread("turns", scheduler.run_main_cycle, scheduler.compute_sleep, self.is_stopping)]
+        self.threads = [WorkerThread("turns", scheduler.run_main_cycle, scheduler.compute_sleep, self.is_stopping)]
         for periodic in registry.PERIODIC_TASKS.values():
             for number in range(periodic.threads):
-                self.lines.append(self.build_task_thread(periodic, f"{periodic.name} {number + 1}"))
+                self.threads.append(self.build_task_thread(periodic, f"{periodic.name} {number + 1}"))
 
     def build_task_thread(self, periodic: registry.PeriodicTask, name: str) -> WorkerThread:
         def pause() -> float:
@@ -73,7 +73,7 @@ class Worker:
     def run(self) -> bool:
         """Run the threads until the worker stops; return whether they all finished within the grace period."""
         listener = self.recover_and_listen()
-        for worker_thread in self.lines:
+        for worker_thread in self.threads:
             worker_thread.thread.start()
         while not self.is_stopping.is_set() and (self.parent is None or os.getppid() == self.parent):
             listener = self.wait_for_commit(listener)
@@ -82,9 +82,9 @@ class Worker:
         self.is_stopping.set()
         self.wake()
         deadline = time.monotonic() + GRACE_SECONDS
-        for worker_thread in self.lines:
+        for worker_thread in self.threads:
             worker_thread.thread.join(max(0.0, deadline - time.monotonic()))
-        return not any(worker_thread.thread.is_alive() for worker_thread in self.lines)
+        return not any(worker_thread.thread.is_alive() for worker_thread in self.threads)
 
     def recover_and_listen(self) -> wakeup.CommitListener | None:
         """Release a killed worker's claims and return a commit listener; None if the database is down."""
@@ -110,5 +110,5 @@ class Worker:
             return None
 
     def wake(self) -> None:
-        for worker_thread in self.lines:
+        for worker_thread in self.threads:
             worker_thread.is_woken.set()

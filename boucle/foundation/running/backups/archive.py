@@ -53,7 +53,7 @@ def format_file_size(path: Path) -> str:
 
 @contextmanager
 def temporary_folder(parent: Path) -> Iterator[Path]:
-    """Yield a private folder, locked while in use, after deleting those that a killed process left."""
+    """Yield a private temporary folder, locked while in use. First delete any folders left by a killed process."""
     delete_abandoned_folders(parent)
     with tempfile.TemporaryDirectory(prefix=TEMP_PREFIX, dir=parent) as name, _lock_folder(Path(name)):
         yield Path(name)

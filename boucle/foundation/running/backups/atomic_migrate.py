@@ -10,7 +10,10 @@ LOCK_TIMEOUT = "60s"  # a running server may still use a table
 
 
 class Migrate(migrate.Command):
-    """Django's `migrate`, checking foreign keys after each step. PostgreSQL cannot alter tables with pending checks."""
+    """Django's `migrate` command, which here checks foreign keys after each migration.
+
+    PostgreSQL cannot alter a table while it has deferred foreign key checks.
+    """
 
     def migration_progress_callback(self, action: str, migration: Any = None, fake: bool = False) -> None:
         super().migration_progress_callback(action, migration, fake)

@@ -127,6 +127,7 @@ def _reset_after_restore(made_at: datetime) -> None:
     ContentType.objects.clear_cache()
     now = clock.now()
     Heartbeat.objects.exclude(name="worker").exclude(name__startswith=servers.PREFIX).update(at=now)
-    StoredSetting.objects.filter(name=stored_settings.MAINTENANCE).delete()  # on while an upgrade makes its backup
+    # A backup made during an upgrade contains the maintenance flag.
+    StoredSetting.objects.filter(name=stored_settings.MAINTENANCE).delete()
     seconds = max(0, int((now - made_at).total_seconds()))
     Territory.objects.update(revision=F("revision") + seconds + 1)

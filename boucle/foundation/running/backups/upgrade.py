@@ -49,7 +49,7 @@ def _maintenance_mode() -> Iterator[None]:
     flag_file = Path(str(settings.BOUCLE["MAINTENANCE"]))
     was_closed = flag_file.exists()
     flag_file.touch()
-    # Other machines see only the database. An older release has no table for the flag.
+    # Also store the flag in the database, for the other servers. Older releases lack the StoredSetting table.
     is_shared = connection.vendor == "postgresql" and StoredSetting._meta.db_table in tables.list_content_tables()
     try:
         if is_shared:

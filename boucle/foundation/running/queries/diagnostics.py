@@ -246,14 +246,14 @@ def diagnose_backups() -> Finding:
 
 
 def _diagnose_basemap() -> Finding:
-    ground = get_tile_config()
+    tile_config = get_tile_config()
     if settings.BOUCLE["MAP"] and not settings.BOUCLE["TILES_URL"]:
         return Finding(
             "problem",
             _("BOUCLE_MAP is “%(value)s”, which names no map") % {"value": settings.BOUCLE["MAP"]},
             _("Set BOUCLE_MAP to ign, to osm, or to an address with {z}, {x} and {y}."),
         )
-    if ground["tiles"]:
+    if tile_config["tiles"]:
         return Finding("ok", _("Maps show streets"))
     return Finding(
         "advice",

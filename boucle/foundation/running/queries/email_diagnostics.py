@@ -33,11 +33,11 @@ def diagnose_mail() -> Finding:
     findings: list[Finding] = []
     language = get_language()
 
-    def ask() -> None:
+    def probe() -> None:
         with override(language):
             findings.append(_probe_mail_server())
 
-    thread = Thread(target=ask, daemon=True)
+    thread = Thread(target=probe, daemon=True)
     thread.start()
     thread.join(MAIL_TIMEOUT_SECONDS)
     where = {"where": f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"}
@@ -50,7 +50,7 @@ def _probe_mail_server() -> Finding:
         with mail_server.smtp_session(timeout=MAIL_TIMEOUT_SECONDS) as server:
             mail_server.check_sender(server)
     except mail_server.MailServerError as error:
-        return Finding("problem", error.what, error.mend)
+        return Finding("problem", error.what, error.remedy)
     return Finding("ok", _("The mail server answers"))
 
 

@@ -15,14 +15,14 @@ from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.running.queries import os_errors, stored_settings
 
-QUEUE_BACKEND = "boucle.foundation.messages.backends.Waiting"
+QUEUE_BACKEND = "boucle.foundation.messages.backends.QueueBackend"
 SUBMISSION_PORTS = "465, 587"
 
 
 class MailServerError(Exception):
     def __init__(self, what: str, remedy: str) -> None:
         super().__init__(what)
-        self.what, self.mend = what, remedy
+        self.what, self.remedy = what, remedy
 
 
 @contextmanager
@@ -135,7 +135,7 @@ def _format_reply(code: int, reply: bytes | str) -> str:
     return f"{code} {' '.join(text.split())}"
 
 
-def is_missing() -> bool:
+def is_unconfigured() -> bool:
     """Return whether the mail server is still the default one, and has never accepted an email."""
     if settings.WAITING_MAIL != QUEUE_BACKEND or settings.EMAIL_HOST != "localhost":
         return False

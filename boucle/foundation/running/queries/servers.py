@@ -1,4 +1,7 @@
-"""The servers that share a PostgreSQL database. Each one's heartbeat names a fingerprint of its secret key."""
+"""Identify the servers that share a PostgreSQL database, and check that they have the same secret key.
+
+Each server has a Heartbeat row whose name ends with a fingerprint of its key.
+"""
 
 import hashlib
 import socket
@@ -32,10 +35,10 @@ def _get_key_fingerprint() -> str:
 def diagnose_shared_key() -> Finding:
     alive = Heartbeat.objects.filter(name__startswith=PREFIX, at__gte=clock.now() - health.WORKER_TIMEOUT)
     names = list(alive.exclude(name__startswith=get_own_prefix()).values_list("name", flat=True))
-    if strangers := [name.split()[1] for name in names if not name.endswith(_get_key_fingerprint())]:
+    if mismatched := [name.split()[1] for name in names if not name.endswith(_get_key_fingerprint())]:
         return Finding(
             "problem",
-            _("Another server of this site has another secret key: %(names)s") % {"names": ", ".join(strangers)},
+            _("Another server of this site has another secret key: %(names)s") % {"names": ", ".join(mismatched)},
             _(
                 "Copy its file secret_key to this server, or set the same BOUCLE_SECRET_KEY on both. To change the key,"
                 " stop every server and wait three minutes."

@@ -1,4 +1,4 @@
-"""Overlay the settings saved in the browser on Django's, in each process. The environment always wins.
+"""Override Django's settings with those saved in the browser, in each process. Environment variables take priority.
 
 See docs/adr/server.md for why Django's settings are changed at run time.
 """
@@ -19,18 +19,18 @@ from boucle.foundation.running.models import StoredSetting
 RECHECK_SECONDS = 1.0
 ORIGIN, HOSTS, PROXY = "BOUCLE_ORIGIN", "BOUCLE_HOSTS", "BOUCLE_BEHIND_PROXY"
 SMTP_PORT, SMTP_TLS = "BOUCLE_SMTP_PORT", "BOUCLE_SMTP_TLS"
-LISTEN_ORIGIN = "listen_origin"  # where `boucle serve` listens, which is the origin until one is set
+LISTEN_ORIGIN = "listen_origin"  # the URL on which `boucle serve` listens; the default for ORIGIN
 LOGO = "logo"
 MAINTENANCE = "maintenance"  # its value says who turned it on
 
-# Variable: the attributes of Django's settings that take its text.
+# Environment variable → the Django settings that it sets.
 ATTRIBUTES = {
     "BOUCLE_SMTP_HOST": ("EMAIL_HOST",),
     "BOUCLE_SMTP_USER": ("EMAIL_HOST_USER",),
     "BOUCLE_SMTP_PASSWORD": ("EMAIL_HOST_PASSWORD",),
     "BOUCLE_MAIL_FROM": ("DEFAULT_FROM_EMAIL", "SERVER_EMAIL"),
 }
-# Variable: its key in `settings.BOUCLE`.
+# Environment variable → its key in `settings.BOUCLE`.
 KEYS = {
     LOGO: "LOGO",
     MAINTENANCE: "IN_MAINTENANCE",
@@ -44,7 +44,8 @@ KEYS = {
         )
     },
 }
-# Secret: the settings that say where it is sent. Changing one of them must never reveal the secret.
+# Secret → the settings that name the server it is sent to. If the environment sets the secret, those settings are
+# locked too. Otherwise an administrator could send the secret to another server.
 DESTINATIONS = {
     "BOUCLE_SMTP_PASSWORD": ("BOUCLE_SMTP_HOST", SMTP_PORT, SMTP_TLS),
     "BOUCLE_SMS_KEY": ("BOUCLE_SMS", "BOUCLE_SMS_BACKEND"),
@@ -53,11 +54,14 @@ DESTINATIONS = {
 
 _lock = threading.Lock()
 _applied: dict[str, str] = {}
-_originals: dict[str, Any] = {}  # of the Django settings that are overlaid now
+_originals: dict[str, Any] = {}  # the original values of the overridden Django settings
 
 
 def is_locked(name: str) -> bool:
-    """Return whether the environment or `boucle.env` sets this setting, or a secret that it would redirect."""
+    """Return whether a setting cannot be changed in the browser.
+
+    It is locked if the environment or `boucle.env` sets it, or sets a secret that depends on it (see DESTINATIONS).
+    """
     names = [name, *(secret for secret, destinations in DESTINATIONS.items() if name in destinations)]
     return any(os.environ.get(each, "").strip() for each in names)
 

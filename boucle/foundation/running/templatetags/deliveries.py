@@ -1,4 +1,4 @@
-"""Template tags that show email delivery status. `accounts` and `tasks` use them without importing `messages`."""
+"""Template tags for email and SMS delivery status. `accounts` and `tasks` use them without importing `messages`."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -23,9 +23,12 @@ register = template.Library()
 
 @register.inclusion_tag("running/mail_outage.html")
 def mail_outage(otherwise: str = "") -> dict[str, object]:
-    """Show a warning if emails are delayed or no mail server is set up, and else the notice `otherwise`."""
+    """Show a warning if emails are delayed or no mail server is set up. Show the text `otherwise` if all is well."""
     stuck = Q(trouble=ErrorType.CONNECTION, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
-    return {"is_down": OutgoingEmail.objects.filter(stuck).exists() or mail_server.is_missing(), "otherwise": otherwise}
+    return {
+        "is_down": OutgoingEmail.objects.filter(stuck).exists() or mail_server.is_unconfigured(),
+        "otherwise": otherwise,
+    }
 
 
 @register.inclusion_tag("running/sms_outage.html")
@@ -38,14 +41,17 @@ def sms_outage() -> dict[str, object]:
 def invitation_deliveries(
     invitations: Iterable[Invitation], user: User
 ) -> list[tuple[Invitation, OutgoingEmail | None, str]]:
-    """List each invitation with its email and, if that email cannot leave, a link that the inviter can pass on."""
+    """Return `(invitation, email, link)` tuples.
+
+    `link` is a fallback link to pass on by hand. It is given only if the email failed and `user` is the inviter.
+    """
     addresses = [invitation.email for invitation in invitations]
     queued = list(
         OutgoingEmail.objects.filter(template=Template.PRERENDERED, contact__email__in=addresses).select_related(
             "contact"
         )
     )
-    rows, lacks_server = [], mail_server.is_missing()
+    rows, lacks_server = [], mail_server.is_unconfigured()
     for invitation in invitations:
         email = _find_invitation_email(invitation, queued)
         has_failed = lacks_server or email is None or email.delivery_state == DeliveryState.FAILED
@@ -69,8 +75,9 @@ def _find_invitation_email(invitation: Invitation, queued: list[OutgoingEmail]) 
 
 @register.inclusion_tag("running/task_deliveries.html")
 def task_deliveries(task: Task, reader: User) -> dict[str, Any]:
+    """Show the latest email to each of the task's assignees, and log that `reader` saw their contact details."""
     about = Q(dedupe__startswith=f"given:{task.uid}:")
-    # The activation's email lists the plan's tasks, but not those given later.
+    # A task that comes from a plan is announced in the plan's activation email, so include that email.
     if task.origin_id and (activation := getattr(task.situation, "activation", None)):
         about |= Q(dedupe__startswith=f"activated:{activation.pk}:contact:")
     holders = Q(contact__in=task.entrusted.values("contact")) | Q(user__in=[task.owner_id])

@@ -126,7 +126,10 @@ def postpone_end_review(*, situation: Situation, day: date) -> Situation:
 
 @transaction.atomic
 def mark_reminded(*, situation: Situation) -> bool:
-    """Record that the end review reminder was sent. Return False if it was already sent or the situation is closed."""
+    """Record that coordinators were reminded of `end_review_on`.
+
+    Return False if this was already recorded, or if the situation is closed.
+    """
     locked = lock_situation(situation)
     if locked.is_closed or locked.reminded_for == locked.end_review_on:
         return False

@@ -1,4 +1,4 @@
-"""Set the territory and situation that the page layout shows."""
+"""View helpers for the page layout: its territory and situation, its tabs and its base template."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -56,6 +56,7 @@ def set_page_context(request: HttpRequest, place: Territory | None, situation: S
 
 
 def set_nearest_page_context(request: HttpRequest, place: Territory) -> Territory:
+    """Set the page's territory to the nearest open territory that contains `place`, and return that territory."""
     nearest = territories_queries.find_nearest_open(place)
     set_page_context(request, nearest, queries.get_current_situation(nearest))
     cast(PageRequest, request).home = nearest if nearest.is_open else None
@@ -63,6 +64,7 @@ def set_nearest_page_context(request: HttpRequest, place: Territory) -> Territor
 
 
 def enter_territory(request: HttpRequest, slug: str) -> Territory:
+    """Return the open territory with this slug, or raise Http404. Also set it as the page's territory."""
     return set_nearest_page_context(request, get_open_territory_or_404(slug))
 
 

@@ -13,7 +13,8 @@ from boucle.foundation.sms.backends.base import GatewayError
 from boucle.foundation.sms.enums import FINAL_ERRORS, ErrorType, Priority, Status
 from boucle.foundation.sms.models import GatewayState, OutgoingSms
 
-CLAIM_DURATION = timedelta(seconds=60)  # outlasts a request; after it, a killed worker's messages are due again
+# Longer than a gateway request. If a worker is killed, its messages become due again after this delay.
+CLAIM_DURATION = timedelta(seconds=60)
 PAUSE_SECONDS = {ErrorType.RATE: 2, ErrorType.UNAVAILABLE: 5, ErrorType.CONFIGURATION: 30, ErrorType.CREDIT: 30}
 MAX_PAUSE_SECONDS = 300
 MAX_RETRY_SECONDS, MAX_CALL_OUT_RETRY_SECONDS = 120, 7

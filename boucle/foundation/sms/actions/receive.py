@@ -1,4 +1,4 @@
-"""Store delivery receipts and incoming SMS, and pass each message to whoever must read it."""
+"""Store delivery receipts and incoming SMS, handle STOP and START, and pass other messages to signal receivers."""
 
 import logging
 import re
@@ -95,9 +95,9 @@ def poll_incoming() -> None:
 
 
 def dispatch_incoming() -> int:
-    """Pass incoming messages to the receivers.
+    """Pass the due incoming messages to the signal receivers, and return how many were due.
 
-    A message that none accepts, or whose receiver fails, is retried later.
+    A message is retried later if no receiver accepts it, or if a receiver raises an exception.
     """
     due = list(IncomingSms.objects.filter(next_at__lte=clock.now()).values_list("pk", flat=True)[:50])
     for pk in due:

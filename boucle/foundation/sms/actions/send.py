@@ -1,6 +1,6 @@
 """Send queued SMS at the gateway's rate, several requests at a time.
 
-Delivery is at least once: a message whose answer was lost, or whose worker was killed, is sent again.
+Delivery is at least once. A message is sent again if the gateway's response is lost or the worker is killed.
 """
 
 import logging
@@ -22,7 +22,7 @@ from boucle.foundation.territories.models import Territory
 logger = logging.getLogger(__name__)
 RUN_SECONDS = 5.0  # then the worker checks whether it must stop
 TICK_SECONDS = 0.05  # database writes are grouped by tick
-BURST_SECONDS = 0.15  # how much unused rate is caught up
+BURST_SECONDS = 0.15  # the rate limiter saves up at most this many seconds of unused capacity
 
 
 class RateLimiter:
@@ -42,7 +42,7 @@ limiter = RateLimiter()
 
 
 def send_due() -> int:
-    """Send for a few seconds, or until nothing is due; returns the number of attempts."""
+    """Send due messages for at most RUN_SECONDS, and return the number of attempts."""
     if not outcome.can_send_now():
         return 0
     try:
@@ -61,7 +61,8 @@ def send_due() -> int:
 def _run_pipeline(backend: Backend, pool: ThreadPoolExecutor, rate: float) -> int:
     """Send due messages, and return the number of attempts.
 
-    Only as many messages are claimed as can be sent immediately, so that a new call-out never waits behind a backlog.
+    Only as many messages are claimed as can be sent immediately, so that a new urgent message never waits for a
+    backlog.
     """
     deadline, count = time.monotonic() + RUN_SECONDS, 0
     in_flight: set[Future[outcome.Outcome]] = set()

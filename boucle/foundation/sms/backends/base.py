@@ -1,4 +1,4 @@
-"""What an SMS backend implements, and its HTTP client."""
+"""The base class of SMS backends, with its HTTP client, errors and data classes."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Iterator, Mapping
@@ -43,7 +43,7 @@ class Config:
 
 @dataclass(frozen=True)
 class Receipt:
-    """A final delivery report. It names the message by the gateway's id, or by ours."""
+    """A final delivery report. It identifies the message by `gateway_id`, or by `message_id` (an OutgoingSms id)."""
 
     is_delivered: bool
     gateway_id: str = ""

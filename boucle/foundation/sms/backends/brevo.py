@@ -50,7 +50,7 @@ class BrevoBackend(Backend):
         status, gateway_id = event["msg_status"], str(event.get("messageId", ""))
         if status in ("replied", "unsubscribed", "unsubscribe"):
             text = str(event["reply"]) if status == "replied" else "STOP"
-            # Several replies may share the id of the message that they answer.
+            # Several replies may have the same `messageId`, so build a key that is unique to this reply.
             key = hashlib.sha256(f"{gateway_id} {event.get('ts_event')} {text}".encode()).hexdigest()
             return [Incoming(f"+{str(event['to']).removeprefix('+')}", text, key)]
         if status == "delivered" or status in FAILED_STATUSES:

@@ -52,5 +52,6 @@ class KannelBackend(Backend):
             return [] if is_delivered is None else [Receipt(is_delivered, message_id=int(request.GET["message"]))]
         is_ucs2 = request.headers.get("X-Kannel-Coding") == "2"
         text = request.body.decode("utf-16-be" if is_ucs2 else "utf-8", errors="replace")
-        # Kannel omits the sender without `send-sender = true`. The message may be a call for help all the same.
+        # Kannel omits the sender unless `send-sender = true`. Accept the message anyway, because it may be a call for
+        # help.
         return [Incoming(request.headers.get("X-Kannel-From", ""), text, request.GET.get("id", ""))]

@@ -32,7 +32,7 @@ class OvhBackend(Backend):
         body = {
             "message": message.text,
             "receivers": [message.number],
-            "noStopClause": True,  # with the clause it is advertising, which is held back at night
+            "noStopClause": True,  # an SMS with a STOP clause counts as advertising, and is delayed at night
             "coding": "8bit" if sms.measure_message(message.text).non_gsm else "7bit",
             **({"sender": self.config.sender} if self.config.sender else {"senderForResponse": True}),
         }
@@ -65,7 +65,7 @@ class OvhBackend(Backend):
 
     @cached_property
     def _clock_offset(self) -> int:
-        """Return the offset of OVHcloud's clock, against which it checks the timestamps of our signatures."""
+        """The seconds by which OVHcloud's clock is ahead of ours. Signatures must use OVHcloud's time."""
         content = self.request("GET", f"{self.url.rstrip('/')}/auth/time").strip()
         if not content.isdigit():
             raise GatewayError(ErrorType.CONFIGURATION, "not JSON")

@@ -32,7 +32,7 @@ class Badge:
 
 
 @register.simple_tag
-def standing(task: Task, now: datetime | None = None) -> Badge:
+def status_badge(task: Task, now: datetime | None = None) -> Badge:
     as_of = now or clock.now()
     if task.is_refused:
         return Badge("rejected", _("could not be done, to be reassigned"))
@@ -50,7 +50,7 @@ def standing(task: Task, now: datetime | None = None) -> Badge:
 
 
 @register.simple_tag
-def step_words(step: Step) -> str:
+def step_label(step: Step) -> str:
     if step.target == TaskStatus.TO_DO and step.note and step.by_id is None:
         return _("Returned by its team")
     if step.number == 1 or step.source == step.target:
@@ -69,7 +69,7 @@ def step_words(step: Step) -> str:
 
 
 @register.filter
-def is_at_once(task: Task) -> bool:
+def is_immediate(task: Task) -> bool:
     return engine.is_immediate(task)
 
 
@@ -79,5 +79,5 @@ def is_today(value: datetime | None) -> bool:
 
 
 @register.filter
-def is_trial(task: Task) -> bool:
+def is_exercise(task: Task) -> bool:
     return task.situation is not None and task.situation.nature not in PUBLIC_NATURES

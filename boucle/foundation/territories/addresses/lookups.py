@@ -126,7 +126,7 @@ def _fetch_streets(ids: Collection[int]) -> list[StreetRow]:
 
 
 def select_known_words(words: Collection[str]) -> set[str]:
-    """Return those of the words that occur in a street name."""
+    """Return the subset of `words` that occur in a street name."""
     if not words:
         return set()
     query = f"SELECT word FROM territories_streetword WHERE word IN ({_build_placeholders(words)})"

@@ -33,7 +33,7 @@ def _list_splits(word: str) -> list[tuple[str, str]]:
 
 
 def _list_edits(words: list[str], known: Collection[str]) -> Iterator[tuple[float, list[str]]]:
-    """Yield each single correction with a rank, which is higher when more of its result is known."""
+    """Yield `(rank, words)` for each possible single correction. A higher rank means a likelier correction."""
     for index, word in enumerate(words):
         before, after = words[:index], words[index + 1 :]
         if after and word.isalpha() and word + after[0] in known:
@@ -48,16 +48,16 @@ def _list_edits(words: list[str], known: Collection[str]) -> Iterator[tuple[floa
 
 
 def _convert_numbers(words: Sequence[str]) -> list[str]:
-    """Write in digits the numbers of several words, such as `quatre vingt dix huit`."""
+    """Convert numbers written in words to digits: `quatre vingt dix huit` becomes `98`."""
     joined = [word for index, word in enumerate(words) if word != "et" or words[index - 1] not in NUMBER_WORDS]
     converted = []
     for is_number, group in groupby(joined, key=NUMBER_WORDS.__contains__):
         run = list(group)
-        converted += [str(_add_up(run))] if is_number else run
+        converted += [str(_parse_number_words(run))] if is_number else run
     return converted
 
 
-def _add_up(words: Sequence[str]) -> int:
+def _parse_number_words(words: Sequence[str]) -> int:
     total = last = 0
     for value in map(NUMBER_WORDS.__getitem__, words):
         is_multiplier = 0 < last < 20 and (value >= 100 or (value, last) == (20, 4))

@@ -58,7 +58,7 @@ def read_extract(path: Path, area: tiles.Box | None, on_progress: ProgressCallba
 
 class ShapeBuffer:
     def __init__(self, on_flush: Callable[[Any, list[int], list[int]], None]) -> None:
-        self.take = on_flush
+        self.on_flush = on_flush
         self.shapes: list[str] = []
         self.kinds: list[int] = []
         self.names: list[int] = []
@@ -75,7 +75,7 @@ class ShapeBuffer:
 
     def flush(self) -> None:
         if self.shapes:
-            self.take(shapely.from_wkb(self.shapes), self.kinds, self.names)
+            self.on_flush(shapely.from_wkb(self.shapes), self.kinds, self.names)
             self.shapes, self.kinds, self.names = [], [], []
 
 

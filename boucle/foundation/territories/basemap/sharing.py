@@ -1,7 +1,7 @@
-"""Pass the basemap file from one server to the others through PostgreSQL.
+"""Share the basemap file between servers through PostgreSQL.
 
-It is a large object whose comment holds its version. Unlike a table, that stays out of backups, which have the file.
-An empty object means that the basemap was removed.
+The file is stored as a large object, whose comment holds the version. A table is not used, because backups would then
+contain the basemap twice. The version REMOVED means that the basemap was deleted.
 """
 
 import os
@@ -17,7 +17,7 @@ LOCK = 0x626173656D6170  # "basemap", as the key of an advisory lock
 
 
 def publish() -> None:
-    """Make this server's basemap, or its absence, that of the whole site."""
+    """Upload this server's basemap to PostgreSQL. If this server has none, mark the shared basemap as removed."""
     if connection.vendor != "postgresql":
         return
     with transaction.atomic(), connection.cursor() as cursor:
@@ -34,7 +34,10 @@ def publish() -> None:
 
 
 def synchronize() -> bool:
-    """Fetch the site's basemap if it differs, or publish this server's if the site has none. Return whether it did."""
+    """Download the shared basemap if it differs from this server's. Publish this server's if none is shared.
+
+    Return whether anything changed.
+    """
     if connection.vendor != "postgresql":
         return False
     shared, local = _find_shared(), _read_local_version()

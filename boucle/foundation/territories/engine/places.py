@@ -12,7 +12,7 @@ class Place:
     slug: str = ""  # preferred; derived from the name if empty
     within: tuple[str, ...] = ()  # ancestors' codes, parent first
     population: int | None = None
-    lat: float | None = None  # WGS 84, of the population centre (town hall)
+    lat: float | None = None  # WGS 84, of the centre
     lon: float | None = None
     radius: float | None = None  # metres, of the circle of equal area
     postal_codes: tuple[str, ...] = ()

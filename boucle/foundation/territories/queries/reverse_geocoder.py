@@ -20,8 +20,8 @@ REACH_FACTOR = 2  # communes are seldom round, and their centre is seldom in the
 CELLS_PER_DEGREE = 10
 
 
-class Surroundings(NamedTuple):
-    """The communes that a point of one grid cell may belong to. Borders are large, so only their boxes are held."""
+class NearbyCommunes(NamedTuple):
+    """The communes near one grid cell. Only the bounding boxes of their borders are kept, to save memory."""
 
     boxes: list[tuple[int, float, float, float, float]]  # id, south, west, north, east
     centres: list[tuple[int, float, float, int | None]]  # id, latitude, longitude, radius
@@ -30,17 +30,20 @@ class Surroundings(NamedTuple):
 def find_commune_at(lat: float, lon: float, *, inside: Territory | None = None) -> Territory | None:
     """Find the commune whose border contains the point. Failing that, find the nearest commune centre within 15 km."""
     cell = _get_cell(lat, lon)
-    near = _load_surroundings(None, *cell) if inside is None else _get_surroundings(inside, True, *cell)
+    near = _load_nearby_communes(None, *cell) if inside is None else _get_nearby_communes(inside, True, *cell)
     found = _find_by_border(near, lat, lon) or _find_by_centre(near, lat, lon)
     return get_by_unique_field(Territory, "id", found) if found else None
 
 
 def contains_point(territory: Territory, lat: float, lon: float) -> bool:
-    """Return whether the point may be in the territory. Where borders are unknown, it gets the benefit of the doubt."""
+    """Return whether the point may be in the territory.
+
+    Without borders, a point near a commune's centre is accepted.
+    """
     drawn = get_by_unique_field(Outline, "territory", territory.pk)
     if drawn is not None:
         return outlines.distance_to_border(drawn.geometry, lat, lon) <= BORDER_TOLERANCE_METRES
-    near = _get_surroundings(territory, False, *_get_cell(lat, lon))
+    near = _get_nearby_communes(territory, False, *_get_cell(lat, lon))
 
     def is_inside(commune: int | None) -> bool:
         return commune is not None and (commune == territory.pk or hierarchy.is_within(commune, territory.pk))
@@ -65,11 +68,11 @@ def _get_cell(lat: float, lon: float) -> tuple[int, int]:
 
 
 @cache_by_revision
-def _get_surroundings(territory: Territory, is_limit: bool, row: int, column: int) -> Surroundings:
-    return _load_surroundings(territory if is_limit else None, row, column)
+def _get_nearby_communes(territory: Territory, is_inside_only: bool, row: int, column: int) -> NearbyCommunes:
+    return _load_nearby_communes(territory if is_inside_only else None, row, column)
 
 
-def _load_surroundings(inside: Territory | None, row: int, column: int) -> Surroundings:
+def _load_nearby_communes(inside: Territory | None, row: int, column: int) -> NearbyCommunes:
     south, west, north, east = (each / CELLS_PER_DEGREE for each in (row, column, row + 1, column + 1))
     corners = [tiles.box_around(lat, lon, MAX_CENTRE_METRES) for lat in (south, north) for lon in (west, east)]
     borders = Outline.objects.filter(
@@ -83,13 +86,13 @@ def _load_surroundings(inside: Territory | None, row: int, column: int) -> Surro
     if inside is not None:
         borders, communes = borders.filter(territory__outward__outside=inside), communes.filter(outward__outside=inside)
     centres = communes.order_by("code").values_list("pk", "lat", "lon", "radius")
-    return Surroundings(
+    return NearbyCommunes(
         list(borders.order_by("territory__code").values_list("territory", "south", "west", "north", "east")),
         list(centres),  # type: ignore[arg-type]  # the range filter leaves no null coordinates
     )
 
 
-def _find_by_border(near: Surroundings, lat: float, lon: float) -> int | None:
+def _find_by_border(near: NearbyCommunes, lat: float, lon: float) -> int | None:
     for commune, south, west, north, east in near.boxes:
         if south <= lat <= north and west <= lon <= east:
             border = get_by_unique_field(Outline, "territory", commune)
@@ -98,7 +101,7 @@ def _find_by_border(near: Surroundings, lat: float, lon: float) -> int | None:
     return None
 
 
-def _find_by_centre(near: Surroundings, lat: float, lon: float) -> int | None:
+def _find_by_centre(near: NearbyCommunes, lat: float, lon: float) -> int | None:
     """Find the commune with the nearest centre, skipping those whose known border is far from the point."""
     box = tiles.box_around(lat, lon, MAX_CENTRE_METRES)
     distances = {
@@ -114,5 +117,8 @@ def _find_by_centre(near: Surroundings, lat: float, lon: float) -> int | None:
 
 
 def _compute_weight(radius: int | None) -> float:
-    """Favour large communes. In France this picks the right one slightly more often than the plain distance."""
+    """Return the divisor of a commune's distance, which favours large communes.
+
+    In France, this finds the right commune slightly more often than the plain distance.
+    """
     return math.sqrt(max(radius or DEFAULT_RADIUS_METRES, MIN_RADIUS_METRES))

@@ -5,4 +5,4 @@ from django import template
 from boucle.foundation.territories.basemap import tile_source
 
 register = template.Library()
-register.simple_tag(tile_source.get_tile_config, name="find_ground")
+register.simple_tag(tile_source.get_tile_config)

@@ -53,7 +53,7 @@ def _test_email(request: HttpRequest, form: forms.SettingsForm) -> str:
         result = mail_check.send_test_email(to=to, timeout=TEST_EMAIL_TIMEOUT_SECONDS)
     except MailServerError as error:
         save_settings(values={queries.EMAIL_TESTED: ""})
-        reason = form.replace_variables_with_labels(f"{error.what}. {error.mend}")
+        reason = form.replace_variables_with_labels(f"{error.what}. {error.remedy}")
         messages.error(request, _("The settings are saved, but the test failed. %(reason)s") % {"reason": reason})
         return request.path
     save_settings(values={queries.EMAIL_TESTED: "1"})

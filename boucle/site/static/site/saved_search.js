@@ -34,7 +34,7 @@
       var name = row.firstElementChild.textContent;
       var icon = shown.L.divIcon({ className: 'spot one', html: '<span></span>', iconSize: [44, 44] });
       var pin = shown.L.marker([Number(row.dataset.lat), Number(row.dataset.lon)], { title: name, alt: name, icon: icon });
-      shown.say(pin.addTo(pins), card);
+      shown.bindCard(pin.addTo(pins), card);
     });
     if (places.length) shown.map.fitBounds(pins.getBounds(), { padding: [44, 44], maxZoom: 16, animate: false });
   }

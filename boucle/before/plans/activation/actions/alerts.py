@@ -59,7 +59,7 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
             )
     Recipient.objects.bulk_update(recipients, ["email", "call_at", "stands_in_for", "answer", "arrives_at"])
     call_out.advance_call_out(activation)
-    if mail_server.is_missing():  # staff must see at once whom to phone, without waiting for the first attempt
+    if mail_server.is_unconfigured():  # staff must see at once whom to phone, without waiting for the first attempt
         emails = OutgoingEmail.objects.filter(dedupe__startswith=f"activated:{activation.pk}:", sent_at=None)
         emails.update(trouble=ErrorType.CONNECTION)
 

@@ -22,7 +22,7 @@
       card.className = 'card';
       card.append(link.cloneNode(true), document.createElement('br'), row.querySelector('td').textContent);
       const icon = L.divIcon({ className: 'spot numbered ' + row.dataset.shape, html: `<span>${index + 1}</span>`, iconSize: [44, 44] });
-      shown.say(L.marker([row.dataset.lat, row.dataset.lon], { title: link.textContent, icon }).addTo(map), card);
+      shown.bindCard(L.marker([row.dataset.lat, row.dataset.lon], { title: link.textContent, icon }).addTo(map), card);
     });
     if (!form) return;
     document.head.append(

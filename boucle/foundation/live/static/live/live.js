@@ -2,9 +2,9 @@
 "use strict";
 window.livePage = (() => {
   // Milliseconds
-  const SLOW = 4000; // an unanswered request makes the page stale, but may still succeed
+  const SLOW = 4000; // after this delay the page is marked as stale, but the request continues
   const TIMEOUT = 20000, RETRY = 3000, REFRESH = 20000;
-  const IDLE = 1500, MAX_DEFERRAL = 8000; // content does not move under a finger, within limits
+  const IDLE = 1500, MAX_DEFERRAL = 8000; // a refresh waits until the user is idle, for at most MAX_DEFERRAL
 
   const sleep = delay => new Promise(done => setTimeout(done, delay));
   const parse = html => new DOMParser().parseFromString(html, "text/html");
@@ -62,7 +62,8 @@ window.livePage = (() => {
 
   const pollers = [];
 
-  // Runs `task`, never twice at once, until it succeeds. It may return the delay before its next run.
+  // Creates a poller that runs `task`, and retries it after a failure. Runs never overlap. `task` may return the delay
+  // before its next run.
   function createPoller(task) {
     let timer = 0, due = Infinity, isRunning = false;
 
@@ -100,7 +101,7 @@ window.livePage = (() => {
     window.addEventListener(name, () => pollers.forEach(poller => poller.runIn(0)));
   }
 
-  // Events. EventSource is not used: it notices no hanging network, and gives up after a 502.
+  // Poll for events. EventSource is not used, because it does not detect a hung connection and stops after a 502.
 
   function followChannel(element) {
     createPoller(async () => {
@@ -123,7 +124,7 @@ window.livePage = (() => {
     }).runIn(0);
   }
 
-  // Reloading into an error page would end this script, so the server must answer first.
+  // Fetch the page before reloading it. If the reload showed an error page, this script could no longer retry.
   let reloadUrl = null;
   const reloader = createPoller(async () => {
     if (!reloadUrl) return;
@@ -150,7 +151,7 @@ window.livePage = (() => {
     const poller = createPoller(async onResponse => {
       const html = await fetchFragment(element);
       onResponse();
-      const content = html.replace(/name="csrfmiddlewaretoken" value="\w*"/g, ""); // masked anew in each response
+      const content = html.replace(/name="csrfmiddlewaretoken" value="\w*"/g, ""); // the token differs in each response
       if (content === previous) return REFRESH;
       const deadline = performance.now() + MAX_DEFERRAL;
       while (performance.now() < Math.min(touchedAt + IDLE, deadline)) await sleep(100);
@@ -175,7 +176,7 @@ window.livePage = (() => {
     return html;
   }
 
-  // Keeps the focus, unfolded sections, form input and the row being read.
+  // Replaces the element's HTML, preserving focus, open <details>, form input and scroll position.
   function replaceContent(element, html) {
     const all = selector => [...element.querySelectorAll(selector)];
     const isChoice = node => node.matches("button, [type=radio], [type=checkbox]");
@@ -206,7 +207,7 @@ window.livePage = (() => {
   const refresh = (delay = 0) => fragments.forEach(poller => poller.runIn(delay));
 
   document.addEventListener("outbox:settled", () => refresh());
-  // Once the page's own scripts are listening.
+  // Start after DOMContentLoaded, so that the page's own scripts have added their listeners.
   document.addEventListener("DOMContentLoaded", () => {
     document.querySelectorAll("[data-live]").forEach(followChannel);
     document.querySelectorAll("[data-refresh]").forEach(followFragment);

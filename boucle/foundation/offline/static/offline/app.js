@@ -1,4 +1,4 @@
-// On every page: installs the service worker, and loads the outbox if something waits in it.
+// Runs on every page. Installs the service worker, and loads the outbox if it holds unsent forms.
 "use strict";
 (() => {
   async function install() {
@@ -7,7 +7,7 @@
     const listed = [...document.querySelectorAll("meta[name=offline]")].flatMap(meta => meta.content.split(" "));
     const user = document.querySelector("#outbox")?.dataset.user;
     if (listed.length) active.postMessage({ user, refresh: [location.pathname, ...listed.filter(Boolean)] });
-    // Earlier releases had a worker per section. One that holds a push subscription must stay.
+    // Unregister the per-section workers of earlier releases, except those that hold a push subscription.
     for (const old of await navigator.serviceWorker.getRegistrations()) {
       if (old.scope !== `${location.origin}/` && !await old.pushManager?.getSubscription()) old.unregister();
     }

@@ -1,4 +1,4 @@
-// The status banner: one line for the connection, and one that unfolds into the items of the outbox.
+// The status banner. It shows the connection state and an expandable list of the outbox's items.
 "use strict";
 (() => {
   const banner = document.querySelector("#outbox"), labels = banner.dataset;
@@ -31,7 +31,7 @@
     const buttons = [
       html && makeButton(labels.read, () => { outboxForms.showPage(html); close(); }),
       error && makeButton(status === 409 ? labels.force : labels.retry, () => outbox.retry(item)),
-      status === 422 && item.isEditable && makeButton(labels.correct, () => { details.open = false; outboxForms.correct(item); }),
+      status === 422 && item.isEditable && makeButton(labels.correct, () => { details.open = false; outboxForms.restoreForm(item); }),
       item.answer && !error ? !html && makeButton(labels.close, close) : makeButton(labels.delete, () => window.confirm(labels.confirm) && close()),
     ];
     const reason = (error || warning) && make("p", {}, make("strong", {}, error || warning));
@@ -63,10 +63,10 @@
     if (details.hidden) details.open = false;
     const advice = make("li", {}, make("p", {}, labels.keepOpen), makeButton(labels.retry, outbox.flush));
     list.replaceChildren(...items.filter(item => item.answer).map(makeRow), ...(pending.length ? [advice] : []), ...pending.map(makeRow));
-    const unheard = [...pending, ...refused].find(item => item.help !== undefined);
-    help.hidden = !unheard;
-    const town = unheard?.help ? [` ${labels.phone} `, makePhoneLink(unheard.help), "."] : [];
-    help.replaceChildren(...(unheard ? [`${labels.help} `, makePhoneLink("112"), ".", ...town] : []));
+    const unsentHelpRequest = [...pending, ...refused].find(item => item.help !== undefined);
+    help.hidden = !unsentHelpRequest;
+    const town = unsentHelpRequest?.help ? [` ${labels.phone} `, makePhoneLink(unsentHelpRequest.help), "."] : [];
+    help.replaceChildren(...(unsentHelpRequest ? [`${labels.help} `, makePhoneLink("112"), ".", ...town] : []));
   }
 
   function draw() {

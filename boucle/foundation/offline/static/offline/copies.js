@@ -7,7 +7,7 @@
   const match = (url, cacheName = "boucle-plans") => caches.match(url, { cacheName, ignoreVary: true });
 
   async function listPages(list) {
-    list.hidden = true; // it says that there is no page, which is not known yet
+    list.hidden = true; // hide the "no saved page" placeholder until the caches are read
     const rows = new Map(); // by title: a home page has two URLs
     for (const name of ["boucle-public", "boucle-own pages", "boucle-plans"]) {
       for (const { url } of await (await caches.open(name)).keys()) {

@@ -1,15 +1,15 @@
-// Sends the forms marked `data-outbox` through the outbox, and shows the server's answer.
+// Sends the forms marked `data-outbox` through the outbox, and shows the server's response.
 "use strict";
 const outboxForms = (() => {
   const settings = document.querySelector("#outbox").dataset;
   const KEY_FIELDS = "[type=hidden]:is([name=uid], [name=key], [name=form_key])";
   const TEXT_FIELDS = "textarea, input:is(:not([type]), [type=text], [type=tel], [type=number])";
   const busy = new WeakSet();
-  const replaced = new WeakMap(); // by form: the key of the item that its next submission corrects
+  const replaced = new WeakMap(); // form → key of the queued item that its next submission replaces
   const listForms = url => [...document.querySelectorAll("form[data-outbox]")].filter(form => !url || outbox.getUrl(form) === url);
   const isEditing = () => [...document.querySelectorAll(TEXT_FIELDS)].some(field => field.value !== field.defaultValue);
 
-  // A form's own idempotency key serves once: with the same one, the server would ignore the next submission.
+  // Give the form new idempotency keys. Otherwise the server would ignore its next submission as a duplicate.
   function renewKeys(form) {
     for (const field of form.querySelectorAll(KEY_FIELDS)) field.value = outboxStore.makeUuid();
   }
@@ -19,10 +19,10 @@ const outboxForms = (() => {
     renewKeys(form);
   }
 
-  function describe(form, button) {
-    const typed = [...form.querySelectorAll(TEXT_FIELDS)].map(field => field.value.trim());
-    const action = button?.name || !typed.some(Boolean) ? button?.textContent.trim().replace(/\s+/g, " ") : "";
-    return [form.dataset.label, action, ...typed].filter(Boolean).join(" · ");
+  function buildLabel(form, button) {
+    const values = [...form.querySelectorAll(TEXT_FIELDS)].map(field => field.value.trim());
+    const action = button?.name || !values.some(Boolean) ? button?.textContent.trim().replace(/\s+/g, " ") : "";
+    return [form.dataset.label, action, ...values].filter(Boolean).join(" · ");
   }
 
   function showPage(html) {
@@ -44,7 +44,7 @@ const outboxForms = (() => {
     if (isAnchor) location.reload();
   }
 
-  // A refusal is asked for again as a page, which shows each error beside its field.
+  // Submit a rejected form again without the outbox, so that the server shows each error beside its field.
   function submitAsPage(form, button) {
     if (button?.name) form.append(Object.assign(document.createElement("input"), { type: "hidden", name: button.name, value: button.value }));
     HTMLFormElement.prototype.submit.call(form);
@@ -58,10 +58,10 @@ const outboxForms = (() => {
       document.removeEventListener("outbox:change", check);
       done();
     }));
-    const answer = await Promise.race([outbox.send(form, describe(form, button), button, { key, isForeground: true }), delayed]);
+    const answer = await Promise.race([outbox.send(form, buildLabel(form, button), button, { key, isForeground: true }), delayed]);
     if (!answer) {
       busy.delete(form);
-      // An incomplete form is queued all the same, since the server takes a call for help as it is.
+      // Even an invalid form stays queued, because the server accepts incomplete requests for help.
       if (form.reportValidity()) clear(form);
       else replaced.set(form, key);
     } else if (answer.error) submitAsPage(form, button);
@@ -84,13 +84,13 @@ const outboxForms = (() => {
     if (busy.has(form)) return;
     if (form.dataset.outbox !== "background") submitInForeground(form, button);
     else {
-      outbox.send(form, describe(form, button), button);
+      outbox.send(form, buildLabel(form, button), button);
       clear(form);
     }
   });
 
-  // Puts a refused item back into its form, on this page or on its own.
-  function correct(item) {
+  // Fills a form with a rejected item's values. If the form is not on this page, opens the item's page.
+  function restoreForm(item) {
     const hasField = (form, [name]) => form.elements.namedItem(name);
     const score = form => item.fields.filter(field => hasField(form, field)).length;
     const [form] = listForms(item.url).sort((one, other) => score(other) - score(one));
@@ -115,14 +115,14 @@ const outboxForms = (() => {
   function markPendingForms() {
     const urls = outbox.listPending().filter(item => item.isDelayed || !item.isForeground).map(item => item.url);
     for (const form of listForms()) {
-      // Without a field, nothing else shows that the button was pressed.
+      // Only mark forms without text fields. Other forms show that they were submitted by being cleared.
       const isOwn = !form.querySelector(TEXT_FIELDS) && listForms(outbox.getUrl(form)).length === 1;
       if (isOwn && urls.includes(outbox.getUrl(form))) form.dataset.pending = settings.pending;
       else delete form.dataset.pending;
     }
   }
 
-  // Once the last delayed form of this page has arrived, the page shows what it changed.
+  // When this page's last delayed form has been sent, show the response or reload the page.
   document.addEventListener("outbox:settled", ({ detail: { item, answer } }) => {
     const isHere = item.page === location.pathname + location.search;
     if (!item.isForeground || !item.isDelayed || !isHere || answer.error || outbox.listPending().length || isEditing()) return;
@@ -139,8 +139,8 @@ const outboxForms = (() => {
   if (document.querySelector(".saved-copy")) document.querySelectorAll("form").forEach(renewKeys);
   outbox.loaded.then(() => {
     const item = outbox.state.items.find(one => location.hash === `#correct-${one.key}`);
-    if (item && listForms(item.url).length) correct(item);
+    if (item && listForms(item.url).length) restoreForm(item);
   });
 
-  return { correct, showPage, renewKeys };
+  return { restoreForm, showPage, renewKeys };
 })();

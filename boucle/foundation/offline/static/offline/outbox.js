@@ -1,5 +1,6 @@
-// The outbox: a form is stored on the device, then sent until the server has answered. The package docstring explains
-// the markup. An item is pending until it has an `answer`; it stays afterwards only if there is something to read.
+// The outbox stores a form on the device, then sends it until the server responds. The package docstring explains the
+// markup. An item is pending until it has an `answer` (the server's response). It is then deleted, unless the response
+// has an error, a warning or a page to show.
 "use strict";
 const outbox = (() => {
   const settings = document.querySelector("#outbox").dataset;
@@ -7,7 +8,7 @@ const outbox = (() => {
   const SLOW = 4000; // a request that hangs for this long counts as an outage, but may still succeed
   const TIMEOUT = 15000, UPLOAD_TIMEOUT = 120000, MIN_PAUSE = 2000, MAX_PAUSE = 15000;
 
-  const waiters = new Map(); // by key: resolves the promise that `send` returned
+  const waiters = new Map(); // item key → function that resolves the promise returned by `send`
   const unstored = new Set(); // keys of items that the device could not store
   const attempted = new Set(), removed = new Set();
   const state = { items: [], others: 0, problem: "" };
@@ -15,7 +16,8 @@ const outbox = (() => {
 
   const announce = (name, detail) => document.dispatchEvent(new CustomEvent(`outbox:${name}`, { detail }));
   const listPending = () => state.items.filter(item => !item.answer);
-  const inTurn = task => (storing = storing.then(task).catch(() => {})); // a read must not undo a later write
+  // runs storage operations one at a time, in order
+  const queueStorageTask = task => (storing = storing.then(task).catch(() => {}));
 
   function setProblem(problem) {
     state.problem = problem;
@@ -27,18 +29,19 @@ const outbox = (() => {
     unstored.add(item.key);
     state.items = [...state.items.filter(one => one.key !== item.key), item].sort((one, other) => one.at - other.at);
     announce("change");
-    return inTurn(() => outboxStore.put(item).then(() => unstored.delete(item.key)));
+    return queueStorageTask(() => outboxStore.put(item).then(() => unstored.delete(item.key)));
   }
 
   function remove(key) {
     removed.add(key);
     state.items = state.items.filter(item => item.key !== key);
     announce("change");
-    return inTurn(() => outboxStore.delete(key));
+    return queueStorageTask(() => outboxStore.delete(key));
   }
 
-  // Other tabs share the store. If one of them sends an item awaited here, sending it again fetches the same answer.
-  const load = () => inTurn(async () => {
+  // Reloads the items from the store, which other tabs share. An item that this tab is waiting for is kept even if
+  // another tab has sent it. Sending it again is safe, and returns the same response.
+  const load = () => queueStorageTask(async () => {
     const { own, others } = await outboxStore.list();
     const local = state.items.filter(item => unstored.has(item.key) || waiters.has(item.key));
     const stored = own.filter(item => !removed.has(item.key) && !local.some(one => one.key === item.key));
@@ -61,7 +64,8 @@ const outbox = (() => {
     }
   }
 
-  // Resolves with the server's answer, or with a status of 0 if something else answered.
+  // Resolves with the server's response. The status is 0 if the request failed, or if a proxy or captive portal
+  // responded.
   async function post(item) {
     const isFirst = waiters.has(item.key) && !attempted.has(item.key) && !item.isDelayed;
     attempted.add(item.key);
@@ -83,14 +87,14 @@ const outbox = (() => {
 
   const parse = html => new DOMParser().parseFromString(html || "", "text/html");
 
-  function readRefusal({ error, warning, html }) {
+  function extractError({ error, warning, html }) {
     const page = parse(html);
     const reasons = [...page.querySelectorAll("main .alarm p:not(.small), main p[role=alert]")].map(one => one.textContent.trim());
     return [error || reasons.join(" ") || page.querySelector("main h1")?.textContent || settings.rejected, warning].filter(Boolean).join(" ");
   }
 
   async function settle(item, answer) {
-    if (answer.status >= 400) answer.error = readRefusal(answer);
+    if (answer.status >= 400) answer.error = extractError(answer);
     if (removed.has(item.key)) return;
     const { status, error, html } = answer, warning = answer.warning || parse(html).querySelector("main h1")?.textContent;
     const isHandled = item.isForeground && answer.isImmediate && !item.isDelayed; // forms.js shows the answer as a page
@@ -101,7 +105,7 @@ const outbox = (() => {
     announce("settled", { item, answer });
   }
 
-  // In order, requests for help first. Returns the problem that left items behind, if any.
+  // Sends the pending items in order, requests for help first. Returns the problem that stopped any of them, or "".
   async function sendPending() {
     const blockedUrls = new Set();
     let problem = "";
@@ -133,7 +137,7 @@ const outbox = (() => {
     if (state.problem) timer = setTimeout(flush, pause * (0.5 + Math.random() / 2)); // jitter: phones do not all come back at once
   }
 
-  // Queues a form's current values. Resolves with the server's answer, whose `error` is the reason for a refusal.
+  // Queues a form's current values. Resolves with the server's response, which has an `error` if the form was rejected.
   function send(form, label, submitter, { key = outboxStore.makeUuid(), isForeground = false } = {}) {
     const entries = [...new FormData(form), ...(submitter?.name ? [[submitter.name, submitter.value]] : [])];
     const item = {
@@ -154,7 +158,8 @@ const outbox = (() => {
     return url.pathname + url.search;
   }
 
-  // After a conflict, the item goes without `seen`, the version that its author was looking at.
+  // Queues an item again. After a 409 conflict, its `seen` field is removed, so that the server skips the version
+  // check.
   function retry({ answer, ...item }) {
     save({ ...item, fields: item.fields.filter(([name]) => answer?.status !== 409 || name !== "seen") }).then(flush);
   }

@@ -2,7 +2,7 @@
 "use strict";
 const outboxStore = (() => {
   const { user, userId, key } = document.querySelector("#outbox").dataset;
-  const UNSENT = "boucle:unsent"; // in localStorage, where app.js and accounts/leaving.js read it at once
+  const UNSENT = "boucle:unsent"; // localStorage flag, which app.js and accounts/leaving.js can read synchronously
 
   // Version 7, which sorts by time. `crypto.randomUUID` does not exist over plain HTTP.
   function makeUuid() {

@@ -5,7 +5,8 @@
 const PUBLIC = "boucle-public", PRIVATE = "boucle-own pages", ATTEMPTS = "boucle-own attempts", PLANS = "boucle-plans", FILES = "boucle-files";
 // Milliseconds
 const SLOW = 4000, SLOW_WITHOUT_COPY = 20000, REFRESH_AFTER = 10 * 60 * 1000;
-const REFRESH_PLAN_AFTER = 12 * 3600 * 1000; // each download of its contacts is logged
+// rarely, because each download is logged as an access to the plan's contacts
+const REFRESH_PLAN_AFTER = 12 * 3600 * 1000;
 const PRIVATE_LIFETIME = 7 * 24 * 3600 * 1000; // a phone may be lost
 const MAX_PAGES = 60; // per cache
 const PLAN = /^\/plans\/[-\w]+\//, PLAN_COPY = /^\/plans\/[-\w]+\/offline\/(copy|lasting)\/$/;
@@ -33,7 +34,8 @@ self.addEventListener("fetch", event => {
   else if (url.pathname.endsWith("/") && (request.mode === "navigate" || url.pathname === CONFIG.fallback)) event.respondWith(servePage(event, url));
 });
 
-// `refresh` saves pages unless that was tried recently; `save` saves them now, and replies whether it could.
+// A `refresh` message saves the listed pages, except those tried recently. A `save` message saves them now, and gets a
+// reply that says whether this succeeded.
 self.addEventListener("message", event => {
   const { refresh, save, user } = event.data;
   if (refresh) event.waitUntil(switchUser(user).then(() => refreshPages([...refresh, CONFIG.fallback])).catch(() => {}));
@@ -52,20 +54,21 @@ async function serveFile(request) {
   return response?.ok ? response : copy;
 }
 
-// The network first. No network, a server error and a hang all lead to the saved copy.
+// Try the network first. Serve the saved copy if there is no network, the server fails or the request hangs.
 async function servePage(event, url) {
   const path = url.pathname + url.search, fetched = fetchPage(path, event.request).catch(() => null);
-  event.waitUntil(fetched.then(response => response && !url.search && update(path, response.clone())).catch(() => {}));
+  event.waitUntil(fetched.then(response => response && !url.search && updateCopy(path, response.clone())).catch(() => {}));
   const copy = await findCopy(url).catch(() => null);
   const response = await Promise.race([fetched, ...(copy || !url.search ? [giveUpAfter(copy ? SLOW : SLOW_WITHOUT_COPY)] : [])]);
   if (response && response.status < 500) return response;
-  if (copy) return addDate(copy);
+  if (copy) return addOutageBanner(copy);
   if ([500, 503].includes(response?.status)) return response; // the site's own error page says more
   const list = await findUnexpired(CONFIG.fallback);
-  return list ? addDate(list) : await fetched || Response.error();
+  return list ? addOutageBanner(list) : await fetched || Response.error();
 }
 
-// While the server is down, its proxy may redirect to a static copy. That must not pass for a withdrawn page.
+// While the server is down, its proxy may redirect to a static copy. A redirect deletes the saved page, so first check
+// that the server is up. If it is not, this function throws.
 async function fetchPage(path, ...request) {
   const response = await fetch(...request);
   if (response.type === "opaqueredirect" && await match(path)) await (await fetch(CONFIG.token)).json();
@@ -75,7 +78,8 @@ async function fetchPage(path, ...request) {
 async function findCopy({ pathname, search }) {
   const [plan] = PLAN.exec(pathname) || []; // the QR codes of a printed plan lead to any of its pages
   if (plan) return await findUnexpired(`${plan}offline/copy/`) || findUnexpired(`${plan}offline/lasting/`);
-  return await findUnexpired(pathname + search) || (search.startsWith("?commune=") ? findUnexpired(pathname) : null); // it only fills in a field
+  // `commune` only prefills a field
+  return await findUnexpired(pathname + search) || (search.startsWith("?commune=") ? findUnexpired(pathname) : null);
 }
 
 const isPublic = response => /\bpublic\b/.test(response.headers.get("Cache-Control"));
@@ -86,11 +90,11 @@ async function findUnexpired(path) {
   const isLasting = isPublic(copy) || PLAN_COPY.test(path);
   const expiry = Date.parse(copy.headers.get("X-Contacts-Until")) || (isLasting ? Infinity : getSavedAt(copy) + PRIVATE_LIFETIME);
   if (expiry > Date.now()) return copy;
-  await forget(path);
+  await deleteCopy(path);
   return null;
 }
 
-async function addDate(copy) {
+async function addOutageBanner(copy) {
   const html = await copy.text(), lang = /<html lang="(\w+)/.exec(html)?.[1];
   const labels = CONFIG.labels[lang] || CONFIG.labels.fr;
   const time = new Date(Date.parse(copy.headers.get("Date")) || getSavedAt(copy))
@@ -99,15 +103,16 @@ async function addDate(copy) {
   return new Response(html.replace(/<body[^>]*>(\s*<a class="skip".*?<\/a>)?/, tag => tag + notice), { headers: copy.headers });
 }
 
-async function forget(path) {
+async function deleteCopy(path) {
   for (const name of await caches.keys()) await (await caches.open(name)).delete(path, { ignoreVary: true });
 }
 
-// Saves a page that asks for it, and deletes one that this user may no longer read. Returns the HTML that it saved.
-// A plan is saved only on request, which `planCache` signals, and then stays in the cache that holds it.
-async function update(path, response, planCache) {
+// Saves a page that has the "offline" meta tag, and returns the saved HTML or "". Deletes the saved copy of a page that
+// this user may no longer read. A plan's copy stays in the PLANS cache if it is already there. Otherwise it is saved
+// only if `planCache` names a cache.
+async function updateCopy(path, response, planCache) {
   const isPlan = PLAN_COPY.test(path), isGone = response.type === "opaqueredirect" || GONE.includes(response.status);
-  if (isGone) for (const each of isPlan ? ["copy/", "lasting/"].map(end => path.replace(/\w+\/$/, end)) : [path]) await forget(each);
+  if (isGone) for (const each of isPlan ? ["copy/", "lasting/"].map(end => path.replace(/\w+\/$/, end)) : [path]) await deleteCopy(each);
   if (!response.ok || !response.headers.get("Content-Type")?.startsWith("text/html")) return "";
   const html = await response.text();
   let name = html.includes('<meta name="offline"') && (isPublic(response) ? PUBLIC : PRIVATE);
@@ -120,7 +125,7 @@ async function update(path, response, planCache) {
 const listFiles = html => [...html.matchAll(FILE_URLS)].map(found => found[1]);
 let storing = Promise.resolve();
 
-// Files come first: if one cannot be downloaded, the previous copy stays.
+// Download the page's static files first. If one fails, the previous copy of the page is kept.
 async function store(name, path, html, response) {
   const files = await caches.open(FILES);
   const fetchFile = async url => [url, HASHED.test(url) && await files.match(url, { ignoreVary: true }) || await fetch(url)];
@@ -153,20 +158,22 @@ async function pruneFiles(files) {
 async function download(path, planCache) {
   const response = await fetchPage(path, path, { redirect: "manual", headers: { "Offline-Copy": "1", Accept: "text/html" } });
   if (response.status >= 500) throw new Error("server error");
-  return update(path, response, planCache);
+  return updateCopy(path, response, planCache);
 }
 
-// Invitations and QR codes sign a member in without the sign-in page, which deletes the previous one's pages.
+// Deletes the previous member's private pages when the user changes. The sign-in page does this too, but invitations
+// and QR codes bypass that page.
 async function switchUser(user) {
   const previous = await (await caches.match("/attempt/user"))?.text();
   if (!user || user === previous) return;
   if (previous) await Promise.all([PRIVATE, ATTEMPTS].map(name => caches.delete(name)));
   const attempts = await caches.open(ATTEMPTS);
-  await attempts.delete(`/attempt${CONFIG.fallback}`); // its outbox must know the member
+  // so that the fallback page is saved again with this member's outbox key
+  await attempts.delete(`/attempt${CONFIG.fallback}`);
   await attempts.put("/attempt/user", new Response(user));
 }
 
-// One after the other, to leave a weak connection to the page being read.
+// Download the pages one at a time, so that a weak connection stays usable.
 async function refreshPages(paths) {
   const queue = new Set(paths);
   for (const path of queue) {

@@ -24,6 +24,6 @@ class Command(BaseCommand):
             self.stdout.write(mail_check.send_test_email(to=options["email"]))
         except ValidationError as error:
             raise CommandError(" ".join(error.messages)) from None
-        except mail_server.MailServerError as refusal:
-            hint = findings.format_settings_hint(refusal.mend)
-            raise CommandError(f"{refusal.what}. {refusal.mend}\n{hint}".strip()) from None
+        except mail_server.MailServerError as error:
+            hint = findings.format_settings_hint(error.remedy)
+            raise CommandError(f"{error.what}. {error.remedy}\n{hint}".strip()) from None

@@ -33,7 +33,7 @@ class Command(BaseCommand):
             supervisor.wait_for_port(options["host"], options["port"])
         except supervisor.BindError as error:
             raise CommandError(str(error)) from error
-        servers.join_site()
+        servers.register_server()
         save_listen_origin(host=options["host"], port=options["port"])
         archive.delete_abandoned_folders(Path(settings.DATA))
         static_files.collect_if_changed()

@@ -31,7 +31,7 @@ class Command(BaseCommand):
             return
         if options["parent"] is None:  # otherwise `boucle serve` has done it
             with suppress(DatabaseError):  # the worker waits for the database
-                servers.join_site()
+                servers.register_server()
         running = worker.Worker(parent=options["parent"])
 
         def stop(number: int, frame: FrameType | None) -> None:

@@ -20,31 +20,31 @@
     var data = figure.dataset;
     button.parentNode.remove();
     var layer = L.layerGroup().addTo(map);
-    var asked = 0;
+    var lastRequest = 0;
 
     function marker(spot) {
       var label = spot.title || data.many.replace('NN', spot.more ? spot.count + '+' : spot.count);
-      var words = spot.card ? '' : (spot.more ? spot.count + '+' : String(spot.count));
-      var made = L.marker([spot.lat, spot.lon], {
+      var countText = spot.card ? '' : (spot.more ? spot.count + '+' : String(spot.count));
+      var pin = L.marker([spot.lat, spot.lon], {
         title: label, alt: label, keyboard: true,
-        icon: L.divIcon({ className: spot.card ? 'spot one' : 'spot many', html: '<span>' + words + '</span>', iconSize: [44, 44] })
+        icon: L.divIcon({ className: spot.card ? 'spot one' : 'spot many', html: '<span>' + countText + '</span>', iconSize: [44, 44] })
       });
-      made.on('click keypress', function (event) {
+      pin.on('click keypress', function (event) {
         if (event.originalEvent && event.originalEvent.key && event.originalEvent.key !== 'Enter') return;
-        if (spot.card) shown.tell(made, spot.card);
+        if (spot.card) shown.openCard(pin, spot.card);
         else if (spot.list) location.search = spot.list;
-        else if (map.getZoom() === map.getMaxZoom()) search(spot.box.map(write).join(','));
+        else if (map.getZoom() === map.getMaxZoom()) search(spot.box.map(formatDegrees).join(','));
         else map.fitBounds([[spot.box[1], spot.box[0]], [spot.box[3], spot.box[2]]]);
       });
-      return made;
+      return pin;
     }
 
     function box() {
       var bounds = map.getBounds();
-      return [bounds.getWest(), bounds.getSouth(), bounds.getEast(), bounds.getNorth()].map(write).join(',');
+      return [bounds.getWest(), bounds.getSouth(), bounds.getEast(), bounds.getNorth()].map(formatDegrees).join(',');
     }
 
-    function write(side) { return side.toFixed(5); }
+    function formatDegrees(side) { return side.toFixed(5); }
 
     // Search within a box, keeping the page's other filters.
     function search(zone) {
@@ -55,12 +55,12 @@
     }
 
     function refresh() {
-      var number = asked += 1;
-      var address = data.clusters + (data.clusters.indexOf('?') < 0 ? '?' : '&');
-      fetch(address + 'z=' + Math.round(map.getZoom()) + '&box=' + box()).then(function (answer) {
-        return answer.json();
+      var number = lastRequest += 1;
+      var url = data.clusters + (data.clusters.indexOf('?') < 0 ? '?' : '&');
+      fetch(url + 'z=' + Math.round(map.getZoom()) + '&box=' + box()).then(function (response) {
+        return response.json();
       }).then(function (found) {
-        if (number !== asked || shown.isTelling()) return;
+        if (number !== lastRequest || shown.isPopupOpen()) return;
         layer.clearLayers();
         found.clusters.forEach(function (spot) { marker(spot).addTo(layer); });
       });

@@ -5,16 +5,16 @@
   // Replace the element `old` with a map, then call `ready` with the map and its helper functions.
   window.boucleMap = function (holder, old, ready, failed) {
     var data = holder.dataset;
-    data.styles.split(' ').forEach(function (address) {
+    data.styles.split(' ').forEach(function (url) {
       var link = document.createElement('link');
       link.rel = 'stylesheet';
-      link.href = address;
+      link.href = url;
       document.head.appendChild(link);
     });
     var script = document.createElement('script');
     script.src = data.script;
     script.onload = function () {
-      fetch(data.outline).then(function (answer) { return answer.json(); }).then(draw).catch(failed);
+      fetch(data.outline).then(function (response) { return response.json(); }).then(draw).catch(failed);
     };
     script.onerror = failed;
     document.head.appendChild(script);
@@ -31,39 +31,39 @@
       L.control.zoom({ zoomInTitle: data.nearer, zoomOutTitle: data.farther }).addTo(map);
       if (data.tiles) {
         L.control.attribution({ prefix: data.zooms ? data.hatched : false }).addTo(map);
-        (data.zooms ? streets(L, data) : elsewhere(L, data)).addTo(map);
+        (data.zooms ? createStreetLayer(L, data) : createExternalLayer(L, data)).addTo(map);
       }
       map.fitBounds([[ground.box[1], ground.box[0]], [ground.box[3], ground.box[2]]]);
-      if (ground.svg) L.svgOverlay(borders(ground), ground.bounds, { className: data.tiles ? 'ground over' : 'ground' }).addTo(map);
-      nameTowns(L, map, ground.towns);
+      if (ground.svg) L.svgOverlay(drawBorders(ground), ground.bounds, { className: data.tiles ? 'ground over' : 'ground' }).addTo(map);
+      labelTowns(L, map, ground.towns);
       // Resize the map for printing, so that it stays centred.
       window.matchMedia('print').addEventListener('change', function () { map.invalidateSize({ animate: false }); });
-      ready(tools(L, map, place, data));
+      ready(createHelpers(L, map, place, data));
     }
   };
 
-  function tools(L, map, place, data) {
+  function createHelpers(L, map, place, data) {
     var here = null; // the marker of the user's position, once located
-    var isTelling = false;
+    var isPopupOpen = false;
     map.on('popupopen', function (event) {
       var link = event.popup.getElement().querySelector('.card a');
       event.popup.getElement().querySelector('.leaflet-popup-close-button').setAttribute('aria-label', data.close);
-      isTelling = true;
+      isPopupOpen = true;
       if (link) link.focus({ preventScroll: true });
     });
     map.on('popupclose', function () {
-      isTelling = false;
+      isPopupOpen = false;
       place.focus({ preventScroll: true });
     });
 
     // Add a button to the map, and return it.
-    function add(position, words, act) {
+    function add(position, label, act) {
       var control = L.control({ position: position });
       var button = document.createElement('button');
       control.onAdd = function () {
         button.type = 'button';
         button.className = 'map-button';
-        button.textContent = words;
+        button.textContent = label;
         L.DomEvent.disableClickPropagation(button);
         button.addEventListener('click', function () { act(button); });
         return button;
@@ -73,22 +73,22 @@
     }
 
     // Attach a popup to a marker.
-    function say(marker, card) {
+    function bindCard(marker, card) {
       return marker.unbindPopup().bindPopup(card, { minWidth: 220, maxWidth: 280, autoPanPaddingTopLeft: [8, 108] });
     }
 
     // Fetch a marker's popup from a URL and open it, adding the distance from the user if they are located.
-    function tell(marker, address) {
-      fetch(address).then(function (answer) {
-        if (!answer.ok) throw new Error(answer.status);
-        return answer.text();
+    function openCard(marker, url) {
+      fetch(url).then(function (response) {
+        if (!response.ok) throw new Error(response.status);
+        return response.text();
       }).then(function (html) {
         var card = document.createElement('div');
         card.className = 'card';
         card.innerHTML = html;
         var away = card.querySelector('.away');
-        if (away && here) away.textContent = data.away.replace('NN', distance(map.distance(here.getLatLng(), marker.getLatLng())));
-        say(marker, card).openPopup();
+        if (away && here) away.textContent = data.away.replace('NN', formatDistance(map.distance(here.getLatLng(), marker.getLatLng())));
+        bindCard(marker, card).openPopup();
       });
     }
 
@@ -105,12 +105,12 @@
       });
     }
     return {
-      L: L, map: map, place: place, add: add, say: say, tell: tell,
-      isTelling: function () { return isTelling; }
+      L: L, map: map, place: place, add: add, bindCard: bindCard, openCard: openCard,
+      isPopupOpen: function () { return isPopupOpen; }
     };
   }
 
-  function distance(metres) {
+  function formatDistance(metres) {
     var kilometres = metres / 1000;
     var language = document.documentElement.lang;
     return metres < 950 ? Math.round(metres / 50) * 50 + ' m'
@@ -118,36 +118,36 @@
   }
 
   // Third-party tile servers require a referrer. Send only the site's origin, not the page's URL.
-  function elsewhere(L, data) {
+  function createExternalLayer(L, data) {
     return L.tileLayer(data.tiles, { attribution: data.attribution, maxZoom: 19, referrerPolicy: 'strict-origin' });
   }
 
   // This server's tiles are SVG stored for some zooms only. They are enlarged for the other zooms.
-  function streets(L, data) {
+  function createStreetLayer(L, data) {
     var zooms = data.zooms.split(' ').map(Number);
 
-    function kept(zoom) {
+    function getStoredZoom(zoom) {
       return zooms.filter(function (each) { return each <= zoom; }).pop() || zooms[0];
     }
 
     var Streets = L.TileLayer.extend({
       getTileSize: function () {
-        var side = 256 * Math.pow(2, this._tileZoom - kept(this._tileZoom));
+        var side = 256 * Math.pow(2, this._tileZoom - getStoredZoom(this._tileZoom));
         return L.point(side, side);
       },
       getTileUrl: function (tile) {
-        return L.Util.template(this._url, { z: kept(tile.z), x: tile.x, y: tile.y });
+        return L.Util.template(this._url, { z: getStoredZoom(tile.z), x: tile.x, y: tile.y });
       },
       // While new tiles load, those of the previous zoom stay visible under them.
       _retainParent: function (x, y, z, least) {
-        var step = Math.pow(2, kept(z) - kept(z - 1));
+        var step = Math.pow(2, getStoredZoom(z) - getStoredZoom(z - 1));
         var tile = this._tiles[Math.floor(x / step) + ':' + Math.floor(y / step) + ':' + (z - 1)];
         if (tile && (tile.active || tile.loaded)) tile.retain = true;
         if (tile && tile.active) return true;
         return z - 1 > least && this._retainParent(Math.floor(x / step), Math.floor(y / step), z - 1, least);
       },
       _retainChildren: function (x, y, z, most) {
-        var step = Math.pow(2, kept(z + 1) - kept(z));
+        var step = Math.pow(2, getStoredZoom(z + 1) - getStoredZoom(z));
         for (var i = x * step; i < (x + 1) * step; i += 1) {
           for (var j = y * step; j < (y + 1) * step; j += 1) {
             var tile = this._tiles[i + ':' + j + ':' + (z + 1)];
@@ -161,7 +161,7 @@
   }
 
   // Label the towns that the tiles do not name, largest first, skipping labels that would overlap.
-  function nameTowns(L, map, towns) {
+  function labelTowns(L, map, towns) {
     var layer = L.layerGroup().addTo(map);
 
     function place() {
@@ -188,7 +188,7 @@
     map.on('zoomend', place);
   }
 
-  function borders(ground) {
+  function drawBorders(ground) {
     var name = 'http://www.w3.org/2000/svg';
     var svg = document.createElementNS(name, 'svg');
     svg.setAttribute('viewBox', ground.svg);

@@ -18,7 +18,7 @@
     var pin = null;
     var circle = null;
 
-    function put(where) {
+    function placePin(where) {
       if (pin) pin.remove();
       if (radius) draw(where);
       pin = L.marker(where, { keyboard: false, icon: L.divIcon({ className: 'spot one', html: '<span></span>', iconSize: [44, 44] }) }).addTo(map);
@@ -30,14 +30,14 @@
       circle = L.circle(where, { radius: metres, className: 'reach', interactive: false }).addTo(map);
     }
 
-    function take(where) {
-      put(where);
+    function selectPoint(where) {
+      placePin(where);
       field.value = where.lat.toFixed(5) + ', ' + where.lng.toFixed(5);
       field.dispatchEvent(new Event('change', { bubbles: true }));
     }
 
-    var typed = field.value.split(',').map(Number);
-    if (typed.length === 2 && typed.every(isFinite) && field.value) { put(typed); map.setView(typed, 17); }
+    var entered = field.value.split(',').map(Number);
+    if (entered.length === 2 && entered.every(isFinite) && field.value) { placePin(entered); map.setView(entered, 17); }
     if (radius) {
       radius.addEventListener('input', function () {
         if (!pin) return;
@@ -45,11 +45,11 @@
         map.fitBounds(circle.getBounds());
       });
     }
-    map.on('click', function (event) { take(event.latlng); });
+    map.on('click', function (event) { selectPoint(event.latlng); });
     shown.place.addEventListener('keydown', function (event) {
       if (event.key !== 'Enter' || event.target !== shown.place) return;
       event.preventDefault();
-      take(map.getCenter());
+      selectPoint(map.getCenter());
     });
     shown.place.focus();
   }

@@ -23,7 +23,7 @@
       var pin = L.marker(place, {
         title: name, alt: name, icon: L.divIcon({ className: 'spot one', html: '<span></span>', iconSize: [44, 44] })
       }).addTo(shown.map);
-      shown.say(pin, describe(row));
+      shown.bindCard(pin, buildCard(row));
       return place;
     });
     shown.map.fitBounds(places, { padding: [44, 44], maxZoom: 16 });
@@ -31,7 +31,7 @@
   }
 
   // A popup has the row's name and links, its other cells under their headings, and directions.
-  function describe(row) {
+  function buildCard(row) {
     var card = document.createElement('div');
     card.className = 'card';
     var heading = document.createElement('h3');
@@ -43,11 +43,11 @@
       line.textContent = cell.dataset.l + ' : ' + cell.textContent.trim();
       card.appendChild(line);
     });
-    var ways = figure.querySelector('template').content.cloneNode(true);
-    ways.querySelectorAll('a').forEach(function (link) {
+    var directions = figure.querySelector('template').content.cloneNode(true);
+    directions.querySelectorAll('a').forEach(function (link) {
       link.href = link.getAttribute('href').replace(/LAT/g, row.dataset.lat).replace(/LON/g, row.dataset.lon);
     });
-    card.appendChild(ways);
+    card.appendChild(directions);
     return card;
   }
 })();
