@@ -3,6 +3,8 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+MAX_REQUESTS_PER_HOUR = 10  # subscription requests from one network; each sends an email
+
 
 class Template(models.TextChoices):
     """Email templates. Each value names `templates/messages/mail/<value>.txt`, whose first line is the subject."""

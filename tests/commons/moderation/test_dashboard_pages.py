@@ -131,6 +131,15 @@ def test_each_table_is_exported_as_csv(place: Territory, signed_in: SignedIn, na
     assert all(not cell.startswith("=") for row in rows for cell in row)
 
 
+@pytest.mark.parametrize("name", ["stuck", "searches"])
+def test_an_export_has_more_rows_than_the_page_shows(place: Territory, signed_in: SignedIn, name: str) -> None:
+    for number in range(13):
+        late(place)
+        EmptySearch.objects.create(territory=place, words=f"pompe {number}", day=clock.today(), count=5)
+    response = signed_in(accounts.coordinator(place)).get(moderation_url(place, "dashboard_table", name))
+    assert len(list(csv.DictReader(StringIO(response.content.decode())))) == 13
+
+
 def test_an_unknown_table_is_not_found_and_a_stranger_gets_none(place: Territory, signed_in: SignedIn) -> None:
     assert (
         signed_in(accounts.coordinator(place)).get(moderation_url(place, "dashboard_table", "people")).status_code

@@ -45,6 +45,14 @@ def test_one_email_is_sent_in_the_week_before_the_review(db: None, review_in: in
     assert OutgoingEmail.objects.filter(template="still_true").count() == letters
 
 
+def test_more_fiches_than_a_batch_all_get_their_email(db: None, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(review, "BATCH_SIZE", 2)
+    for _ in range(3):
+        published(review_in=3)
+    assert [review.send_review_requests() for _ in range(3)] == [2, 1, 0]
+    assert OutgoingEmail.objects.filter(template="still_true").count() == 3
+
+
 def test_the_next_review_gets_its_own_email(db: None) -> None:
     row = published(review_in=3)
     review.send_review_requests()

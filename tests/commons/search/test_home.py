@@ -71,6 +71,8 @@ def test_pending_fiches_are_compared_on_request_only_and_never_with_themselves(p
     [found] = similarity.list_similar("Prêt de couvertures", "", place, include_waiting=True)
     assert (found.row.title, found.is_public) == ("Prêt de couvertures", False)
     assert similarity.list_similar("Prêt de couvertures", "", place, include_waiting=True, exclude=waiting.pk) == []
+    exercise = contributions.situation(place, nature="exercise")
+    assert similarity.list_similar("Prêt de couvertures", "", place, situation=exercise, include_waiting=True) == []
 
 
 def searched(place: Territory, q: str, people: int) -> None:

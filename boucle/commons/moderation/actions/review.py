@@ -1,6 +1,7 @@
 """Ask authors to confirm their fiches before the review date, and archive those left unconfirmed."""
 
 from datetime import date, timedelta
+from itertools import islice
 from uuid import UUID
 
 from django.core import signing
@@ -15,6 +16,7 @@ from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.enums import Origin, Reason, State, Verb
 from boucle.foundation.lifecycle.models import MANAGED_PREFIX, Contribution
 from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 
 MAX_NOTICE_DAYS = 7
@@ -50,7 +52,12 @@ def send_review_requests() -> int:
     contributions = _select_due(today + timedelta(days=MAX_NOTICE_DAYS)).filter(
         is_due, review_on__gte=today - GRACE_PERIOD
     )
-    due = list(contributions[:BATCH_SIZE])
+    # Fiches that need no email are left out, or they would fill every batch.
+    reachable = contributions.filter(messages_actions.match_emailable_author())
+    recent = OutgoingEmail.objects.filter(template=Template.STILL_TRUE, created_at__gte=clock.now() - 2 * GRACE_PERIOD)
+    sent = set(recent.values_list("dedupe", flat=True))
+    unsent = (each for each in reachable.iterator() if messages_actions.build_review_request_key(each) not in sent)
+    due = list(islice(unsent, BATCH_SIZE))
     for contribution in due:
         _send_review_request(contribution)
     return len(due)

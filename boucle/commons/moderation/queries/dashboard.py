@@ -60,7 +60,7 @@ class Dashboard:
     delay: DelayStats  # for the last seven days
     before: DelayStats  # for the seven days before those of `delay`
     by_theme: Sequence[DelayStats]  # of the last seven days, shortest first
-    stuck: Sequence[StuckItem]  # the first MAX_STUCK_SHOWN
+    stuck: Sequence[StuckItem]  # the first MAX_STUCK_SHOWN, or all of them for an export
     stuck_total: int
     flow: Sequence[DailyFlow]
     communes: Sequence[CommuneStats]  # most populated first; a selection in large territories
@@ -83,7 +83,7 @@ def build_dashboard(scope: Scope, *, is_whole: bool = False) -> Dashboard:
     decided = delays.list_recent_decisions(scope)
     recent = [decision for decision in decided if decision.is_recent]
     communes, amounts = dashboard_places.summarize_communes(scope, is_whole=is_whole)
-    contributions = list(stats.select_stuck(scope)[:MAX_STUCK_SHOWN])
+    contributions = list(stats.select_stuck(scope)[: None if is_whole else MAX_STUCK_SHOWN])
     return Dashboard(
         scope=scope,
         counts=counts,
@@ -99,7 +99,9 @@ def build_dashboard(scope: Scope, *, is_whole: bool = False) -> Dashboard:
         silent_total=communes.silent,
         themes=[branch.theme for branch in tree],
         coverage=dashboard_places.compute_coverage(amounts, {pk: root.pk for pk, root in roots.items()}),
-        searches=dashboard_searches.list_zero_result_searches(scope.territory),
+        searches=dashboard_searches.list_zero_result_searches(
+            scope.territory, None if is_whole else dashboard_searches.MAX_SEARCHES_SHOWN
+        ),
         visits=dashboard_searches.list_daily_visits(scope.territory),
     )
 

@@ -30,7 +30,7 @@ class DailyVisits:
     pages: int
 
 
-def list_zero_result_searches(territory: Territory, limit: int = MAX_SEARCHES_SHOWN) -> list[ZeroResultSearch]:
+def list_zero_result_searches(territory: Territory, limit: int | None = MAX_SEARCHES_SHOWN) -> list[ZeroResultSearch]:
     recent = EmptySearch.objects.filter(
         territory__in=stats.select_descendant_ids(territory), day__gt=clock.today() - timedelta(days=SEARCH_DAYS)
     )

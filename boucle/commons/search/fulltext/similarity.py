@@ -83,7 +83,7 @@ def list_similar(
     if include_waiting:
         candidates += [
             _compare_draft(draft, contribution, contribution, is_public=False)
-            for contribution in _list_waiting(territory, search_filter.kind)
+            for contribution in _list_waiting(territory, search_filter.kind, search_filter.situation)
         ]
     matches = [
         candidate for candidate in candidates if candidate is not None and _get_contribution_id(candidate) != exclude
@@ -113,11 +113,12 @@ def _list_public_candidates(search_filter: Filter, title: str, text: str) -> lis
     return projection.get_projection(search_filter.kind).rows(ids)
 
 
-def _list_waiting(territory: Territory, kind: str) -> list[Contribution]:
+def _list_waiting(territory: Territory, kind: str, exercise: Situation | None) -> list[Contribution]:
     contributions = Contribution.objects.filter(
         kind=kind, state__in=[State.PROPOSED, State.RETURNED], erased_at__isnull=True
     )
     here = contributions.filter(territory__in=territories_queries.list_descendant_ids(territory))
+    here = here.filter(situation=exercise) if exercise else here.filter(nature__in=PUBLIC_NATURES)
     return list(here.select_related("territory", "theme").order_by("-id")[:MAX_WAITING])
 
 

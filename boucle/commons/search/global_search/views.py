@@ -29,9 +29,9 @@ from boucle.commons.search.lists.pagination import RowBatch
 from boucle.foundation.core import page_cache
 from boucle.foundation.figures.engine.bars import BarChart, Series
 from boucle.foundation.figures.engine.figure import Figure, Table
+from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
-from boucle.foundation.messages import rules
-from boucle.foundation.messages.enums import Frequency
+from boucle.foundation.messages.enums import MAX_REQUESTS_PER_HOUR, Frequency
 from boucle.foundation.messages.forms import BaseSubscriptionForm
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Phase
@@ -213,7 +213,7 @@ def follow_search(request: HttpRequest, slug: str) -> HttpResponseBase:
     layout.set_nearest_page_context(request, place)
     form = BaseSubscriptionForm(request.POST if request.method == "POST" else None)
     if form.is_valid():
-        if not rules.consume_rate_limit(request):
+        if not guard_actions.allow_request(request, scope="subscribe", limit=MAX_REQUESTS_PER_HOUR):
             form.add_error(None, _("Too many requests came from your network this hour. Try again later."))
         else:
             _save_search_from_form(form, search_filter)

@@ -3,12 +3,14 @@
 from boucle.foundation.messages.actions.deliver import claim_next_email, deliver_email, release_dead_claims
 from boucle.foundation.messages.actions.enqueue import (
     build_contribution_context,
+    build_review_request_key,
     can_notify_author,
     cancel_emails,
     cancel_unsent,
     delete_emails,
     enqueue_email,
     enqueue_prerendered,
+    match_emailable_author,
     notify_assignees,
     notify_author,
     notify_decision,
@@ -29,6 +31,7 @@ from boucle.foundation.messages.actions.task_emails import build_task_context, n
 __all__ = [
     "MailServerDownError",
     "build_contribution_context",
+    "build_review_request_key",
     "build_task_context",
     "can_notify_author",
     "cancel_emails",
@@ -39,6 +42,7 @@ __all__ = [
     "deliver_email",
     "enqueue_email",
     "enqueue_prerendered",
+    "match_emailable_author",
     "notify_assignees",
     "notify_author",
     "notify_decision",

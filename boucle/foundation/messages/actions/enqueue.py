@@ -7,7 +7,7 @@ from typing import Any
 
 from django.conf import settings
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils import translation
 
@@ -111,6 +111,12 @@ def _get_author_recipient(contribution: Contribution, template: str = "") -> tup
     return contact, contribution.author if contact is None and contribution.origin not in UNNOTIFIED_ORIGINS else None
 
 
+def match_emailable_author() -> Q:
+    """Return a filter on contributions whose author can be emailed."""
+    has_contact = Exists(Contact.objects.authors().with_email().filter(contribution=OuterRef("pk")))
+    return Q(has_contact) | (Q(author__isnull=False) & ~Q(origin__in=UNNOTIFIED_ORIGINS))
+
+
 def can_notify_author(contribution: Contribution) -> bool:
     return contribution.origin != Origin.IMPORT and _get_author_recipient(contribution) != (None, None)
 
@@ -158,6 +164,10 @@ def send_receipt(*, contribution: Contribution, path: str) -> OutgoingEmail | No
     )
 
 
+def build_review_request_key(contribution: Contribution) -> str:
+    return f"still-true:{contribution.uid}:{contribution.review_on}"
+
+
 def send_review_request(*, contribution: Contribution, path: str, leaves_on: date) -> OutgoingEmail | None:
     """Ask the author to confirm that a contribution is still true, once per review date.
 
@@ -166,7 +176,7 @@ def send_review_request(*, contribution: Contribution, path: str, leaves_on: dat
     return notify_author(
         contribution=contribution,
         template=Template.STILL_TRUE,
-        dedupe=f"still-true:{contribution.uid}:{contribution.review_on}",
+        dedupe=build_review_request_key(contribution),
         context={"leaves_on": leaves_on.isoformat()},
         once={"private_path": path},
     )

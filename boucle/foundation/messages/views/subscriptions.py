@@ -8,8 +8,9 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.core import page_cache
-from boucle.foundation.messages import actions, queries, rules
-from boucle.foundation.messages.enums import Frequency
+from boucle.foundation.guard import actions as guard_actions
+from boucle.foundation.messages import actions, queries
+from boucle.foundation.messages.enums import MAX_REQUESTS_PER_HOUR, Frequency
 from boucle.foundation.messages.forms import SubscriptionForm
 from boucle.foundation.messages.models import Subscription
 from boucle.foundation.situations import queries as situations_queries
@@ -26,7 +27,7 @@ def subscribe(request: HttpRequest, slug: str) -> HttpResponse:
     data = request.POST if request.method == "POST" else None
     form = SubscriptionForm(data, territory=territory, initial={"theme": request.GET.get("theme", "")[:40]})
     if form.is_valid():
-        if not rules.consume_rate_limit(request):
+        if not guard_actions.allow_request(request, scope="subscribe", limit=MAX_REQUESTS_PER_HOUR):
             form.add_error(None, _("Too many requests came from your network this hour. Try again later."))
         else:
             if not form.cleaned_data["website"]:
