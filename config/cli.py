@@ -111,7 +111,7 @@ def _format_error(error: Exception) -> str:
 
         return format_filesystem_error(error)
     first_line = str(error).splitlines()[0] if str(error) else type(error).__name__
-    return _("The database refuses: %(error)s. What to do is said by: boucle doctor") % {"error": first_line}
+    return _("Database error: %(error)s. To find out what to do: boucle doctor") % {"error": first_line}
 
 
 def _print_help() -> None:

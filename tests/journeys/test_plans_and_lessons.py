@@ -61,7 +61,7 @@ def add_section(keeper: Reader, plan: Plan, title: str, content: str) -> None:
 
 
 def add_lines(keeper: Reader, *lines: dict[str, str]) -> None:
-    keeper.go(_("This list by itself: check, change, add"))
+    keeper.go(_("Manage this list"))
     for line in lines:
         keeper.go(_("Add")).press(_("Save"), **line)
 

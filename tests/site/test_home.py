@@ -181,7 +181,7 @@ def test_the_home_reads_in_english(db: None, client: Client) -> None:
     places.crisis(territory)
     page = body(client, "/", "en")
     assert '<html lang="en">' in page
-    assert "Find help near you, or give yours" in page
+    assert "Find or offer help near you" in page
     assert 'hreflang="fr"' in page
 
 

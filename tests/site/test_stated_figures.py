@@ -30,9 +30,9 @@ MEGABYTE = 1024 * 1024
 DAY = timedelta(days=1)
 # The message, the figure that it states, and the value that the code uses.
 STATED: dict[str, tuple[Any, Any]] = {
-    "Many forms come from your network at this hour: this is how we know that you are no robot. The link works for two"
-    " days; without it, all that you wrote is deleted.": (2 * DAY, CONFIRMATION_TIMEOUT),
-    "Otherwise do nothing: without this click nothing is sent, and all that was written is deleted in two days.": (
+    "Many forms are coming from your network right now: this checks that you are not a robot. The link is valid for "
+    "two days; without confirmation, your input is deleted.": (2 * DAY, CONFIRMATION_TIMEOUT),
+    "Otherwise, ignore this email: unless you confirm, nothing is sent and the text will be deleted in two days.": (
         2 * DAY,
         CONFIRMATION_TIMEOUT,
     ),
@@ -40,49 +40,52 @@ STATED: dict[str, tuple[Any, Any]] = {
         90 * DAY,
         contact.RETENTION_AFTER_SITUATION,
     ),
-    "Only the crisis staff reads this, and each reading is noted. It is forgotten 400 days after the last check of the"
-    " line, or with the line.": (400 * DAY, contact.RETENTION_WITHOUT_SITUATION),
-    "Otherwise do nothing: without this click you receive nothing, and we forget this address in a week.": (
+    "Crisis team only; every access is logged. This data is deleted with the row, or 400 days after its last check.": (
+        400 * DAY,
+        contact.RETENTION_WITHOUT_SITUATION,
+    ),
+    "Otherwise, ignore this email: unless you confirm, you will receive nothing and this address will be deleted in a"
+    " week.": (
         7 * DAY,
         UNCONFIRMED_RETENTION,
     ),
-    "They do not know your address. If you accept, each of you gets the other’s by mail; otherwise nobody is told"
-    " anything. To answer, open this page within a month:": (30 * DAY, requests.REQUEST_LIFETIME),
+    "They have not been given your address. If you accept, you each get the other’s by email; otherwise nothing is "
+    "shared. To reply, open this page within a month:": (30 * DAY, requests.REQUEST_LIFETIME),
     "They get a link that works once, for seven days. If the site cannot email it, you pass it on yourself.": (
         7,
         accounts_actions.INVITATION_DAYS,
     ),
     "To accept, follow this link. It works once, for seven days:": (7, accounts_actions.INVITATION_DAYS),
-    "Words that five people or more looked for in a fortnight, without any fiche to show. Nobody is followed: rare"
-    " words are not kept, and no search is tied to anybody.": (
+    "Words that at least five people searched for in a fortnight, with no fiche to show. Nobody is tracked: rare "
+    "words are not kept, and no search is linked to anyone.": (
         (5, 14),
         (search_enums.MIN_SEARCHERS, dashboard_searches.SEARCH_DAYS),
     ),
-    "Nobody is on it. Claiming it tells your colleagues, for twenty minutes.": (timedelta(minutes=20), CLAIM_DURATION),
-    "Tick what keeps its use afterwards: it goes on without the situation, and its next check is in six months. The"
-    " rest is archived, and stays readable in the archive.": (180 * DAY, decide.DEFAULT_REVIEW_PERIOD),
+    "Nobody is handling it. Claim it to reserve it for twenty minutes.": (timedelta(minutes=20), CLAIM_DURATION),
+    "Tick what will still be useful: these fiches continue outside the situation and are checked again in six months."
+    " The rest is archived and can be read in the archive.": (180 * DAY, decide.DEFAULT_REVIEW_PERIOD),
     "Ended by me, these two weeks": (14 * DAY, tasks_views.RECENT_PERIOD),
-    "You coordinate these plans, or keep these sections. Each deadline is recalled two months before, two weeks before,"
-    " and once when it is late.": ((60, 14), (reminders.FIRST_REMINDER_DAYS, reminders.SECOND_REMINDER_DAYS)),
+    "You coordinate these plans or own these sections. Reminders are sent two months and two weeks before each "
+    "deadline, and once if it is overdue.": ((60, 14), (reminders.FIRST_REMINDER_DAYS, reminders.SECOND_REMINDER_DAYS)),
     "Deadlines, reviews and exercises, with a reminder two weeks before.": (14 * DAY, deadlines.ALARM_LEAD_TIME),
-    "What happened is the news that is played: the first after fifteen minutes, then one every twenty.": (
+    "The finding becomes an inject: the first after fifteen minutes, then one every twenty.": (
         (15, 20),
         (FIRST_INJECT_MINUTE, INJECT_INTERVAL_MINUTES),
     ),
     "Choose twelve lessons at most: an exercise lasts four hours, not a day.": (12, MAX_LESSONS),
-    "This picture weighs more than 10 MB: choose a smaller one.": (10 * MEGABYTE, images.MAX_BYTES),
-    "This picture has too many pixels (50 million at most): choose a smaller one.": (50_000_000, images.MAX_PIXELS),
-    "The file weighs more than 50 MB: cut it in several.": (50 * MEGABYTE, opendata_forms.MAX_UPLOAD_BYTES),
-    "These files weigh more than 20 MB: cut them in several.": (20 * MEGABYTE, files_forms.MAX_UPLOAD_BYTES),
-    "This file weighs more than 2 MB: cut it in two.": (
+    "This image is larger than 10 MB: choose a smaller one.": (10 * MEGABYTE, images.MAX_BYTES),
+    "This image has too many pixels (50 million at most): choose a smaller one.": (50_000_000, images.MAX_PIXELS),
+    "The file is larger than 50 MB: split it.": (50 * MEGABYTE, opendata_forms.MAX_UPLOAD_BYTES),
+    "These files are larger than 20 MB: split them.": (20 * MEGABYTE, files_forms.MAX_UPLOAD_BYTES),
+    "This file is larger than 2 MB: split it.": (
         (2_000_000, 2 * MEGABYTE),
         (panel_views.MAX_FILE_BYTES, references_views.MAX_FILE_BYTES),
     ),
-    "A code has twelve letters and digits. It stands on your letter, or at the end of the link in your email.": (
+    "A code has twelve letters and digits. It is on your letter, or at the end of the link in your email.": (
         12,
         codes.CODE_LENGTH,
     ),
-    "Say one idea in one sentence of 120 characters at most.": (120, opinions_actions.MAX_STATEMENT_LENGTH),
+    "Express one idea in one sentence of up to 120 characters.": (120, opinions_actions.MAX_STATEMENT_LENGTH),
     "Shorten your reason: it has more than 2,000 characters.": (2000, answers.MAX_REASON_LENGTH),
     "Shorten your answer: it has more than 4,000 characters.": (4000, validators.MAX_ANSWER_LENGTH),
 }

@@ -24,9 +24,9 @@ class Stage(models.TextChoices):
     ANALYSED = "analysed", _("Understood")
     DECIDED = "decided", _("Decided")
     UNDER_WAY = "under_way", _("Under way")
-    DONE = "done", _("Done, to be checked")
-    VERIFIED = "verified", _("Closed with proof")
-    REFUSED = "refused", _("Refused with its reason")
+    DONE = "done", _("Done, to be verified")
+    VERIFIED = "verified", _("Closed with evidence")
+    REFUSED = "refused", _("Rejected with reason")
 
 
 FINAL_STAGES = (Stage.VERIFIED, Stage.REFUSED)
@@ -43,7 +43,7 @@ class Loop(models.TextChoices):
 class Degree(models.IntegerChoices):
     """Scale for novelty and severity."""
 
-    LOW = 1, pgettext_lazy("degree", "little")
+    LOW = 1, pgettext_lazy("degree", "slightly")
     MEDIUM = 2, pgettext_lazy("degree", "clearly")
     HIGH = 3, pgettext_lazy("degree", "very")
 
@@ -59,13 +59,13 @@ class Target(models.TextChoices):
 
     SECTION = "section", _("a section of a plan")
     RULE = "rule", _("a rule, an agreement")
-    TRAINING = "training", _("a training")
+    TRAINING = "training", _("training")
     EQUIPMENT = "equipment", _("equipment")
 
 
 class Method(models.TextChoices):
     EXERCISE = "exercise", _("exercise")
-    RETEST = "retest", _("test done again")
+    RETEST = "retest", _("repeat test")
     EVENT = "event", _("real event")
     INDICATOR = "indicator", _("indicator")
 
@@ -73,7 +73,7 @@ class Method(models.TextChoices):
 class ReviewFormat(models.TextChoices):
     """The format of a review meeting. The values match the names in `catalogue.formats`."""
 
-    DEBRIEF = "debrief", _("debrief of half a day")
+    DEBRIEF = "debrief", _("half-day debrief")
     GROUP = "group", _("working group")
     INTERVIEWS = "interviews", _("interviews")
-    INTRA = "intra", _("review while the crisis lasts")
+    INTRA = "intra", _("in-crisis review")

@@ -15,7 +15,7 @@ def can_manage(territory_id: int, user: accounts_queries.AnyUser) -> bool:
 
 def check_manage(territory_id: int, user: accounts_queries.AnyUser) -> None:
     if not can_manage(territory_id, user):
-        raise ForbiddenError(_("Lessons are kept by the coordinators of this territory."))
+        raise ForbiddenError(_("Lessons are managed by this territory’s coordinators."))
 
 
 def can_see(lesson: Lesson, user: accounts_queries.AnyUser) -> bool:

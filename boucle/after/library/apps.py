@@ -24,8 +24,8 @@ class LibraryConfig(AppConfig):
             registry.Kind(
                 code="sheet",
                 number=9,
-                label=_("article of the library"),
-                plural=_("articles of the library"),
+                label=_("library article"),
+                plural=_("library articles"),
                 model=Article,
                 content=fields.get_article_content,
                 apply=content.save_article_content,

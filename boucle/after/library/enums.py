@@ -9,12 +9,12 @@ class ArticleType(models.TextChoices):
     LEAD = "lead", pgettext_lazy("sheet", "lead")
     FIELDWORK = "fieldwork", pgettext_lazy("sheet", "fieldwork")
     REFERENCE = "reference", pgettext_lazy("sheet", "reference")
-    PORTRAIT = "portrait", _("portrait of an actor")
+    PORTRAIT = "portrait", _("stakeholder profile")
     ARTICLE = "article", _("article")
     METHOD = "method", _("method")
     DATASET = "dataset", _("data set")
     KIT = "kit", _("kit")
-    SESSION = "session", _("report of a session")
+    SESSION = "session", _("session report")
 
 
 PLURALS = {
@@ -38,12 +38,12 @@ class Licence(models.TextChoices):
     CC_BY_SA = "CC-BY-SA-4.0", _("Creative Commons, attribution, share alike")
     CC0 = "CC0-1.0", _("Creative Commons zero")
     ODBL = "ODbL-1.0", _("Open Database Licence")
-    NOT_GIVEN = "NOASSERTION", _("not said: ask its authors")  # third-party work that a reference only cites
+    NOT_GIVEN = "NOASSERTION", _("not specified: ask the authors")  # third-party work that a reference only cites
 
     @property
     def standalone_label(self) -> str:
         """The label, reworded where needed to make sense without a "Licence" heading."""
-        return str(_("Licence not said: ask its authors") if self == Licence.NOT_GIVEN else self.label)
+        return str(_("Licence not specified: ask the authors") if self == Licence.NOT_GIVEN else self.label)
 
 
 OPEN_LICENCE_CHOICES = [(value, label) for value, label in Licence.choices if value != Licence.NOT_GIVEN]
@@ -57,5 +57,5 @@ class DraftStage(models.TextChoices):
 
 class LinkState(models.TextChoices):
     ANSWERS = "answers", _("answers")
-    MOVED = "moved", _("has moved")
-    GONE = "gone", _("no longer answers")
+    MOVED = "moved", _("redirected")
+    GONE = "gone", _("no longer responds")

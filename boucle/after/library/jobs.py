@@ -31,8 +31,8 @@ def _publish_or_return_to_review(draft_id: int) -> int:
     except Exception as error:  # one failing report must not block the queue
         logger.warning("report given back", extra={"draft": draft_id, "error": type(error).__name__})
         problem = _(
-            "Something unexpected happened in the next session, which is not in the library. Publish again; if it stops"
-            " again, contact the site administrator."
+            "An error occurred on the next session, which was not published. Publish again; if the error persists, "
+            "contact the site administrator."
         )
         publish.return_to_review(draft_id=draft_id, problem=problem)
         return 0

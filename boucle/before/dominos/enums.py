@@ -23,7 +23,7 @@ class Kind(models.TextChoices):
     PUMP = "pump", _("pumping station")
     RESERVOIR = "reservoir", _("water reservoir")
     TREATMENT = "treatment", _("water treatment")
-    GAS = "gas", _("gas station of the network")
+    GAS = "gas", _("gas network station")
     FUEL = "fuel", _("fuel station")
     HEAT = "heat", _("district heating")
     HOSPITAL = "hospital", _("hospital")
@@ -48,13 +48,13 @@ VITAL_KINDS = (
 
 
 class Vulnerability(models.TextChoices):
-    EVERYBODY = "everybody", _("everybody")
+    EVERYBODY = "everybody", _("the audience")
     ELDERLY = "elderly", _("elderly people")
     CHILDREN = "children", _("children")
     PATIENTS = "patients", _("patients")
     DISABLED = "disabled", _("people with a disability")
     DEVICES = "devices", _("people who depend on a device")
-    ISOLATED = "isolated", _("people who live alone or far")
+    ISOLATED = "isolated", _("people living alone or remotely")
 
 
 # Always private: homes, life-support devices, and small groups identified by health or age.
@@ -78,6 +78,6 @@ class Change(models.TextChoices):
 
 class Confidence(models.TextChoices):
     MEASURED = "measured", _("measured")
-    DECLARED = "declared", _("told by who runs it")
+    DECLARED = "declared", _("declared by the operator")
     ESTIMATED = "estimated", _("estimated")
     ASSUMED = "assumed", _("assumed")

@@ -30,9 +30,9 @@ LABELS = {
     "language": _("Language"),
     "inventory": _("Inventory"),
     "service": _("Service"),
-    "supplier": _("What it depends on"),
+    "supplier": _("Dependency"),
     "figure": pgettext_lazy("dominoes", "Figure"),
     "former": _("Value contested"),
     "value": _("Value proposed"),
-    "source": _("Where it comes from"),
+    "source": _("Origin"),
 }

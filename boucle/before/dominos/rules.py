@@ -15,7 +15,7 @@ def can_manage(inventory: Inventory, user: accounts_queries.AnyUser) -> bool:
 
 def check_manage(inventory: Inventory, user: accounts_queries.AnyUser) -> None:
     if not can_manage(inventory, user):
-        raise ForbiddenError(_("This inventory is kept by the coordinators of its territory."))
+        raise ForbiddenError(_("This inventory is managed by its territory’s coordinators."))
 
 
 def is_staff(inventory: Inventory, user: accounts_queries.AnyUser) -> bool:

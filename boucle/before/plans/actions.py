@@ -44,7 +44,7 @@ def create_plan(
         return row
     name = text.clean_line(name)[:120]
     if not name:
-        raise NotAllowedError(_("Give the plan a name."))
+        raise NotAllowedError(_("Enter the plan name."))
     taken = [*RESERVED_SLUGS, *Plan.objects.values_list("slug", flat=True)]
     plan = Plan.objects.create(
         territory=territory,
@@ -66,7 +66,7 @@ def update_plan(*, plan: Plan, user: User, shared_with: Iterable[Territory] | No
     for name, value in fields.items():
         setattr(plan, name, value)
     if not text.clean_line(plan.name):
-        raise NotAllowedError(_("Give the plan a name."))
+        raise NotAllowedError(_("Enter the plan name."))
     plan.save()
     if shared_with is not None:
         plan.shared_with.set(shared_with)
@@ -119,7 +119,7 @@ def add_milestone(*, plan: Plan, user: User, type: MilestoneType, on: date, note
     """Add a milestone, unless the same one exists. Raises NotAllowedError for a future date."""
     rules.check_manage(plan, user)
     if on > clock.today():
-        raise NotAllowedError(_("This day is still to come: write it once it has happened."))
+        raise NotAllowedError(_("This date is in the future: record it once the step is complete."))
     row, _new = Milestone.objects.get_or_create(
         plan=plan,
         type=MilestoneType(type),

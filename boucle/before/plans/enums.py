@@ -21,12 +21,12 @@ class Discipline(models.TextChoices):
 class Content(models.TextChoices):
     TEXT = "text", _("text only")
     RISKS = "risks", _("risks")
-    STAKES = "stakes", _("stakes: sensitive sites, populations")
-    DIRECTORY = "directory", _("directory, with the order of alert")
-    MEANS = "means", _("means")
-    REFUGES = "refuges", _("refuges")
+    STAKES = "stakes", _("assets at risk: sensitive sites, populations")
+    DIRECTORY = "directory", _("directory, with the call order")
+    MEANS = "means", _("resources")
+    REFUGES = "refuges", _("shelters")
     CARDS = "cards", _("action cards")
-    MESSAGES = "messages", _("messages ready to paste")
+    MESSAGES = "messages", _("message templates")
     RESERVE = "reserve", _("reserve and volunteers")
     RETURN = "return", _("return to normal")
 
@@ -42,7 +42,7 @@ class EntryVerb(models.TextChoices):
 class MilestoneType(models.TextChoices):
     """Events from which legal deadlines are counted."""
 
-    NOTICE = "notice", _("notice of the prefect or of the governor")
+    NOTICE = "notice", _("notice of the duty to draw up the plan")
     ADOPTED = "adopted", _("adopted")
     REVISED = "revised", _("revised as a whole")
     CONTACTS = "contacts", _("contacts verified")
@@ -70,13 +70,13 @@ class Mark(models.TextChoices):
 
 class NoteType(models.TextChoices):
     REMARK = "remark", _("remark")
-    CHANGE = "change", _("change of the text")
+    CHANGE = "change", _("text change")
 
 
 class NoteFate(models.TextChoices):
     WAITING = "waiting", _("not answered yet")
     ANSWERED = "answered", _("answered")
-    TAKEN = "taken", _("taken up")
+    TAKEN = "taken", _("incorporated")
     DECLINED = "declined", _("not taken up")
 
 
@@ -92,7 +92,7 @@ class StakeType(models.TextChoices):
     HOSPITAL = "hospital", _("hospital, clinic")
     CARE = "care", _("care home")
     SCHOOL = "school", _("school, nursery")
-    CROWD = "crowd", _("place that receives the public")
+    CROWD = "crowd", _("public-access building")
     NETWORK = "network", _("network site")
     INDUSTRY = "industry", _("industrial site")
     FARM = "farm", _("farm, milking")
@@ -121,7 +121,7 @@ class MeansType(models.TextChoices):
 
 
 class Ownership(models.TextChoices):
-    OWN = "own", _("own")
+    OWN = "own", _("municipal resources")
     PRIVATE = "private", _("private, by agreement")
     POOLED = "pooled", _("pooled with neighbours")
 

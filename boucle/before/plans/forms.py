@@ -35,7 +35,7 @@ def _resolve_territory(name: str) -> Territory:
     territory = exact or territories_queries.search_places(name, levels=tuple(Level)).only
     if territory is None:
         raise ValidationError(
-            _("“%(name)s” is not known, or several places have this name: write its code.") % {"name": name}
+            _("“%(name)s” is unknown, or several places have this name: enter its code.") % {"name": name}
         )
     return territory
 
@@ -58,18 +58,23 @@ class PlanForm(forms.Form):
         label=pgettext_lazy("plan", "Name"),
         help_text=gettext_lazy("Its official title, followed by the name of the commune."),
         max_length=120,
-        error_messages={"required": gettext_lazy("Give the plan a name.")},
+        error_messages={"required": gettext_lazy("Enter the plan name.")},
     )
     introduction = TextField(
-        label=gettext_lazy("What it is for"),
-        help_text=gettext_lazy("For whom, against what, since when. Everybody reads it once the plan is open."),
+        label=gettext_lazy("Purpose"),
+        help_text=gettext_lazy(
+            "Audience, risks covered, effective date. Everyone can see this text once the plan is public."
+        ),
         max_length=4000,
         required=False,
         widget=textarea(5),
     )
     shared_with = TerritoriesField(
         label=gettext_lazy("Shared with"),
-        help_text=gettext_lazy("Territories that run the same risk, one a line, by name or code: they list it too."),
+        help_text=gettext_lazy(
+            "Territories exposed to the same risk, one per line, by name or code. The plan will also appear in "
+            "their list."
+        ),
         required=False,
     )
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)

@@ -19,7 +19,7 @@ def can_manage(plan: Plan, user: accounts_queries.AnyUser) -> bool:
 
 def check_manage(plan: Plan, user: accounts_queries.AnyUser) -> None:
     if not can_manage(plan, user):
-        raise ForbiddenError(_("This plan is kept by the coordinators of its territory."))
+        raise ForbiddenError(_("This plan is managed by its territory’s coordinators."))
 
 
 def can_write(section: Section, user: accounts_queries.AnyUser) -> bool:
@@ -28,7 +28,7 @@ def can_write(section: Section, user: accounts_queries.AnyUser) -> bool:
 
 def check_write(section: Section, user: accounts_queries.AnyUser) -> None:
     if not can_write(section, user):
-        raise ForbiddenError(_("This section is written by its keeper, or by whoever coordinates the territory."))
+        raise ForbiddenError(_("Only its owner and the territory’s coordinators can edit this section."))
 
 
 def is_section_owner(section: Section, user: accounts_queries.AnyUser) -> bool:

@@ -24,10 +24,10 @@ from boucle.foundation.territories.models import Territory
 
 TABS = (
     ("plan", gettext_lazy("Sections of the plan")),
-    ("law", gettext_lazy("What the law asks")),
+    ("law", gettext_lazy("Legal requirements")),
     ("scenarios", gettext_lazy("Scenarios")),
-    ("papers", gettext_lazy("On paper")),
-    ("ways", gettext_lazy("Ways of planning")),
+    ("papers", gettext_lazy("Printable version")),
+    ("ways", gettext_lazy("Planning methods")),
 )
 STAFF_ONLY_TABS = ("scenarios",)
 
@@ -140,7 +140,7 @@ def drop_foreign_discipline(form: Any, plan: Plan) -> None:
 
 
 def flash_saved(request: HttpRequest) -> None:
-    messages.success(request, _("It is saved."))
+    messages.success(request, _("Your changes are saved."))
 
 
 def redirect_to_section(section: Section) -> HttpResponse:

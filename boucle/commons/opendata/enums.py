@@ -5,10 +5,10 @@ from django.utils.translation import gettext_lazy as _
 
 
 class Stage(models.TextChoices):
-    READ = "read", _("read, its columns wait for you")
-    DRY_RUNNING = "trying", _("tried, nothing is written")
-    DRY_RUN_DONE = "tried", _("tried: nothing was written")
-    WAITING = "waiting", _("waits for the worker")
+    READ = "read", _("read, columns to check")
+    DRY_RUNNING = "trying", _("test running, nothing saved")
+    DRY_RUN_DONE = "tried", _("test complete, nothing saved")
+    WAITING = "waiting", _("importing")
     DONE = "done", _("done")
     STOPPED = "stopped", _("stopped")
 
@@ -16,8 +16,8 @@ class Stage(models.TextChoices):
 class Outcome(models.TextChoices):
     IMPORTED = "taken", _("taken")
     REVISED = "revised", _("changed since: corrected")
-    KNOWN = "known", _("already there")
-    SKIPPED = "aside", _("set aside")
+    KNOWN = "known", _("already imported")
+    SKIPPED = "aside", _("rejected")
 
 
 OPEN_LICENCE = "etalab-2.0"  # SPDX

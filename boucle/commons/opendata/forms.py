@@ -27,11 +27,11 @@ LICENCES = (
 class UploadForm(forms.Form):
     file = files_forms.SpreadsheetField(
         max_bytes=MAX_UPLOAD_BYTES,
-        label=gettext_lazy("The file"),
+        label=gettext_lazy("File"),
         help_text=gettext_lazy("A spreadsheet (xlsx, xls, ods), CSV, GeoJSON, KML or a JSON list. At most 50 MB."),
         widget=forms.FileInput(attrs={"accept": f"{files_forms.SPREADSHEET_EXTENSIONS},.json,.geojson,.kml,.kmz,.zip"}),
         required=False,
-        error_messages={"too_large": gettext_lazy("The file weighs more than 50 MB: cut it in several.")},
+        error_messages={"too_large": gettext_lazy("The file is larger than 50 MB: split it.")},
     )
     url = forms.CharField(
         label=gettext_lazy("Or the URL of a partner’s file"),
@@ -41,12 +41,12 @@ class UploadForm(forms.Form):
         widget=forms.URLInput,
     )
     situation = forms.ModelChoiceField(
-        label=gettext_lazy("For which situation"),
+        label=gettext_lazy("Related situation"),
         queryset=Situation.objects.none(),
         required=False,
         empty_label=gettext_lazy("None: standing fiches"),
     )
-    kind = forms.ChoiceField(label=gettext_lazy("What its rows are"))
+    kind = forms.ChoiceField(label=gettext_lazy("Fiche type"))
     sheet = forms.CharField(
         label=gettext_lazy("Sheet of the workbook"),
         help_text=gettext_lazy("Left empty, the sheet that looks most like a list is read."),
@@ -73,8 +73,10 @@ class UploadForm(forms.Form):
 
 class MappingForm(files_forms.ColumnMappingForm):
     source = forms.CharField(
-        label=gettext_lazy("Where the rows come from"),
-        help_text=gettext_lazy("Shown on every fiche. The same name again recognises the same rows."),
+        label=gettext_lazy("Data source"),
+        help_text=gettext_lazy(
+            "Shown on every fiche. Reuse the same name so that rows already imported are recognised."
+        ),
         max_length=200,
     )
     licence = forms.ChoiceField(label=gettext_lazy("Licence of the data"), choices=LICENCES)
@@ -82,7 +84,7 @@ class MappingForm(files_forms.ColumnMappingForm):
         label=gettext_lazy("Theme of the rows whose category is not known"), required=False
     )
     publishes = forms.BooleanField(
-        label=gettext_lazy("Publish at once: I have checked this first wave"),
+        label=gettext_lazy("Publish immediately: I have checked this data"),
         help_text=gettext_lazy("Otherwise the rows go to the referents, like any proposal."),
         required=False,
     )
@@ -123,7 +125,7 @@ class MappingForm(files_forms.ColumnMappingForm):
         guessed = imports.list_guessed_themes(run)
         for index, category in enumerate(self.categories):
             self.fields[f"theme_{index}"] = forms.ChoiceField(
-                label=category or _("Rows whose theme nothing tells"),
+                label=category or _("Rows with no theme"),
                 help_text=_("guessed, to be checked")
                 if category in guessed or (run.themes[category] and not category)
                 else "",
@@ -138,7 +140,7 @@ class MappingForm(files_forms.ColumnMappingForm):
             )
         default = self.fields["default_theme"]
         assert isinstance(default, forms.ChoiceField)
-        default.choices = [("", _("None: set them aside")), *themes[1:]]
+        default.choices = [("", _("None: reject these rows")), *themes[1:]]
 
     def theme_fields(self) -> list[forms.BoundField]:
         return [self[f"theme_{index}"] for index, _category in enumerate(self.categories)]
@@ -149,7 +151,7 @@ class MappingForm(files_forms.ColumnMappingForm):
     def clean(self) -> dict[str, Any]:
         cleaned: dict[str, Any] = super().clean() or self.cleaned_data
         if "title" not in self.get_mapping().values():
-            raise forms.ValidationError(_("Say which column holds the title."))
+            raise forms.ValidationError(_("Select the column that contains the title."))
         is_previewed = all(self.run.mapping.get(column, "") == target for column, target in self.get_mapping().items())
         if cleaned.get("publishes_personal_data") and "go" in self.data and not is_previewed:
             self.add_error("publishes_personal_data", _("The columns have changed: run the trial again first."))
@@ -171,4 +173,4 @@ class MappingForm(files_forms.ColumnMappingForm):
 
 def _list_theme_choices(situation: Situation | None) -> list[tuple[str, str]]:
     offered = situations_queries.build_theme_choices(situations_queries.list_offered_themes(situation), indent="– ")
-    return [("", _("not known: set aside")), *offered]
+    return [("", _("unknown: reject")), *offered]

@@ -109,7 +109,7 @@ class ImportRow(models.Model):
             models.CheckConstraint(
                 condition=models.Q(outcome__in=["", *Outcome.values]),
                 name="import_row_outcome_known",
-                violation_error_message=_("A row is taken, already there, or set aside."),
+                violation_error_message=_("A row is imported, already present or rejected."),
             ),
         ]
         indexes = [

@@ -34,7 +34,5 @@ class RateLimitError(Exception):
     """The API key reached its hourly write limit. The client may retry after `seconds`."""
 
     def __init__(self, seconds: int) -> None:
-        super().__init__(
-            _("This key has written as often as it may this hour. Try again in %(n)s seconds.") % {"n": seconds}
-        )
+        super().__init__(_("This key has reached its hourly quota. Try again in %(n)s seconds.") % {"n": seconds})
         self.seconds = seconds

@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 
 class Sort(models.TextChoices):
-    FRESHNESS = "fraicheur", _("Freshest first")
+    FRESHNESS = "fraicheur", _("Recently checked first")
     RELEVANCE = "pertinence", _("Most relevant first")
     DISTANCE = "distance", _("Nearest first")
 

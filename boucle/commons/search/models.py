@@ -148,7 +148,7 @@ class Alert(models.Model):
                 condition=models.Q(lat__isnull=True, lon__isnull=True, kilometres__isnull=True)
                 | models.Q(lat__isnull=False, lon__isnull=False, kilometres__isnull=False),
                 name="alert_circle_whole",
-                violation_error_message=_("A circle has a middle and a size."),
+                violation_error_message=_("A circle must have a centre and a radius."),
             )
         ]
 

@@ -8,9 +8,9 @@ from django.utils.translation import pgettext_lazy
 class Stage(models.TextChoices):
     """The stage of a need. Unless its author withdraws it, a need ends as met, referred or unmet."""
 
-    WAITING = "waiting", pgettext_lazy("need", "waits for somebody")
-    PROPOSED = "proposed", pgettext_lazy("need", "somebody was asked")
-    GOING = "going", pgettext_lazy("need", "somebody helps")
+    WAITING = "waiting", pgettext_lazy("need", "pending")
+    PROPOSED = "proposed", pgettext_lazy("need", "volunteer asked")
+    GOING = "going", pgettext_lazy("need", "volunteer found")
     MET = "met", pgettext_lazy("need", "met")
     REFERRED = "referred", pgettext_lazy("need", "handed over")
     UNMET = "unmet", pgettext_lazy("need", "unmet")
@@ -20,10 +20,10 @@ OPEN_STAGES = (Stage.WAITING, Stage.PROPOSED, Stage.GOING)
 
 
 class MatchStatus(models.TextChoices):
-    ASKED = "asked", pgettext_lazy("match", "both are asked")
-    AGREED = "agreed", pgettext_lazy("match", "both said yes")
-    DONE = "done", pgettext_lazy("match", "it happened")
-    ENDED = "ended", pgettext_lazy("match", "it did not happen")
+    ASKED = "asked", pgettext_lazy("match", "awaiting both agreements")
+    AGREED = "agreed", pgettext_lazy("match", "match accepted")
+    DONE = "done", pgettext_lazy("match", "help given")
+    ENDED = "ended", pgettext_lazy("match", "help not given")
 
 
 ACTIVE_STATUSES = (MatchStatus.ASKED, MatchStatus.AGREED)
@@ -31,18 +31,18 @@ ACTIVE_STATUSES = (MatchStatus.ASKED, MatchStatus.AGREED)
 
 class TrustLevel(models.IntegerChoices):
     NEW = 0, pgettext_lazy("trust", "not verified")
-    REACHED = 1, _("their address or number was confirmed")
-    VOUCHED = 2, _("somebody known vouches for them")
-    CHECKED = 3, _("a service checked who they are")
+    REACHED = 1, _("contact details confirmed")
+    VOUCHED = 2, _("recommended by a known person")
+    CHECKED = 3, _("identity checked by a service")
 
 
 class Sensitivity(models.TextChoices):
     """An aspect of a request that requires a higher verification level."""
 
     HOME = "home", _("somebody enters the home, or is given a key or a door code")
-    CHILDREN = "children", _("it is about children")
+    CHILDREN = "children", _("it involves children")
     MONEY = "money", _("money or a payment card changes hands")
-    MEDICINE = "medicine", _("it is about medicines")
+    MEDICINE = "medicine", _("it involves medicines")
 
 
 NOT_SENSITIVE = "none"  # explicitly none, as opposed to unanswered

@@ -4,7 +4,7 @@ from django.utils.translation import gettext_lazy as _
 
 LABELS = {
     "title": _("Title"),
-    "text": _("In their own words"),
+    "text": _("Request description"),
     "theme": _("Theme"),
     "territory": _("Commune"),
     "due_on": _("Before"),
@@ -13,8 +13,8 @@ LABELS = {
     "moments": _("When"),
     "cares": _("To know"),
     "themes": _("Themes"),
-    "means": _("How they come"),
-    "reach": _("How far, in kilometres"),
-    "people": _("People at once"),
+    "means": _("Means of transport"),
+    "reach": _("Maximum distance (km)"),
+    "people": _("Number of people helped at once"),
     "languages": _("Languages"),
 }

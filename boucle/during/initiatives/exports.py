@@ -11,7 +11,9 @@ from boucle.foundation.lifecycle.registry import Column
 COLUMNS = (
     Column("variety", _("initiative, or practical resource"), attrgetter("initiative.variety")),
     Column(
-        "side", _("need: for whoever needs help; give: for whoever wants to help; both"), attrgetter("initiative.side")
+        "side",
+        _("need: for people who need help; give: for people who want to help; both"),
+        attrgetter("initiative.side"),
     ),
     Column(
         "audiences", _("for whom; empty: for everybody"), lambda row: enums.decode_audiences(row.initiative.audiences)
@@ -23,8 +25,8 @@ COLUMNS = (
         _("opening hours, OpenStreetMap syntax"),
         lambda row: semantics.add_explicit_unknown(row.initiative.hours),
     ),
-    Column("access", _("how to come in: steps, doors, parking"), attrgetter("initiative.access")),
-    Column("organisation", _("who holds it, when it is an organisation"), attrgetter("initiative.organisation")),
+    Column("access", _("accessibility: steps, doors, parking"), attrgetter("initiative.access")),
+    Column("organisation", _("responsible organisation, if any"), attrgetter("initiative.organisation")),
     Column("phone", _("public telephone"), attrgetter("initiative.public_phone")),
     Column("email", _("public email"), attrgetter("initiative.public_email")),
     Column("website", _("public page"), attrgetter("initiative.public_url")),
@@ -32,20 +34,20 @@ COLUMNS = (
 )
 LABELS = {
     "title": _("Title"),
-    "text": _("What people will find"),
+    "text": _("Description of the help"),
     "theme": _("Theme"),
     "territory": _("Commune"),
     "address": _("Address"),
     "lat": _("Latitude"),
     "lon": _("Longitude"),
     "language": _("Language"),
-    "variety": _("Kind"),
-    "side": _("For whom the door opens"),
+    "variety": _("Article type"),
+    "side": _("Intended for"),
     "audiences": _("Audience"),
     "starts_on": _("First day"),
     "ends_on": _("Last day"),
     "hours": _("Hours"),
-    "access": _("Coming in"),
+    "access": _("Access"),
     "organisation": _("Organisation"),
     "public_phone": _("Public telephone"),
     "public_email": _("Public email"),

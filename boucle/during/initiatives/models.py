@@ -42,7 +42,7 @@ class Initiative(models.Model):
                 | models.Q(ends_on__isnull=True)
                 | models.Q(ends_on__gte=models.F("starts_on")),
                 name="initiative_dates_in_order",
-                violation_error_message=_("The end comes before the beginning."),
+                violation_error_message=_("The end is before the start."),
             ),
         ]
 

@@ -33,7 +33,7 @@ def take_seat(*, room: Room, user: User, role: str) -> Seat:
     rules.check_enter(room, user)
     clean_role = text.clean_line(role)[:MAX_ROLE_LENGTH]
     if not clean_role:
-        raise NotAllowedError(_("Say what you do here: telephone, checking, communication…"))
+        raise NotAllowedError(_("Enter your role: telephone, verification, communication…"))
     locked = lock_room(room)
     now = clock.now()
     seat = locked.seats.filter(user=user, until=None).first()

@@ -28,7 +28,7 @@ class Direction(models.TextChoices):
 class Channel(models.TextChoices):
     PHONE = "phone", _("telephone")
     RADIO = "radio", _("radio")
-    MAIL = "mail", _("e-mail")
+    MAIL = "mail", _("email")
     SMS = "sms", _("text message")
     FACE = "face", _("face to face")
     WEB = "web", _("internet")
@@ -42,12 +42,12 @@ class Priority(models.IntegerChoices):
 
 class Origin(models.TextChoices):
     RESIDENT = "resident", _("a resident, on this site")
-    PHONE = "phone", _("a caller")
+    PHONE = "phone", _("a call")
     SMS = "sms", _("a resident, by SMS")
     FIELD = "field", _("a team in the field")
     WATCHED = "watched", _("a watched source")
     FILE = "file", _("a file of messages")
-    LOG = "log", _("an urgent entry of the log")
+    LOG = "log", _("an urgent log entry")
     INJECT = "inject", _("an inject of the exercise")
 
 
@@ -56,7 +56,7 @@ class MessageCategory(models.TextChoices):
     OFFER = "offer", _("offer of help")
     DAMAGE = "damage", _("damage or danger")
     RUMOUR = "rumour", _("rumour to check")
-    NOISE = "noise", _("nothing to do")
+    NOISE = "noise", _("no further action")
 
 
 SHORT_CATEGORY_LABELS = {  # for buttons
@@ -64,7 +64,7 @@ SHORT_CATEGORY_LABELS = {  # for buttons
     MessageCategory.OFFER: pgettext_lazy("signal", "offer"),
     MessageCategory.DAMAGE: pgettext_lazy("signal", "damage"),
     MessageCategory.RUMOUR: pgettext_lazy("signal", "rumour"),
-    MessageCategory.NOISE: pgettext_lazy("signal", "nothing to do"),
+    MessageCategory.NOISE: pgettext_lazy("signal", "no further action"),
 }
 
 
@@ -88,7 +88,7 @@ class ZoneKind(models.TextChoices):
 
 
 class Urgency(models.IntegerChoices):
-    LOW = 0, _("can wait")
+    LOW = 0, _("not urgent")
     SOON = 1, _("today")
     HIGH = 2, _("at once")
 
@@ -104,7 +104,7 @@ class FirstHand(models.TextChoices):
     """A first-hand source; one is enough to verify a signal."""
 
     TEAM = "team", _("A team on the spot saw it")
-    OPERATOR = "operator", _("Whoever runs it says so: the road, the network, the school")
+    OPERATOR = "operator", _("The operator confirms it: road, network, school")
 
 
 CLAIM_DURATION = timedelta(minutes=30)  # a claim to verify a signal expires after this
@@ -165,7 +165,7 @@ class CapSeverity(models.TextChoices):
 
 
 class CapCertainty(models.TextChoices):
-    OBSERVED = "Observed", _("seen")
+    OBSERVED = "Observed", _("observed")
     LIKELY = "Likely", _("likely")
     POSSIBLE = "Possible", _("possible")
     UNLIKELY = "Unlikely", _("unlikely")

@@ -109,7 +109,7 @@ def invite(*, by: User, email: str, offer: rules.ScopeOffer, phone: str = "", na
 def _send_invitation(invitation: Invitation, secret: str) -> None:
     link = settings.ORIGIN + reverse("accounts:invitation", args=[secret])
     body = render_to_string("accounts/mail/invitation.txt", {"invitation": invitation, "link": link})
-    subject = gettext("An invitation to help with %(territory)s") % {"territory": invitation.territory.name}
+    subject = gettext("Invitation to join the team (%(territory)s)") % {"territory": invitation.territory.name}
     backend = get_connection(settings.WAITING_MAIL)
     try:
         send_mail(f"[Boucle] {subject}", body, None, [invitation.email], connection=backend)

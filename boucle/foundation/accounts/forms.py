@@ -29,10 +29,10 @@ class PhoneForm(forms.Form):
 class ProfileForm(PhoneForm):
     field_order = ("name", "phone")
     name = forms.CharField(
-        label=_("Name shown to your colleagues"),
+        label=_("Display name"),
         help_text=_("Your first name and surname. The public never sees them."),
         max_length=80,
-        error_messages={"required": _("Write the name under which your colleagues know you.")},
+        error_messages={"required": _("Enter the name your colleagues know you by.")},
         widget=forms.TextInput(attrs={"autocomplete": "name"}),
     )
 
@@ -43,7 +43,7 @@ class ProfileForm(PhoneForm):
 class JoinForm(ProfileForm):
     password = forms.CharField(
         label=_("Password"),
-        help_text=_("Ten characters at least. Left empty, we mail you a code each time you sign in."),
+        help_text=_("At least ten characters. Without a password, you get a code by email each time you sign in."),
         required=False,
         strip=False,
         widget=forms.PasswordInput(attrs={"autocomplete": "new-password"}, render_value=True),
@@ -71,9 +71,9 @@ class JoinForm(ProfileForm):
 class AbsenceForm(forms.Form):
     until = DateField(
         label=_("Last day away"),
-        help_text=_("Until then, your deputies or the level above are asked. Left empty: you are here."),
+        help_text=_("Until this date, your deputies or the level above take over. Leave empty if you are available."),
         required=False,
-        error_messages={"invalid": _("Write a date, for example 2027-01-31.")},
+        error_messages={"invalid": _("Enter a date, for example 2027-01-31.")},
     )
 
     def clean_until(self) -> Any:
@@ -89,7 +89,7 @@ class RightsForm(forms.Form):
         choices=[
             (Right.SEE, _("See what is not public, contacts included")),
             (Right.DECIDE, _("Decide: publish, return, reject, archive, merge")),
-            (Right.EDIT, _("Correct a fiche in its author's place")),
+            (Right.EDIT, _("Correct a fiche on its author’s behalf")),
             (Right.EXPORT, _("Export what is not public")),
         ],
         coerce=Right,
@@ -110,23 +110,23 @@ class RightsForm(forms.Form):
 
 class InviteForm(PhoneForm, RightsForm):
     email = forms.EmailField(
-        label=_("E-mail address"),
+        label=_("Email address"),
         error_messages={
-            "required": _("Write the address to which the invitation goes."),
-            "invalid": _("This address is not complete. It looks like name@example.org."),
+            "required": _("Enter the email address of the person to invite."),
+            "invalid": _("Invalid email address. Example: name@example.org."),
         },
         widget=forms.EmailInput(attrs={"autocomplete": "off"}),
     )
     name = forms.CharField(
         label=_("First name and surname"),
-        help_text=_("As in the plan, which gives each person their function in the crisis cell."),
+        help_text=_("As in the plan, which gives each person their role in the crisis team."),
         max_length=80,
         required=False,
     )
     post = forms.ChoiceField(
         label=_("Access"),
         choices=[
-            (Post.REFERENT, _("Member of the crisis cell (referent)")),
+            (Post.REFERENT, _("Crisis team member (referent)")),
             (Post.COORDINATOR, _("Coordinator: also activates the plan and invites")),
         ],
         initial=Post.REFERENT,
@@ -135,15 +135,15 @@ class InviteForm(PhoneForm, RightsForm):
     territory = forms.CharField(
         label=_("Territory"),
         help_text=_("Name or code of a place that you coordinate."),
-        error_messages={"required": _("Write the name or the code of a place.")},
+        error_messages={"required": _("Enter the name or code of a territory.")},
         widget=forms.TextInput(attrs={"list": "places", "autocomplete": "off"}),
     )
     theme = forms.ModelChoiceField(
         Theme.objects.order_by("rank", "slug"),
         label=_("Theme"),
         required=False,
-        empty_label=_("Every theme"),
-        help_text=_("Only for a moderator of one theme, who is then not in the crisis cell."),
+        empty_label=_("All themes"),
+        help_text=_("Only for a moderator of one theme, who is then not in the crisis team."),
     )
     field_order = ("name", "email", "phone", "post", "territory", "theme", "rights", "is_deputy")
     advanced = ("theme", "rights", "is_deputy")
@@ -200,7 +200,7 @@ class InviteForm(PhoneForm, RightsForm):
 class DeleteAccountForm(forms.Form):
     sure = forms.BooleanField(
         label=_("Yes, delete my account"),
-        error_messages={"required": _("Tick this box to say that you are sure.")},
+        error_messages={"required": _("Tick this box to confirm.")},
     )
 
 

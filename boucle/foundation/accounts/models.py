@@ -91,7 +91,7 @@ class Scope(Rights):
             models.CheckConstraint(
                 condition=models.Q(can_see=True) | models.Q(can_decide=False, can_edit=False, can_export=False),
                 name="scope_sees_what_it_acts_on",
-                violation_error_message=_("Whoever decides, edits or exports must be able to see."),
+                violation_error_message=_("To decide, edit or export, you also need the right to see."),
             ),
         ]
         indexes = [models.Index(fields=["territory", "theme"], name="scope_place")]

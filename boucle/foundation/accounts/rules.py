@@ -107,7 +107,7 @@ def is_invitee(invitation: Invitation, user: queries.AnyUser) -> bool:
 
 def check_invitee(invitation: Invitation, user: User) -> None:
     if not is_invitee(invitation, user):
-        raise PermissionDenied(_("This invitation was sent to another address than yours."))
+        raise PermissionDenied(_("This invitation was sent to a different address from yours."))
 
 
 def build_sign_in_secret(user: User) -> str:

@@ -8,7 +8,7 @@ class Role(models.TextChoices):
     RESEARCHER = "researcher", _("research")
     PRACTITIONER = "practitioner", _("practice in the field")
     LOCAL_AUTHORITY = "authority", _("local authority")
-    STATE = "state", _("service of the State")
+    STATE = "state", _("government department")
     RESCUE = "rescue", _("rescue and health")
     ASSOCIATION = "association", _("association")
     COMPANY = "company", _("company")
@@ -29,7 +29,7 @@ class Side(models.TextChoices):
 class RequestStatus(models.TextChoices):
     """Status of a tie or meeting request. An unanswered request discloses nothing."""
 
-    ASKED = "asked", _("waits for an answer")
+    ASKED = "asked", _("awaiting a reply")
     ACCEPTED = "accepted", _("accepted")
     DECLINED = "declined", _("declined")
     EXPIRED = "expired", _("without an answer")

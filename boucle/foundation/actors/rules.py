@@ -18,13 +18,15 @@ def check_consent(contribution: Contribution, verb: str) -> None:
     """Forbid publishing or restoring a person without their consent, whoever decides."""
     actor = fields.get_actor(contribution)
     if verb in {Verb.PUBLISH, Verb.RESTORE} and actor is not None and actor.is_person and actor.agreed_at is None:
-        raise NotAllowedError(_("This person has not agreed to appear, or no longer does: nobody can show them."))
+        raise NotAllowedError(
+            _("This person has not given consent, or has withdrawn it: their fiche cannot be published.")
+        )
 
 
 def check_actor(actor: Actor, by: Principal) -> None:
     """Require `by` to be the actor, identified by private link or by account."""
     if not lifecycle_rules.is_author(actor.contribution, by):
-        raise ForbiddenError(_("Only the actor themselves can do this, by their private link or their account."))
+        raise ForbiddenError(_("Only the actor can do this, using their private link or account."))
 
 
 def check_request(asker: Actor, asked: Actor, by: Principal, model: type[Tie] | type[Meeting]) -> None:
@@ -36,11 +38,13 @@ def check_request(asker: Actor, asked: Actor, by: Principal, model: type[Tie] | 
     if not asked.contribution.is_public:
         raise NotAllowedError(_("%(name)s is no longer in the directory.") % {"name": asked.contribution.title})
     if not lookups.find_actor_email(asker):
-        raise NotAllowedError(_("You left no email: nobody could answer you. Present yourself again with an email."))
+        raise NotAllowedError(
+            _("You gave no email address, so nobody could reply. Register again with an email address.")
+        )
     if not lookups.find_actor_email(asked):
-        raise NotAllowedError(_("%(name)s cannot be written to by mail.") % {"name": asked.contribution.title})
+        raise NotAllowedError(_("%(name)s cannot be contacted by email.") % {"name": asked.contribution.title})
     if requests.count_pending_requests(model, asker) >= MAX_PENDING_REQUESTS:
-        raise NotAllowedError(_("Several of your questions wait for an answer. Ask again once one has come."))
+        raise NotAllowedError(_("Several of your requests are awaiting a reply. Try again once one is answered."))
 
 
 def is_request_open(request: Tie | Meeting) -> bool:
@@ -49,4 +53,4 @@ def is_request_open(request: Tie | Meeting) -> bool:
 
 def check_request_open(request: Tie | Meeting) -> None:
     if not is_request_open(request):
-        raise NotAllowedError(_("This question is closed: it was answered, taken back, or it waited too long."))
+        raise NotAllowedError(_("This request is closed: it was answered, withdrawn or has expired."))

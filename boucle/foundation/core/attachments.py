@@ -32,7 +32,7 @@ def clean_uploads(uploads: Sequence[Any]) -> list[Attachment]:
     Raise ValidationError if any file is rejected, so that the form is never saved with a file missing.
     """
     if len(uploads) > MAX_FILES:
-        raise ValidationError(_("Send %(most)d files at once, at most.") % {"most": MAX_FILES})
+        raise ValidationError(_("Upload no more than %(most)d files at a time.") % {"most": MAX_FILES})
     return [_clean_upload(upload) for upload in uploads]
 
 
@@ -40,7 +40,7 @@ def _clean_upload(upload: Any) -> Attachment:
     name = text.clean_line(PurePath(upload.name or "").name)
     stem, extension = PurePath(name).stem[:100] or _("file"), PurePath(name).suffix.lower()
     if upload.size > MAX_FILE_BYTES:
-        raise ValidationError(_("“%(name)s” weighs more than 10 MB.") % {"name": name})
+        raise ValidationError(_("“%(name)s” is larger than 10 MB.") % {"name": name})
     content = upload.read()
     if extension in IMAGE_EXTENSIONS or str(upload.content_type).startswith("image/"):
         try:

@@ -134,7 +134,7 @@ class ImageField(forms.FileField):
 
 def format_image_error(code: str) -> str:
     return {
-        "heavy": _("This picture weighs more than 10 MB: choose a smaller one."),
-        "large": _("This picture has too many pixels (50 million at most): choose a smaller one."),
-        "unreadable": _("This file is no picture that we can read: choose a JPEG, PNG or WebP one."),
+        "heavy": _("This image is larger than 10 MB: choose a smaller one."),
+        "large": _("This image has too many pixels (50 million at most): choose a smaller one."),
+        "unreadable": _("This file is not a supported image: choose a JPEG, PNG or WebP file."),
     }[code]

@@ -80,12 +80,12 @@ class GuardedForm(forms.Form):
 
     def check_guards(self, data: dict[str, Any]) -> None:
         if self.visitor.is_blocked:
-            message = _("A great many forms came from your network this hour. Send it again in an hour.")
+            message = _("Too many forms were sent from your network in the last hour. Try again in an hour.")
             self.add_error(None, forms.ValidationError(message, code="throttled"))
         elif self.visitor.failed_csrf:
             self.add_error(None, _("This form could not be verified. Allow cookies for this site, then send it again."))
         elif data.get("website"):
-            self.add_error(None, _("A field that people do not see was filled in. Empty it, then send again."))
+            self.add_error(None, _("A hidden field was filled in. Clear it, then submit again."))
         else:
             self.check_age(data.get("stamp") or "")
         if not self.errors and self.requires_proof:
@@ -95,9 +95,9 @@ class GuardedForm(forms.Form):
         seconds = _get_form_age(signed)
         if seconds is None or seconds > MAX_FORM_AGE_SECONDS:
             self.replace_value("stamp", sign_timestamp())
-            self.add_error(None, _("This form had been open for more than a day. Read it again, then send it."))
+            self.add_error(None, _("This form was open for more than a day. Check it, then submit it."))
         elif seconds < MIN_FORM_AGE_SECONDS:
-            self.add_error(None, _("That was very fast. Read your answers again, then send."))
+            self.add_error(None, _("That was very fast. Check your answers, then submit."))
 
     def check_proof(self, proof: str) -> None:
         proof_id = rules.verify_proof(proof) if proof else ""
@@ -109,9 +109,12 @@ class GuardedForm(forms.Form):
     def handle_missing_proof(self) -> None:
         self.add_error(
             None,
-            _("Many forms come from your network at this hour, and your browser could not show that you are no robot.")
+            _(
+                "Many forms are coming from your network right now, and your browser could not show that you are "
+                "not a robot."
+            )
             + " "
-            + _("Turn scripts on, or send it again in an hour."),
+            + _("Enable JavaScript, or submit again in an hour."),
         )
 
     def replace_value(self, name: str, value: str) -> None:

@@ -24,7 +24,7 @@ class Verb(models.TextChoices):
     RETURN = "return", _("Return with a question")
     PUBLISH = "publish", _("Publish")
     REJECT = "reject", _("Reject")
-    VERIFY = "verify", _("Say that it is still true")
+    VERIFY = "verify", _("Confirm it is up to date")
     WITHDRAW = "withdraw", _("Withdraw")
     ARCHIVE = "archive", _("Archive")
     RESTORE = "restore", _("Restore")
@@ -40,7 +40,7 @@ class Role(models.TextChoices):
 
 class Origin(models.TextChoices):
     FORM = "form", _("form")
-    API = "api", _("programming interface")
+    API = "api", _("API")
     IMPORT = "import", _("import")
     STAFF = "staff", _("staff")
 
@@ -52,19 +52,19 @@ class Reason(models.TextChoices):
     UNVERIFIABLE = "unverifiable", _("Impossible to verify")
     ADVERTISING = "advertising", _("Sale or advertising")
     DANGEROUS = "dangerous", _("Puts somebody in danger")
-    PERSONAL = "personal", _("Shows somebody's private data")
+    PERSONAL = "personal", _("Reveals somebody’s private data")
     ABUSIVE = "abusive", _("Insulting or hateful")
-    DUPLICATE = "duplicate", _("Already there")
-    OUTDATED = "outdated", _("No longer true")
+    DUPLICATE = "duplicate", _("Duplicate")
+    OUTDATED = "outdated", _("Out of date")
 
 
 class Purpose(models.TextChoices):
     AUTHOR = "author", _("to reach the author of a fiche")
     CLAIMANT = "claimant", _("to check who claims a fiche")
     SUBSCRIBER = "subscriber", _("to send what was asked for")
-    SENDER = "sender", _("to pass a message on")
+    SENDER = "sender", _("to forward a message")
     PANEL = "panel", _("to invite somebody to a consultation")
-    DIRECTORY = "directory", _("to alert and to reach the people of a plan")
+    DIRECTORY = "directory", _("to alert and contact the people in a plan")
 
 
 class LinkType(models.TextChoices):

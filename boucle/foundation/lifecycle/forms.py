@@ -19,8 +19,11 @@ class VersionedForm(forms.Form):
 
 class RevisionForm(VersionedForm):
     note = LineField(
-        label=gettext_lazy("A word to the referents"),
-        help_text=gettext_lazy("Your answer to their question, or why you correct. It stays in the history: no name."),
+        label=gettext_lazy("Message to the referents"),
+        help_text=gettext_lazy(
+            "Your answer to their question, or the reason for the correction. It stays in the history: do not "
+            "name anyone."
+        ),
         required=False,
         max_length=1000,
     )

@@ -68,7 +68,7 @@ class Contribution(models.Model):
             models.CheckConstraint(
                 condition=models.Q(state__in=State.values),
                 name="contribution_state_known",
-                violation_error_message=_("This state is not known."),
+                violation_error_message=_("Unknown state."),
             ),
             models.CheckConstraint(
                 condition=models.Q(nature__in=Nature.values),
@@ -78,13 +78,13 @@ class Contribution(models.Model):
             models.CheckConstraint(
                 condition=models.Q(origin__in=Origin.values),
                 name="contribution_origin_known",
-                violation_error_message=_("This origin is not known."),
+                violation_error_message=_("Unknown origin."),
             ),
             models.CheckConstraint(
                 condition=~models.Q(state=State.PUBLISHED)
                 | models.Q(published_at__isnull=False, verified_at__isnull=False, review_on__isnull=False),
                 name="contribution_published_dated",
-                violation_error_message=_("What is published has a date, a check and a next check."),
+                violation_error_message=_("Published content must have a date, a check and a next check."),
             ),
             models.CheckConstraint(
                 condition=models.Q(lat__isnull=True, lon__isnull=True, tile__isnull=True)
@@ -102,7 +102,7 @@ class Contribution(models.Model):
             models.CheckConstraint(
                 condition=models.Q(held_by__isnull=True) | models.Q(held_until__isnull=False),
                 name="contribution_hold_ends",
-                violation_error_message=_("A claim has an end."),
+                violation_error_message=_("A claim must have an end time."),
             ),
             models.CheckConstraint(
                 condition=models.Q(merged_into__isnull=True) | models.Q(state__in=[State.ARCHIVED]),
@@ -112,13 +112,13 @@ class Contribution(models.Model):
             models.CheckConstraint(
                 condition=~models.Q(has_waiting_revision=True) | models.Q(state=State.PUBLISHED),
                 name="contribution_waiting_published",
-                violation_error_message=_("Only a published contribution has a revision that waits."),
+                violation_error_message=_("Only a published fiche can have a pending revision."),
             ),
             models.UniqueConstraint(
                 fields=["source", "source_key"],
                 condition=~models.Q(source_key=""),
                 name="contribution_source_once",
-                violation_error_message=_("This row of this source is already there."),
+                violation_error_message=_("This row from this source already exists."),
             ),
         ]
         indexes = [
@@ -180,7 +180,7 @@ class Transition(models.Model):
             models.CheckConstraint(
                 condition=~models.Q(verb=Verb.REJECT) | ~models.Q(reason=""),
                 name="transition_reject_reasoned",
-                violation_error_message=_("A rejection says its reason."),
+                violation_error_message=_("A rejection must have a reason."),
             ),
         ]
         indexes = [models.Index(fields=["at"], name="transition_at")]

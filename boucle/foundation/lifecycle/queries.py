@@ -27,10 +27,10 @@ VERB_LABELS = {
     Verb.RETURN: _("Returned with a question"),
     Verb.PUBLISH: _("Published"),
     Verb.REJECT: _("Rejected"),
-    Verb.VERIFY: _("Said to be still true"),
+    Verb.VERIFY: _("Confirmed up to date"),
     Verb.WITHDRAW: _("Withdrawn"),
     Verb.ARCHIVE: _("Archived"),
-    Verb.RESTORE: _("Brought back"),
+    Verb.RESTORE: _("Restored"),
     Verb.MERGE: _("Merged"),
 }
 REVISION_VERB_LABELS = {
@@ -188,7 +188,7 @@ def get_transition_label(transition: Transition) -> Any:
     if not transition.source == transition.target == State.PUBLISHED:
         return VERB_LABELS[Verb(transition.verb)]
     if transition.verb == Verb.REVISE and not transition.changed:
-        return _("Revision taken back")
+        return _("Revision withdrawn")
     return REVISION_VERB_LABELS.get(Verb(transition.verb)) or VERB_LABELS[Verb(transition.verb)]
 
 

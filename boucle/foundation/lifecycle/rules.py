@@ -144,7 +144,7 @@ def _check_closed_situation(contribution: Contribution, verb: Verb) -> None:
 def _check_author_can_restore(contribution: Contribution) -> None:
     last = queries.get_last_transition(contribution)
     if last is not None and last.role in transitions.DECIDERS:
-        raise NotAllowedError(_("A referent archived this fiche: only a referent can bring it back."))
+        raise NotAllowedError(_("A referent archived this fiche: only a referent can restore it."))
 
 
 def get_closed_message() -> str:
@@ -158,7 +158,7 @@ def get_out_of_scope_message() -> str:
 def _format_forbidden_error(contribution: Contribution, verb: Verb, by: Principal) -> str:
     if by.user is None or not queries.get_user_posts(contribution, by.user, _get_required_right(verb)):
         return get_out_of_scope_message()
-    return _("“%(verb)s” is not for a referent to do to a fiche that is: %(state)s.") % {
+    return _("“%(verb)s” is not available to a referent for a fiche with status: %(state)s.") % {
         "verb": verb.label,
         "state": contribution.get_state_display().lower(),
     }
@@ -167,7 +167,7 @@ def _format_forbidden_error(contribution: Contribution, verb: Verb, by: Principa
 def _format_state_error(contribution: Contribution, verb: Verb) -> str:
     if contribution.merged_into_id is not None:
         return _("This fiche was merged into another one.")
-    return _("“%(verb)s” cannot be done to a fiche that is: %(state)s.") % {
+    return _("“%(verb)s” is not possible for a fiche with status: %(state)s.") % {
         "verb": verb.label,
         "state": contribution.get_state_display().lower(),
     }
@@ -180,7 +180,7 @@ def check_not_claimed(contribution: Contribution, by: Principal, acting_role: Ro
         return
     if contribution.held_until is not None and contribution.held_until > clock.now():
         raise NotAllowedError(
-            _("%(name)s is on this fiche until %(time)s.")
+            _("%(name)s is working on this fiche until %(time)s.")
             % {
                 "name": holder.name or _("A colleague"),
                 "time": f"{timezone.localtime(contribution.held_until):%H:%M}",
@@ -192,7 +192,7 @@ def check_version(contribution: Contribution, seen: int | None, last: Transition
     """Raise StaleError unless `seen` is the last transition's number; None skips the check."""
     if seen is None or last is None or last.number == seen:
         return
-    raise StaleError(_("This fiche has moved since you opened it. Nothing of what you wrote is lost."), last)
+    raise StaleError(_("This fiche has changed since you opened it. Your input has been kept."), last)
 
 
 def has_right(contribution: Contribution, user: User | None, right: Right) -> bool:

@@ -17,12 +17,12 @@ from boucle.foundation.territories.models import Territory
 class BaseSubscriptionForm(forms.Form):
     email = forms.EmailField(
         label=gettext_lazy("Your email"),
-        help_text=gettext_lazy("For this only. We write to it first, to be sure that it is yours."),
+        help_text=gettext_lazy("Used only for this subscription. We will send a confirmation link first."),
         max_length=254,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
     rhythm = forms.ChoiceField(
-        label=gettext_lazy("How often"), choices=Frequency.choices, initial=Frequency.DAILY, widget=forms.RadioSelect
+        label=gettext_lazy("Frequency"), choices=Frequency.choices, initial=Frequency.DAILY, widget=forms.RadioSelect
     )
     website = forms.CharField(
         label=gettext_lazy("Leave this empty"),
@@ -32,7 +32,7 @@ class BaseSubscriptionForm(forms.Form):
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.fields["email"].error_messages["required"] = _("Write the address where you want to be told.")
+        self.fields["email"].error_messages["required"] = _("Enter your email address.")
 
 
 class SubscriptionForm(BaseSubscriptionForm):
@@ -41,11 +41,11 @@ class SubscriptionForm(BaseSubscriptionForm):
         queryset=Theme.objects.none(),
         required=False,
         to_field_name="slug",
-        empty_label=gettext_lazy("Every theme"),
+        empty_label=gettext_lazy("All themes"),
     )
     commune = forms.CharField(
         label=gettext_lazy("Commune"),
-        help_text=gettext_lazy("Its name or its postal code. Leave it empty for the whole territory."),
+        help_text=gettext_lazy("Name or postcode. Leave blank for the whole territory."),
         required=False,
         max_length=120,
         widget=forms.TextInput(attrs={"autocomplete": "postal-code"}),
@@ -61,7 +61,9 @@ class SubscriptionForm(BaseSubscriptionForm):
             for branch in situations_queries.list_offered_themes(situations_queries.get_current_situation(territory))
         ]
         theme.queryset = Theme.objects.filter(pk__in=offered)
-        theme.error_messages["invalid_choice"] = _("This theme is not one of this territory's: choose one of the list.")
+        theme.error_messages["invalid_choice"] = _(
+            "This theme is not available in this territory: select one from the list."
+        )
 
     def clean_commune(self) -> Territory:
         query = text.clean_line(self.cleaned_data["commune"])
@@ -74,10 +76,8 @@ class SubscriptionForm(BaseSubscriptionForm):
             names = ", ".join(
                 f"{candidate.territory.name} ({' '.join(candidate.postal_codes[:1])})" for candidate in exact[:5]
             )
-            raise forms.ValidationError(
-                _("Several communes answer: %(names)s. Add its postal code.") % {"names": names}
-            )
+            raise forms.ValidationError(_("Several communes match: %(names)s. Add the postcode.") % {"names": names})
         raise forms.ValidationError(
-            _("We know no commune “%(name)s” in %(territory)s. Write its full name or its postal code.")
+            _("Commune “%(name)s” not found in %(territory)s. Enter its full name or postcode.")
             % {"name": query, "territory": self.territory.name}
         )

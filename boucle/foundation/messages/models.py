@@ -46,17 +46,17 @@ class OutgoingEmail(models.Model):
             models.CheckConstraint(
                 condition=models.Q(contact__isnull=True) ^ models.Q(user__isnull=True),
                 name="letter_one_recipient",
-                violation_error_message=_("A letter is for one person."),
+                violation_error_message=_("An email has only one recipient."),
             ),
             models.CheckConstraint(
                 condition=models.Q(sent_at__isnull=True) | models.Q(next_at__isnull=True),
                 name="letter_sent_once",
-                violation_error_message=_("A letter that has left is not sent again."),
+                violation_error_message=_("A sent email cannot be sent again."),
             ),
             models.CheckConstraint(
                 condition=models.Q(trouble__in=["", *ErrorType.values]),
                 name="letter_trouble_known",
-                violation_error_message=_("This trouble of a letter is not known."),
+                violation_error_message=_("Unknown delivery error type."),
             ),
         ]
         indexes = [
@@ -101,7 +101,7 @@ class Subscription(models.Model):
             models.CheckConstraint(
                 condition=models.Q(rhythm__in=Frequency.values),
                 name="subscription_rhythm_known",
-                violation_error_message=_("A subscription writes once a week, once a day or at once."),
+                violation_error_message=_("A subscription’s frequency is weekly, daily or immediate."),
             ),
             models.CheckConstraint(
                 condition=models.Q(confirmed_at__isnull=True, told_until__isnull=True, next_at__isnull=True)

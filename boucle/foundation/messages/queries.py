@@ -126,7 +126,7 @@ def list_digest_items(subscription: Subscription, until: datetime) -> list[Contr
 def format_subscription(subscription: Subscription) -> str:
     if subscription.search:
         return registry.get_search_provider().format_label(subscription)
-    return subscription.theme.name if subscription.theme else _("every theme")
+    return subscription.theme.name if subscription.theme else _("all themes")
 
 
 def build_list_path(subscription: Subscription) -> str:

@@ -52,7 +52,7 @@ def status_page(request: HttpRequest) -> HttpResponse:
     """Show coordinators the findings of `boucle doctor`; POST sends them a test email."""
     user = current_user.get_member(request)
     if not accounts_queries.list_coordinated_territories(user).exists():
-        raise PermissionDenied(_("This page is for those who coordinate."))
+        raise PermissionDenied(_("This page is for coordinators only."))
     if request.method == "POST":
         try:
             messages.success(request, mail_check.send_test_email(to=user.email, timeout=TEST_EMAIL_TIMEOUT_SECONDS))

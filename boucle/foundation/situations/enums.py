@@ -29,7 +29,7 @@ class Hazard(models.TextChoices):
     STORM = "storm", _("storm")
     SNOW = "snow", _("snow and ice")
     HEAT = "heat", _("heat wave")
-    DROUGHT = "drought", _("drought, lack of water")
+    DROUGHT = "drought", _("drought, water shortage")
     FIRE = "fire", _("forest fire")
     GROUND = "ground", _("ground movement")
     QUAKE = "quake", _("earthquake")

@@ -112,13 +112,13 @@ class Situation(models.Model):
             models.CheckConstraint(
                 condition=models.Q(decision_hours__gt=0, review_days__gt=0),
                 name="situation_delays_positive",
-                violation_error_message=_("A delay lasts at least one hour, a review at least one day."),
+                violation_error_message=_("A time limit is at least one hour, a review period at least one day."),
             ),
             models.CheckConstraint(
                 condition=models.Q(closed_at__isnull=True, closed_by__isnull=True)
                 | models.Q(closed_at__isnull=False, closed_by__isnull=False),
                 name="situation_closed_at_by",
-                violation_error_message=_("A closed situation says when and by whom."),
+                violation_error_message=_("A closed situation must record when and by whom it was closed."),
             ),
             models.CheckConstraint(
                 condition=models.Q(settled_at__isnull=True) | models.Q(closed_at__isnull=False),

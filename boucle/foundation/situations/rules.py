@@ -14,7 +14,7 @@ class NotAllowedError(Exception):
 
 def check_situation_open(situation: Situation) -> None:
     if situation.is_closed:
-        raise NotAllowedError(_("This situation is closed: nothing in it changes any more."))
+        raise NotAllowedError(_("This situation is closed and can no longer be edited."))
 
 
 def check_end_review(day: date) -> None:
@@ -26,7 +26,7 @@ def check_version(situation: Situation, seen: str) -> None:
     """Reject a stale form; an empty `seen` skips the check."""
     if seen and seen != get_version(situation):
         raise NotAllowedError(
-            _("Somebody changed these texts since you opened this page. Read them again; yours are still below.")
+            _("These texts have changed since you opened this page. Review them; your input has been kept.")
         )
 
 

@@ -68,7 +68,7 @@ def gateway_status(request: HttpRequest) -> HttpResponse:
     user = current_user.get_member(request)
     territory = accounts_queries.list_coordinated_territories(user).first()
     if territory is None:
-        raise PermissionDenied(_("This page is for those who coordinate."))
+        raise PermissionDenied(_("This page is for coordinators only."))
     action = request.POST.get("do")
     form = TestSmsForm(
         request.POST if action == "test" else None, country=territory.country, initial={"number": user.phone}

@@ -90,9 +90,9 @@ def _build_task(
 ) -> Task:
     title, role = _clean_field("title", draft.title), _clean_field("role", draft.role)
     if not title:
-        raise NotAllowedError(_("Say in a few words what is to be done."))
+        raise NotAllowedError(_("Enter the action to take."))
     if not role and draft.owner is None:
-        raise NotAllowedError(_("Say who does it: a person, or a role."))
+        raise NotAllowedError(_("Select an owner: a person or a role."))
     return Task(
         territory=place,
         situation=situation,
@@ -175,7 +175,7 @@ def drop_task(*, task: Task, by: User, reason: str) -> Task:
     rules.check_task_open(locked)
     locked.reason = _clean_field("reason", reason)
     if not locked.reason:
-        raise NotAllowedError(_("Say why it is dropped."))
+        raise NotAllowedError(_("Enter a reason for dropping it."))
     locked.ended_at, locked.ended_by, locked.evidence = _get_action_time(locked), by, ""
     return _set_status(locked, TaskStatus.DROPPED, by, locked.reason)
 
@@ -191,7 +191,7 @@ def reopen_task(*, task: Task, by: User) -> Task:
     if locked.is_open:
         return locked
     if not locked.role and locked.owner is None:
-        raise NotAllowedError(_("Say who does it: a person, or a role."))
+        raise NotAllowedError(_("Select an owner: a person or a role."))
     locked.ended_at, locked.ended_by, locked.reason, locked.evidence = None, None, "", ""
     return _set_status(locked, TaskStatus.TO_DO, by)
 
@@ -206,7 +206,7 @@ def assign_task(*, task: Task, by: User, to: User | None, role: str = "", note: 
     if (locked.owner, locked.role) == (to, new_role) and not locked.is_refused:
         return locked
     if not new_role and to is None:
-        raise NotAllowedError(_("Say who does it: a person, or a role."))
+        raise NotAllowedError(_("Select an owner: a person or a role."))
     locked.owner, locked.role, locked.is_refused = to, new_role, False
     locked.save(update_fields=["owner", "role", "is_refused"])
     _append_step(locked, TaskStatus(locked.standing), by, _clean_field("evidence", note))
@@ -292,7 +292,7 @@ def attach_evidence(*, task: Task, by: User, files: Sequence[Attachment]) -> Non
         raise NotAllowedError(_("Choose a file."))
     new = [each for each in files if not locked.files.filter(name=each.name, content=each.content).exists()]
     if locked.files.count() + len(new) > MAX_EVIDENCE_FILES:
-        raise NotAllowedError(_("A task takes at most %(most)d files.") % {"most": MAX_EVIDENCE_FILES})
+        raise NotAllowedError(_("A task can have at most %(most)d files.") % {"most": MAX_EVIDENCE_FILES})
     for each in new:
         locked.files.create(name=each.name, type=each.type, content=each.content, at=clock.now(), by=by)
 

@@ -10,8 +10,8 @@ from boucle.foundation.accounts.models import User
 
 class EvidenceForm(forms.Form):
     evidence = forms.CharField(
-        label=gettext_lazy("What shows that it is done"),
-        help_text=gettext_lazy("A few words, or an address: “tried at 15:40, it holds”. Nobody’s name or telephone."),
+        label=gettext_lazy("Completion report"),
+        help_text=gettext_lazy("A few words, or a link: “tested at 15:40, it works”. No names or phone numbers."),
         max_length=1000,
         widget=forms.Textarea(attrs={"rows": 3}),
     )
@@ -19,8 +19,8 @@ class EvidenceForm(forms.Form):
 
 class ReasonForm(forms.Form):
     reason = forms.CharField(
-        label=gettext_lazy("Why nobody will do it"),
-        help_text=gettext_lazy("It stays in its history."),
+        label=gettext_lazy("Reason for dropping"),
+        help_text=gettext_lazy("The reason is kept in the history."),
         max_length=500,
         widget=forms.Textarea(attrs={"rows": 3}),
     )
@@ -30,10 +30,10 @@ class AssignForm(forms.Form):
     """Assigns a task to a member who can see its territory or, if left blank, to its role."""
 
     to = forms.ModelChoiceField(
-        label=gettext_lazy("Who does it"),
+        label=gettext_lazy("Assigned to"),
         queryset=User.objects.none(),
         required=False,
-        empty_label=gettext_lazy("Whoever fills the role"),
+        empty_label=gettext_lazy("Role holder"),
     )
 
     def __init__(self, *args: Any, people: Any, **options: Any) -> None:

@@ -58,23 +58,23 @@ class Task(models.Model):
             models.CheckConstraint(
                 condition=~models.Q(title=""),
                 name="task_titled",
-                violation_error_message=_("Say in a few words what is to be done."),
+                violation_error_message=_("Enter the action to take."),
             ),
             models.CheckConstraint(
                 condition=models.Q(owner__isnull=False) | ~models.Q(role="") | ~models.Q(standing__in=OPEN_STATUSES),
                 name="task_owned",
-                violation_error_message=_("Say who does it: a person, or a role."),
+                violation_error_message=_("Select an owner: a person or a role."),
             ),
             models.CheckConstraint(
                 condition=models.Q(standing__in=OPEN_STATUSES, ended_at__isnull=True)
                 | (~models.Q(standing__in=OPEN_STATUSES) & models.Q(ended_at__isnull=False)),
                 name="task_ended_dated",
-                violation_error_message=_("What is done or dropped says when."),
+                violation_error_message=_("A completed or dropped task must have a date."),
             ),
             models.CheckConstraint(
                 condition=~models.Q(standing=TaskStatus.DROPPED) | ~models.Q(reason=""),
                 name="task_dropped_reasoned",
-                violation_error_message=_("Say why it is dropped."),
+                violation_error_message=_("Enter a reason for dropping it."),
             ),
         ]
         indexes = [

@@ -23,7 +23,7 @@ class TaskChangedError(NotAllowedError):
 
 def check_create(territory_id: int, user: AnyUser) -> None:
     if not accounts_rules.can_coordinate(user, territory_id):
-        raise ForbiddenError(_("Tasks are given by the coordinators of this territory."))
+        raise ForbiddenError(_("Tasks are assigned by this territory’s coordinators."))
 
 
 def is_owner(task: Task, user: AnyUser) -> bool:
@@ -43,7 +43,7 @@ def can_perform(task: Task, user: AnyUser) -> bool:
 
 def check_perform(task: Task, user: AnyUser) -> None:
     if not can_perform(task, user):
-        raise ForbiddenError(_("This task was given to somebody else: ask whoever coordinates the territory."))
+        raise ForbiddenError(_("This task is assigned to somebody else: ask the territory’s coordinator."))
 
 
 def can_manage(task: Task, user: AnyUser) -> bool:
@@ -56,26 +56,26 @@ def can_drop(task: Task, user: AnyUser) -> bool:
 
 def check_drop(task: Task, user: AnyUser) -> None:
     if not can_drop(task, user):
-        raise ForbiddenError(_("A task is dropped by its owner, or by whoever coordinates the territory."))
+        raise ForbiddenError(_("Only the task’s owner or the territory’s coordinator can drop it."))
 
 
 def check_assign(task: Task, user: User, to: User | None) -> None:
     """Require the user to own or manage the task, or to hold its role and be assigning it to themselves."""
     if is_owner(task, user) or (to == user and can_act_for_role(task, user)) or can_manage(task, user):
         return
-    raise ForbiddenError(_("A task is given by its owner, or by whoever coordinates the territory."))
+    raise ForbiddenError(_("Only the task’s owner or the territory’s coordinator can assign it."))
 
 
 def check_see(task: Task, user: AnyUser) -> None:
     if not (
         can_perform(task, user) or accounts_rules.can(user, Right.SEE, territory_id=task.territory_id, theme_id=None)
     ):
-        raise ForbiddenError(_("This task is not yours to read."))
+        raise ForbiddenError(_("This task is not assigned to you."))
 
 
 def check_assigned_contact(task: Task, contact: Contact) -> None:
     if not task.entrusted.filter(contact=contact).exists():
-        raise ForbiddenError(_("This task was given to somebody else: ask whoever coordinates the territory."))
+        raise ForbiddenError(_("This task is assigned to somebody else: ask the territory’s coordinator."))
 
 
 def check_task_open(task: Task) -> None:

@@ -80,7 +80,7 @@ def update_task(request: HttpRequest, uid: UUID) -> HttpResponseBase:
     _forward_alarming_note(request, task)
     wanted = request.POST.get("do", "")
     if wanted not in TASK_ACTIONS:
-        messages.error(request, _("This button is not known: go back to the task and try again."))
+        messages.error(request, _("Unknown command: go back to the task and try again."))
         return redirect(_get_redirect_url(request, task))
     form = _build_action_form(wanted, task, request.POST)
     if form is not None and not form.is_valid():
@@ -119,7 +119,7 @@ def upload_evidence(request: HttpRequest, uid: UUID) -> HttpResponseBase:
     def attach() -> None:
         actions.attach_evidence(task=task, by=user, files=attachments.clean_uploads(request.FILES.getlist("files")))
 
-    form_actions.run_with_message(request, _("It is saved."), attach)
+    form_actions.run_with_message(request, _("Your changes are saved."), attach)
     return redirect("tasks:task", uid)
 
 
@@ -160,7 +160,7 @@ def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
     error = ""
     try:
         if task is None:
-            raise NotAllowedError(_("This button is not known: go back to the task and try again."))
+            raise NotAllowedError(_("Unknown command: go back to the task and try again."))
         if wanted != "fail" or not task.is_open:  # `report_failure` forwards the note itself
             _forward_alarming_note(request, task)
         if wanted == "fail":
@@ -178,7 +178,7 @@ def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
     elif target == TaskStatus.DONE:
         messages.success(request, _("It is done: thank you."))
     else:
-        messages.success(request, _("Those who coordinate see that you are on it."))
+        messages.success(request, _("The coordinators can see that you are handling it."))
     return redirect(request.path)
 
 

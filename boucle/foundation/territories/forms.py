@@ -47,14 +47,14 @@ class GeocodingMixin(forms.BaseForm):
 class PlaceForm(GeocodingMixin, forms.Form):
     address = LineField(
         label=gettext_lazy("Address"),
-        help_text=gettext_lazy("A place where people come. Never the address of a private home."),
+        help_text=gettext_lazy("A place open to the public. Never the address of a private home."),
         required=False,
         max_length=200,
         widget=forms.TextInput(attrs={"autocomplete": "street-address"}),
     )
     commune = LineField(
         label=gettext_lazy("Commune"),
-        help_text=gettext_lazy("Its name or its postal code. Leave it empty when it is everywhere in the territory."),
+        help_text=gettext_lazy("Name or postcode. Leave blank if it covers the whole territory."),
         required=False,
         max_length=120,
         widget=forms.TextInput(attrs={"autocomplete": "postal-code"}),
@@ -62,7 +62,7 @@ class PlaceForm(GeocodingMixin, forms.Form):
     territory = LineField(required=False, max_length=20, widget=forms.HiddenInput)  # code of the chosen commune
     point = LineField(
         label=gettext_lazy("Precise point"),
-        help_text=gettext_lazy("Latitude and longitude, as maps give them: 45.7712, 4.8803"),
+        help_text=gettext_lazy("Latitude and longitude, for example: 45.7712, 4.8803"),
         required=False,
         max_length=300,
     )
@@ -104,11 +104,11 @@ class PlaceForm(GeocodingMixin, forms.Form):
         if entered.get("point"):
             point = geocoder.find_point(entered["point"], inside=self.home)
             if point is None:
-                self.add_error("point", _("Write the latitude, then the longitude, such as 45.7712, 4.8803."))
+                self.add_error("point", _("Enter the latitude, then the longitude, such as 45.7712, 4.8803."))
         elif entered.get("lat") is not None and entered.get("lon") is not None:
             field, point = "lat", (entered["lat"], entered["lon"])
         elif (entered.get("lat") is None) != (entered.get("lon") is None) and not {"lat", "lon"} & set(self.errors):
-            self.add_error("lat", _("Give the latitude and the longitude, both in degrees."))
+            self.add_error("lat", _("Enter the latitude and longitude, in degrees."))
         if point is not None and not queries.contains_point(self.home, *point):
             self.add_error(
                 field,
@@ -146,11 +146,11 @@ class PlaceForm(GeocodingMixin, forms.Form):
         if here in [candidate.territory for candidate in exact]:
             return here
         self.candidates = exact
-        self.add_error("commune", _("Several communes answer to “%(name)s”. Choose yours.") % {"name": name})
+        self.add_error("commune", _("Several communes match “%(name)s”. Select yours.") % {"name": name})
         return None
 
     def format_unknown_commune(self, name: str) -> str:
-        return _("We know no commune “%(name)s” in %(territory)s. Write its full name or its postal code.") % {
+        return _("Commune “%(name)s” not found in %(territory)s. Enter its full name or postcode.") % {
             "name": name,
             "territory": self.home.name,
         }
@@ -164,5 +164,5 @@ def _find_inside(home: Territory, code: str) -> Territory | None:
 class AddressChoiceForm(forms.Form):
     """Adds the choice among address matches to a `PlaceForm`; rendered by territories/addresses.html."""
 
-    spot = LineField(label=gettext_lazy("The right address"), required=False, max_length=400)
+    spot = LineField(label=gettext_lazy("Exact address"), required=False, max_length=400)
     asks_address = True

@@ -40,7 +40,7 @@ class Territory(models.Model):
             models.CheckConstraint(
                 condition=models.Q(level__in=Level.values),
                 name="territory_level_known",
-                violation_error_message=_("This level of territory is not known."),
+                violation_error_message=_("Unknown territory level."),
             ),
             models.CheckConstraint(
                 condition=models.Q(lat__isnull=True, lon__isnull=True)

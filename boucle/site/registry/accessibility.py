@@ -35,9 +35,9 @@ def get_conformity() -> Conformity:
 def _format_mention() -> str:
     """Return the statement required in every page's footer."""
     return {
-        "none": _("Accessibility: not conforming"),
-        "partial": _("Accessibility: partially conforming"),
-        "full": _("Accessibility: fully conforming"),
+        "none": _("Accessibility: not compliant"),
+        "partial": _("Accessibility: partially compliant"),
+        "full": _("Accessibility: fully compliant"),
     }[get_conformity().state]
 
 

@@ -34,12 +34,12 @@ MAIN_MENU = (
 OPEN_DATA_LINKS = (
     Entry(_("Datasets and map layers"), "open_data:page"),
     Entry(_("Follow with Atom"), "opendata:feed"),
-    Entry(_("Programming interface"), "opendata:api", in_territory=False),
+    Entry(_("Developer API"), "opendata:api", in_territory=False),
 )
 ABOUT_LINKS = (
     Entry(_("Who does what"), "directory:list"),
-    Entry(_("Who runs this site"), "site:about", in_territory=False),
-    Entry(_("Your details, your rights"), "site:rights", in_territory=False),
+    Entry(_("Legal notice"), "site:about", in_territory=False),
+    Entry(_("Personal data"), "site:rights", in_territory=False),
     Entry(_("How fiches are reviewed"), "site:charter", in_territory=False),
     Entry(MENTION, "site:accessibility", in_territory=False),
 )

@@ -102,7 +102,7 @@ STAFF_MENU = (
         (
             _build_coordinator_item(_("Plans"), "plans:kept", "boucle.before.plans.urls.staff.patterns"),
             _build_coordinator_item(
-                _("Dominoes"), "dominos:list", "boucle.before.dominos.urls.urlpatterns", is_public=True
+                _("Domino effects"), "dominos:list", "boucle.before.dominos.urls.urlpatterns", is_public=True
             ),
         ),
     ),

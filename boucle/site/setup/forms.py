@@ -165,7 +165,9 @@ class LegalForm(SettingsForm):
     )
     audit = _build_line_field(
         gettext_lazy("Latest accessibility audit"),
-        gettext_lazy("Such as: 72 % Atelier Accès, March 2027. Without one, the site says that it does not conform."),
+        gettext_lazy(
+            "For example: 72 % Atelier Accès, March 2027. Without an audit, the site is declared not compliant."
+        ),
         validators=[RegexValidator(f"^{AUDIT_PATTERN.pattern}", gettext_lazy("Begin with the percentage."))],
     )
 
@@ -186,7 +188,7 @@ class EmailForm(SettingsForm):
         required=False,
     )
     smtp_user = _build_line_field(gettext_lazy("User name"), gettext_lazy("Usually the full email address."))
-    smtp_password = SecretField(label=gettext_lazy("Password of the mailbox"))
+    smtp_password = SecretField(label=gettext_lazy("Mailbox password"))
     mail_from = _build_line_field(
         gettext_lazy("Sender"), gettext_lazy("An email address, or: Name of the commune <address>"), required=True
     )
@@ -225,7 +227,7 @@ class SmsForm(SettingsForm):
     sms_signing_key = SecretField(label=gettext_lazy("Webhook signing key"), help_text="Android")
     sms_daily_limit = forms.IntegerField(
         label=gettext_lazy("Maximum number of SMS a day"),
-        help_text=gettext_lazy("Call-outs of the crisis cell are sent even beyond it."),
+        help_text=gettext_lazy("Crisis team call-outs are sent even above this limit."),
         min_value=1,
         required=False,
     )
@@ -241,7 +243,7 @@ class SmsForm(SettingsForm):
         values = self.get_values()
         for setting in backends.list_required_settings(data["sms_backend"]):
             if not values[f"BOUCLE_{setting}"]:
-                self.add_error(setting.lower(), _("This provider needs it."))
+                self.add_error(setting.lower(), _("This field is required for this provider."))
         if data["sms_backend"] == "brevo" and not BREVO_SENDER.fullmatch(data.get("sms_sender", "")):
             self.add_error("sms_sender", _("Brevo accepts 11 letters or digits at most, without accents or spaces."))
         return data

@@ -77,7 +77,7 @@ def _list_site_steps(stored: dict[str, str], counts: dict[str, int]) -> list[Ste
         ("origin", _("Public URL"), _("Where residents will find the site."), is_set(stored_settings.ORIGIN)),
         ("legal", _("Legal notice"), _("Publisher, contact and data protection officer."), has_publisher),
         ("email", _("Email"), _("For invitations, tasks and alerts. Ends with a test."), EMAIL_TESTED in stored),
-        ("sms", _("SMS"), _("To call out the crisis cell and alert residents at night."), bool(counts["sms"])),
+        ("sms", _("SMS"), _("To call out the crisis team and alert residents, even at night."), bool(counts["sms"])),
     ]
     return [Step(key, title, text, reverse("site:settings", args=[key]), is_done) for key, title, text, is_done in rows]
 
@@ -85,7 +85,7 @@ def _list_site_steps(stored: dict[str, str], counts: dict[str, int]) -> list[Ste
 def _list_territory_steps(territory: Territory, counts: dict[str, int]) -> list[Step]:
     slug, has_colleagues = [territory.slug], bool(counts["members"] or counts["invitations"])
     return [
-        Step("colleagues", _("Colleagues"), _("Invite the crisis cell."), reverse("accounts:invite"), has_colleagues),
+        Step("colleagues", _("Colleagues"), _("Invite the crisis team."), reverse("accounts:invite"), has_colleagues),
         Step(
             "map",
             _("Map data"),

@@ -29,7 +29,7 @@ def privacy_notice(request: HttpRequest) -> HttpResponse:
         "outside": _get_third_parties(),
         "officer": settings.BOUCLE["OFFICER"],
     }
-    return pages.render_text_page(request, "rights", _("Your details, your rights"), **context)
+    return pages.render_text_page(request, "rights", _("Personal data"), **context)
 
 
 @require_safe

@@ -18,25 +18,23 @@ from boucle.foundation.territories.basemap import tile_source
 from boucle.site import queries
 
 GUIDES = {
-    "resident": _("Guide for people who live here"),
+    "resident": _("Guide for residents"),
     "referent": _("Guide for referents"),
     "coordinator": _("Guide for coordinators"),
     "plans": _("Guide to emergency plans"),
-    "crisis": _("Guide for the crisis cell"),
+    "crisis": _("Guide for the crisis team"),
     "administrator": _("Guide for administrators"),
 }
 REASON_EXPLANATIONS = {
-    Reason.OFF_TOPIC: _("It concerns another place, or has nothing to do with helping one another here."),
+    Reason.OFF_TOPIC: _("It concerns another place, or has nothing to do with mutual aid here."),
     Reason.UNVERIFIABLE: _("Nobody answers, or nothing allows us to check that the place or the help exists."),
-    Reason.ADVERTISING: _("It sells something, or makes a brand known. A business that helps is welcome."),
+    Reason.ADVERTISING: _("It sells something or promotes a brand. A business that helps is welcome."),
     Reason.DANGEROUS: _("Following this fiche could hurt somebody: a health risk, an unsafe place, a fraud."),
     Reason.PERSONAL: _(
         "It shows a name, a home address, a health condition or a photo of somebody who has not agreed."
     ),
-    Reason.ABUSIVE: _("It insults, threatens or shuts out people because of who they are."),
-    Reason.DUPLICATE: _(
-        "The same help is already published. Your fiche is merged with it and its address leads there."
-    ),
+    Reason.ABUSIVE: _("It insults, threatens or excludes people because of who they are."),
+    Reason.DUPLICATE: _("The same help is already published. Your fiche is merged with it and its link leads there."),
     Reason.OUTDATED: _("The place has closed, the date has passed, or the help has ended."),
 }
 
@@ -58,7 +56,7 @@ def render_text_page(request: HttpRequest, name: str, title: object, **context: 
 def about(request: HttpRequest) -> HttpResponse:
     """Show the legal notice."""
     context = {"opened": territories_queries.list_open_territories(), "tiles": tile_source.get_external_tile_host()}
-    return render_text_page(request, "about", _("Who runs this site"), **context)
+    return render_text_page(request, "about", _("Legal notice"), **context)
 
 
 @require_safe

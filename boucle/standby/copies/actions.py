@@ -47,7 +47,7 @@ def update_copy(*, path: Path, lines: Iterable[bytes]) -> dict[str, Any]:
                 _replace_part(copy, name, [])
             copy.execute("COMMIT")
             return dict(line["site"])
-    raise StandbyError(_("The download was cut short. The previous copy is kept."))
+    raise StandbyError(_("The download was interrupted. The previous copy is kept."))
 
 
 def _replace_part(copy: sqlite3.Connection, name: str, rows: list[list[Any]]) -> None:

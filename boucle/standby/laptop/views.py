@@ -35,7 +35,7 @@ CLOCK_TOLERANCE = timedelta(minutes=5)
 
 
 class PairingForm(forms.Form):
-    site = forms.CharField(label=gettext_lazy("Address of the site"), max_length=200)
+    site = forms.CharField(label=gettext_lazy("Site URL"), max_length=200)
     code = forms.CharField(label=gettext_lazy("Pairing code"), max_length=40)
 
 

@@ -45,7 +45,7 @@ def overview(request: HttpRequest) -> HttpResponse:
 def _get_coordinator(request: HttpRequest) -> User:
     user = current_user.get_member(request)
     if not (user.is_staff or accounts_queries.list_coordinated_territories(user).exists()):
-        raise PermissionDenied(_("This page is for those who coordinate."))
+        raise PermissionDenied(_("This page is for coordinators only."))
     return user
 
 

@@ -24,9 +24,9 @@ class Stage(models.TextChoices):
 
 
 class Access(models.TextChoices):
-    PANEL = "panel", _("whoever is invited")
-    MAIL = "mail", _("everybody who has an e-mail address")
-    PUBLIC = "public", _("everybody")
+    PANEL = "panel", _("by invitation")
+    MAIL = "mail", _("anyone with an email address")
+    PUBLIC = "public", _("the audience")
 
 
 class ItemType(models.TextChoices):
@@ -60,7 +60,7 @@ class ConsentStep(models.TextChoices):
 class ObjectionOutcome(models.TextChoices):
     RAISED = "raised", _("raised")
     INTEGRATED = "integrated", _("integrated into the proposal")
-    LIFTED = "lifted", _("lifted by whoever raised it")
+    LIFTED = "lifted", _("lifted by its author")
     UPHELD = "upheld", _("upheld: it stops the proposal")
 
 

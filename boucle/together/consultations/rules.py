@@ -22,7 +22,7 @@ def can_facilitate(consultation: Consultation, user: accounts_queries.AnyUser) -
 def check_facilitate(consultation: Consultation, user: accounts_queries.AnyUser) -> None:
     """Raise ForbiddenError unless the user is a facilitator, or a coordinator of the territory."""
     if not can_facilitate(consultation, user):
-        raise ForbiddenError(_("This page is for whoever facilitates this consultation."))
+        raise ForbiddenError(_("This page is for this consultation’s facilitators only."))
 
 
 def can_code_answers(consultation: Consultation, user: accounts_queries.AnyUser) -> bool:
@@ -51,14 +51,14 @@ def check_can_name_groups(consultation: Consultation) -> None:
     if consultation.method != Method.OPINIONS or consultation.opened_at is None:
         raise NotAllowedError(_("There are no groups to name."))
     if consultation.stage == Stage.DECIDED:
-        raise NotAllowedError(_("It is decided: names no longer change."))
+        raise NotAllowedError(_("The decision is made: names can no longer change."))
 
 
 def check_accepts_votes(consultation: Consultation) -> None:
     """Raise NotAllowedError unless the opinion map is open, without querying its rounds."""
     check_not_closed(consultation)
     if consultation.stage != Stage.OPEN or consultation.has_ended:
-        raise NotAllowedError(_("This consultation takes no votes now."))
+        raise NotAllowedError(_("This consultation is not accepting votes at the moment."))
 
 
 def check_not_stopped(consultation: Consultation) -> None:

@@ -9,17 +9,17 @@ from boucle.foundation.lifecycle.registry import Column
 
 COLUMNS = (
     Column("is_person", _("a person, rather than an organisation"), attrgetter("actor.is_person")),
-    Column("role", _("from which place they speak: researcher, authority, association…"), attrgetter("actor.role")),
-    Column("knows", _("what they know, in their words"), attrgetter("actor.knows")),
+    Column("role", _("type of actor: researcher, authority, association…"), attrgetter("actor.role")),
+    Column("knows", _("skills, as free text"), attrgetter("actor.knows")),
     Column(
         "knows_themes",
-        _("themes of what they know, see /api/v1/themes, separated by commas"),
+        _("skill themes, see /api/v1/themes, separated by commas"),
         attrgetter("actor.knows_themes"),
     ),
-    Column("seeks", _("what they seek, in their words"), attrgetter("actor.seeks")),
-    Column("seeks_themes", _("themes of what they seek, separated by commas"), attrgetter("actor.seeks_themes")),
-    Column("offers", _("what they offer, in their words"), attrgetter("actor.offers")),
-    Column("offers_themes", _("themes of what they offer, separated by commas"), attrgetter("actor.offers_themes")),
+    Column("seeks", _("needs, as free text"), attrgetter("actor.seeks")),
+    Column("seeks_themes", _("need themes, separated by commas"), attrgetter("actor.seeks_themes")),
+    Column("offers", _("offers, as free text"), attrgetter("actor.offers")),
+    Column("offers_themes", _("offer themes, separated by commas"), attrgetter("actor.offers_themes")),
     Column("link", _("a public page of theirs"), attrgetter("actor.link")),
 )
 
@@ -38,7 +38,7 @@ def _build_theme_slugs_sql(side: str) -> str:
 LOOKUPS = {f"{side}_themes": _build_theme_slugs_sql(side) for side in ("knows", "seeks", "offers")}
 LABELS = {
     "title": _("Name shown"),
-    "text": _("Who they are"),
+    "text": _("Population type"),
     "theme": _("Theme"),
     "territory": _("Territory"),
     "language": _("Language"),
@@ -47,11 +47,11 @@ LABELS = {
     "lon": _("Longitude"),
     "is_person": _("A person"),
     "role": _("Role"),
-    "knows": _("What they know"),
-    "seeks": _("What they seek"),
-    "offers": _("What they offer"),
-    "knows_themes": _("Themes of what they know"),
-    "seeks_themes": _("Themes of what they seek"),
-    "offers_themes": _("Themes of what they offer"),
+    "knows": _("Skills"),
+    "seeks": _("Needs"),
+    "offers": _("Offers"),
+    "knows_themes": _("Skill themes"),
+    "seeks_themes": _("Need themes"),
+    "offers_themes": _("Offer themes"),
     "link": _("Link"),
 }

@@ -43,7 +43,7 @@ class Workshop(models.Model):
             models.CheckConstraint(
                 condition=~Q(stage=Stage.ENDED) | Q(ended_at__isnull=False),
                 name="workshop_ended_dated",
-                violation_error_message=_("What is over has a date."),
+                violation_error_message=_("Anything finished must have a date."),
             ),
         ]
 
@@ -94,7 +94,7 @@ class Step(models.Model):
             models.CheckConstraint(
                 condition=Q(way__in=StepType.values),
                 name="workshop_step_way_known",
-                violation_error_message=_("This type of step is not known."),
+                violation_error_message=_("Unknown step type."),
             ),
         ]
 
@@ -323,7 +323,7 @@ class Mark(models.Model):
             models.CheckConstraint(
                 condition=Q(x__isnull=True, y__isnull=True) | Q(x__lte=AXIS_MAX, y__lte=AXIS_MAX),
                 name="workshop_mark_on_plane",
-                violation_error_message=_("This place is outside the plane."),
+                violation_error_message=_("This position is outside the axes."),
             ),
         ]
 

@@ -72,7 +72,7 @@ def test_items_that_cannot_be_archived_are_reported(row: Contribution, signed_in
     [
         ({"verb": "publish"}, "Tick at least one fiche."),
         ({"item": "x:1"}, "Choose what to do with them."),
-        ({"verb": "reject", "item": "x:1"}, "Choose a reason of the charter: the authors will read it."),
+        ({"verb": "reject", "item": "x:1"}, "Select a reason from the charter: the authors will read it."),
     ],
 )
 def test_a_missing_choice_is_reported_at_its_field(signed_in: SignedIn, form: dict[str, str], sentence: str) -> None:

@@ -198,7 +198,7 @@ def test_a_decided_fiche_cannot_be_assigned(place: Territory, signed_in: SignedI
     answer = signed_in(coordinator).post(
         moderation_url(place, "dashboard_entrust", row.reference), {"to": coordinator.pk}, follow=True
     )
-    assert "This fiche no longer waits for a decision." in answer.content.decode()
+    assert "This fiche is no longer awaiting a decision." in answer.content.decode()
 
 
 def test_the_author_is_asked_again_once_a_day(place: Territory, signed_in: SignedIn) -> None:

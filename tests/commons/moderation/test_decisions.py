@@ -89,7 +89,7 @@ def test_an_email_is_promised_only_when_one_can_be_sent(
     client = signed_in(accounts.coordinator(bron))
     page = client.get(item_url(row, "")).content.decode()
     assert ("Its author is told by mail." in page) is result
-    assert ("The author left no email: no letter tells them." in page) is not result
+    assert ("No email address: no message will be sent." in page) is not result
     form = {"verb": "return", "question": "À quelle heure ?", "seen": get_last_transition_number(row)}
     assert output in client.post(item_url(row), form, follow=True).content.decode()
 
@@ -99,7 +99,7 @@ def test_a_question_that_is_missing_is_asked_for_at_its_field(row: Contribution,
     answer = signed_in(accounts.coordinator(row.territory)).post(item_url(row), form)
     assert answer.status_code == 422
     page = answer.content.decode()
-    assert "Write the question that you ask the author." in page
+    assert "Enter your question to the author." in page
     assert 'aria-describedby="id_question_hint id_question_error" aria-invalid="true"' in page
     assert state(row) == State.PROPOSED
 

@@ -84,7 +84,7 @@ def test_figures_agree_with_a_recount_over_a_closed_and_two_overlapping_crises(c
     board = client_for(crew.mayor).get(f"/room/{quiet.pk}/").text
     assert f"0 urgence, et {other['rescue']} d’autres crises</a>" in board
     facts = {fact.what: fact.figure for fact in debrief.list_facts(busy.situation)}
-    assert facts[gettext("Signals heard of in the crisis room")] == own["rescue"]
+    assert facts[gettext("Signals received in the crisis room")] == own["rescue"]
     assert facts[gettext("People received in shelters")] == 3 * own["note"]
     assert facts[gettext("Vulnerable people to call")] == own["call"]
 

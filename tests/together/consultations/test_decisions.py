@@ -92,7 +92,7 @@ def test_an_open_question_has_no_outcome() -> None:
     [
         ({"text": " "}, "Write what is decided."),
         ({"text": "x" * 8001}, "Shorten the decision: it has more than 8,000 characters."),
-        ({"review_on": clock.today()}, "The decision is looked at again on a day that is still ahead."),
+        ({"review_on": clock.today()}, "The review date must be in the future."),
     ],
 )
 def test_an_incomplete_decision_is_rejected(changes: dict[str, Any], sentence: str, in_english: None) -> None:
@@ -157,7 +157,7 @@ def test_the_page_decides_and_one_reason_serves_every_line_not_retained() -> Non
     refused = client.post(consultation_url(row, "decision"), data)
     assert refused.status_code == 422
     assert refused.context["form"].errors[f"reason_{items[1].number}"] == [
-        "Say why, for what is kept and for what is not."
+        "Enter a reason, both for what is selected and for what is not."
     ]
     assert "Trop cher." in refused.content.decode()
     page = client.post(consultation_url(row, "decision"), data | {"others": "Hors de portée."}, follow=True)

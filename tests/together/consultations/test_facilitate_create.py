@@ -81,18 +81,18 @@ def test_every_form_field_is_stored(place: Territory) -> None:
     [
         ({"method": ""}, "method", "Choose a method."),
         ({"title": ""}, "title", "Write the question."),
-        ({"text": ""}, "text", "Say why it is asked: people decide by it whether to answer."),
+        ({"text": ""}, "text", "Explain why the question is asked: it encourages people to answer."),
         ({"minimum_cell": "2"}, "minimum_cell", "Ensure this value is greater than or equal to 3."),
         ({"about": "rien-01"}, "about", "Nothing has the reference “RIEN-01”: check its characters."),
         (
             {"is_open_to_statements": "on"},
             "is_open_to_statements",
-            "This method takes no statements from people: untick it.",
+            "This method does not accept statements from the public: untick the box.",
         ),
         (
             {"method": "vote", "is_fast": "on"},
             "is_fast",
-            "The short way is for a Delphi: untick it, or choose the Delphi.",
+            "The short format is for a Delphi: untick it, or choose Delphi.",
         ),
     ],
 )

@@ -109,8 +109,8 @@ def test_a_round_is_planned_changed_opened_and_extended(public_consultation: Con
 @pytest.mark.parametrize(
     ("form_data", "field", "sentence"),
     [
-        ({"items": []}, "items", "A round asks at least one thing."),
-        ({"closes_at": "2020-01-01T10:00"}, "closes_at", "This end is already past: choose a later one."),
+        ({"items": []}, "items", "A round must have at least one question."),
+        ({"closes_at": "2020-01-01T10:00"}, "closes_at", "This end date has passed: choose a later one."),
         (
             {"opens_at": "2040-01-02T10:00", "closes_at": "2040-01-01T10:00"},
             "closes_at",

@@ -78,8 +78,8 @@ def test_what_has_no_field_is_not_lost(row: Consultation) -> None:
 @pytest.mark.parametrize(
     ("method", "form_data", "field", "sentence"),
     [
-        (Method.DELPHI, DELPHI | {"high": "1"}, "high", "The scale goes up: its end is more than its beginning."),
-        (Method.DELPHI, DELPHI | {"agreement": "7"}, "agreement", "This mark is outside the scale."),
+        (Method.DELPHI, DELPHI | {"high": "1"}, "high", "The end of the scale must be higher than its start."),
+        (Method.DELPHI, DELPHI | {"agreement": "7"}, "agreement", "This value is outside the scale."),
         (Method.DELPHI, DELPHI | {"disagreement": "4"}, "disagreement", "“Against” lies under “for”."),
         (
             Method.BUDGET,

@@ -121,7 +121,7 @@ def test_a_name_lapses_with_its_group_is_reported_and_returns_with_it() -> None:
     assert names(row) == {}
     assert NAME not in shown(row)
     page = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "groups")).content.decode()
-    assert "Names that have lost their group" in page and NAME in page
+    assert "Names with no matching group" in page and NAME in page
     GroupName.objects.update(leans=leans(row)[0])
     assert names(row) == {0: NAME}
 

@@ -58,7 +58,7 @@ def code_in(email: OutgoingEmail) -> str:
 
 @pytest.mark.parametrize(
     ("form_data", "sentence"),
-    [({}, "Give a name, or an email address."), ({"name": "X", "email": "pas une adresse"}, "Enter a valid email")],
+    [({}, "Enter a name or an email address."), ({"name": "X", "email": "pas une adresse"}, "Enter a valid email")],
 )
 def test_an_empty_invitation_is_rejected_and_the_input_preserved(form_data: dict[str, str], sentence: str) -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
@@ -129,9 +129,9 @@ def test_a_file_of_windows_is_read_like_what_is_pasted() -> None:
     ("text", "sentence"),
     [
         ("", "Paste a list, or choose a file."),
-        ("juste une ligne", "The first line names at least two columns, such as name and email."),
+        ("juste une ligne", "The first row must name at least two columns, such as name and email."),
         ("couleur;taille\nbleu;3", "The first line names the columns: name, email, group."),
-        ("nom;mail\n", "The list has a first line and nobody under it."),
+        ("nom;mail\n", "The list contains only the header row."),
         ("nom;mail\n" + "a;b\n" * 2001, "This list has more than 2000 rows: cut it in two."),
     ],
 )

@@ -96,12 +96,12 @@ def test_dots_on_paper_are_checked_like_the_others() -> None:
 @pytest.mark.parametrize(
     ("access", "form_data", "sentence"),
     [
-        (Access.PUBLIC, {}, "This ballot is empty: type one answer at least."),
+        (Access.PUBLIC, {}, "This ballot is empty: enter at least one answer."),
         (Access.PUBLIC, {"item": "12"}, "Choose a whole number from 1 to 9."),
         (Access.PUBLIC, {"item": "beaucoup"}, "“beaucoup” is not a number."),
         (Access.PUBLIC, {"item": "5", "code": "trop court"}, "A code has twelve letters and digits"),
         (Access.PUBLIC, {"item": "5", "code": "7K4P-92QX-M3TD"}, "This code opens nothing"),
-        (Access.PANEL, {"item": "5"}, "Type the code that is on the letter."),
+        (Access.PANEL, {"item": "5"}, "Enter the code on your invitation."),
     ],
 )
 def test_an_invalid_ballot_is_rejected_and_the_input_preserved(

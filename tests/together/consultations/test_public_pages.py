@@ -212,7 +212,7 @@ def test_a_question_shows_those_that_it_comes_from() -> None:
         for text in ("Qui ouvre la pompe ?", "Qui garde de l’eau ?")
     ]
     consultations_factories.open_round(row, collected)
-    assert "Where these questions come from" not in shown(row)
+    assert "Origin of the questions" not in shown(row)
     burning = consultations_factories.item(row, ItemType.OPTION, "Qui pense à l’eau ?", parents=collected)
     consultations_factories.item(row, ItemType.OPTION, "À quelles conditions garde-t-on de l’eau ?", parents=[burning])
     [lineage] = public.list_lineages(row)

@@ -158,7 +158,7 @@ def test_limits_are_applied_and_nobody_is_a_group_alone(tmp_path: Path) -> None:
     assert recompute(path, "--smallest", "4")["why"] == "few-people"
     assert recompute(path, "--resamples", "0")["stability"] is None
     assert recompute(path, "--least-votes", "1")["group_count"] == 2
-    assert get_error(path, "--smallest", "1") == "--smallest is at least 2: nobody is a group alone."
+    assert get_error(path, "--smallest", "1") == "--smallest must be at least 2: one person is not a group."
     assert get_error(path, "--least-votes", "0") == "--least-votes is at least 1."
 
 

@@ -239,7 +239,7 @@ def no_lines(row: Consultation) -> None:
 
 
 ERROR_CASES: tuple[tuple[Callable[[Consultation], object], Access, str], ...] = (
-    (lambda row: planned(row, items=[]), Access.PUBLIC, "A round asks at least one thing."),
+    (lambda row: planned(row, items=[]), Access.PUBLIC, "A round must have at least one question."),
     (
         lambda row: planned(row, opens_at=clock.now() + HOUR, closes_at=clock.now()),
         Access.PUBLIC,
@@ -253,9 +253,9 @@ ERROR_CASES: tuple[tuple[Callable[[Consultation], object], Access, str], ...] = 
     (alone, Access.PANEL, "Invite at least two people: the answers of a panel of one could not stay anonymous."),
     (twice, Access.PUBLIC, "This round was opened already."),
     (two_at_once, Access.PUBLIC, "Another round is open: close it first."),
-    (emptied, Access.PUBLIC, "A round asks at least one thing."),
-    (late_change, Access.PUBLIC, "This round was opened: what it asks can no longer change."),
-    (closed_end, Access.PUBLIC, "This end is already past: choose a later one, or close the round."),
+    (emptied, Access.PUBLIC, "A round must have at least one question."),
+    (late_change, Access.PUBLIC, "This round has opened: its questions can no longer change."),
+    (closed_end, Access.PUBLIC, "This end date has passed: choose a later one, or close the round."),
     (end_of_a_closed_one, Access.PUBLIC, "This round is not open."),
     (lambda row: consultations_factories.close_round(planned(row)), Access.PUBLIC, "This round is not open."),
     (
@@ -267,17 +267,17 @@ ERROR_CASES: tuple[tuple[Callable[[Consultation], object], Access, str], ...] = 
     (
         asked_then_changed,
         Access.PUBLIC,
-        "This was asked already: what was asked once is never changed. Add another item.",
+        "This has already been asked and can never be changed. Add another question.",
     ),
     (
         asked_then_removed,
         Access.PUBLIC,
-        "This was asked already: what was asked once is never changed. Add another item.",
+        "This has already been asked and can never be changed. Add another question.",
     ),
     (
         asked_then_moved,
         Access.PUBLIC,
-        "This was asked already: what was asked once is never changed. Add another item.",
+        "This has already been asked and can never be changed. Add another question.",
     ),
     (unwritten, Access.PUBLIC, "Write what is asked."),
     (untitled, Access.PUBLIC, "Give the consultation a title."),

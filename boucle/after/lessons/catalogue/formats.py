@@ -49,22 +49,20 @@ class MeetingFormat:
             at += step.minutes
 
 
-FACILITATOR, NOTE_TAKER, EVERYONE = _("facilitator, who had no part in it"), _("whoever writes"), _("everybody")
-DECISION_MAKER, PLAN_MANAGER, INTERVIEWER = _("whoever decides"), _("whoever keeps the plan"), _("who asks")
-TABLE_FACILITATOR = _("a facilitator a table")
+FACILITATOR, NOTE_TAKER, EVERYONE = _("facilitator, with no role in the crisis"), _("note-taker"), _("the audience")
+DECISION_MAKER, PLAN_MANAGER, INTERVIEWER = _("decision-maker"), _("plan owner"), _("interviewer")
+TABLE_FACILITATOR = _("one facilitator per table")
 
-FACILITATOR_ROLE = Role(
-    FACILITATOR, _("gives the floor to each, keeps the time, looks for causes and stops the search for culprits")
-)
+FACILITATOR_ROLE = Role(FACILITATOR, _("lets everyone speak, keeps time, looks for causes and stops any blaming"))
 NOTE_TAKER_ROLE = Role(
-    NOTE_TAKER, _("writes what is said, roles and services without names, and reads it back at the end")
+    NOTE_TAKER, _("takes notes, using roles and services rather than names, and reads them back at the end")
 )
 DECISION_MAKER_ROLE = Role(DECISION_MAKER, _("listens first; says for each lesson what follows, or why nothing does"))
 
 FORMATS = (
     MeetingFormat(
         "debrief",
-        _("Debrief of half a day"),
+        _("Half-day debrief"),
         _("One event, one commune, a few services: what was expected, what happened, why, what next."),
         _("8 to 20 people who were there"),
         _("a wall, a roll of paper, the log of the event"),
@@ -75,7 +73,7 @@ FORMATS = (
             DECISION_MAKER_ROLE,
         ),
         (
-            Step(15, _("Welcome: nobody is judged here, the plan is"), FACILITATOR),
+            Step(15, _("Welcome: we are reviewing the plan, not judging people"), FACILITATOR),
             Step(
                 30,
                 _("What was expected: the plan, the scenario, each role"),
@@ -83,32 +81,32 @@ FORMATS = (
                 6,
                 (
                     _("What did the plan ask of each of us?"),
-                    _("What did we take for granted without having written it?"),
+                    _("What did we assume without writing it down?"),
                 ),
             ),
             Step(
                 45,
-                _("What happened: one line of time on the wall, each adds their hours"),
+                _("What happened: a timeline on the wall that everyone adds to"),
                 EVERYONE,
                 8,
-                (_("What did you see, at what hour?"), _("What did you decide, and what did you know then?")),
+                (_("What did you see, and when?"), _("What did you decide, and what did you know then?")),
             ),
-            Step(15, _("Break: the line of time stays visible"), ""),
+            Step(15, _("Break: the timeline stays on display"), ""),
             Step(
                 60,
-                _("Why: in pairs, then together; ask why until a cause is found that can be changed"),
+                _("Root cause analysis: in pairs, then together, until you find a cause you can act on"),
                 EVERYONE,
                 8,
                 (_("What made it possible, or impossible?"), _("Had it been learnt before, here or elsewhere?")),
             ),
             Step(
                 30,
-                _("What next: what is kept, what changes; for each, who and by when"),
+                _("Action plan: what to keep and what to change, with an owner and a deadline"),
                 DECISION_MAKER,
                 6,
-                (_("Which section of the plan changes?"), _("How shall we know that it holds?")),
+                (_("Which section of the plan changes?"), _("How will we check that it works?")),
             ),
-            Step(15, _("Read again aloud; say when it comes back"), NOTE_TAKER),
+            Step(15, _("Read back aloud; set a follow-up date"), NOTE_TAKER),
         ),
     ),
     MeetingFormat(
@@ -116,18 +114,18 @@ FORMATS = (
         _("Working group"),
         _("A large event or several services: each theme has its table, then all meet."),
         _("20 to 50 people, in tables of 6 to 8"),
-        _("one table and one writer a theme, the figures of the event, two days apart by a week"),
+        _("one table and one note-taker per theme, the event figures, two days a week apart"),
         (
             FACILITATOR_ROLE,
-            Role(TABLE_FACILITATOR, _("makes sure that each speaks, and that the table answers the question asked")),
-            Role(NOTE_TAKER, _("one a table: writes what is said, and tells it to all")),
+            Role(TABLE_FACILITATOR, _("makes sure everyone speaks and the table answers the question")),
+            Role(NOTE_TAKER, _("one per table: takes notes and reports back")),
             Role(_("whoever kept the log"), _("brings the log and the figures, and answers questions about them")),
             DECISION_MAKER_ROLE,
         ),
         (
             Step(
                 30,
-                _("The event in figures, told once for everybody"),
+                _("The event in figures, presented to everyone"),
                 _("whoever kept the log"),
                 4,
                 (_("Which figure surprises you?"), _("Which one is missing?")),
@@ -144,11 +142,11 @@ FORMATS = (
                 _("By theme: why, with the other tables’ facts"),
                 TABLE_FACILITATOR,
                 8,
-                (_("What made it possible, or impossible?"), _("Does a fact of another table explain ours?")),
+                (_("What made it possible, or impossible?"), _("Does a fact from another table explain ours?")),
             ),
             Step(
                 60,
-                _("Each table tells its three strongest lessons"),
+                _("Each table presents its three main lessons"),
                 NOTE_TAKER,
                 6,
                 (_("What is new? What is serious?"),),
@@ -165,32 +163,32 @@ FORMATS = (
             ),
             Step(
                 60,
-                _("For each lesson: a recommendation, somebody, a date"),
+                _("For each lesson: a recommendation, an owner, a deadline"),
                 DECISION_MAKER,
                 6,
-                (_("With which means?"), _("How shall we know that it holds?")),
+                (_("With what resources?"), _("How will we check that it works?")),
             ),
         ),
     ),
     MeetingFormat(
         "interviews",
-        _("Interviews one by one"),
-        _("When people cannot speak before one another: grief, hierarchy, an inquiry, residents far away."),
+        _("One-to-one interviews"),
+        _("When people cannot speak in front of each other: grief, hierarchy, an inquiry, residents far away."),
         _("5 to 15 people, one by one"),
-        _("a quiet place, a consent in writing, two people: one asks, one writes"),
+        _("a quiet place, written consent, two people: an interviewer and a note-taker"),
         (
-            Role(INTERVIEWER, _("asks the questions as they stand, and bears the silences")),
-            Role(NOTE_TAKER, _("writes the words as they are said, and reads them back")),
+            Role(INTERVIEWER, _("asks the questions as written and allows silences")),
+            Role(NOTE_TAKER, _("takes verbatim notes and reads them back")),
             Role(_("the person"), _("answers what they wish, stops when they wish, says what may be quoted")),
         ),
         (
-            Step(5, _("What it serves, what will be quoted, the right to stop"), INTERVIEWER),
+            Step(5, _("The purpose, what will be quoted, the right to stop"), INTERVIEWER),
             Step(
                 15,
                 _("Tell me, from the beginning, what you saw and did"),
                 _("the person"),
                 8,
-                (_("And then?"), _("How did you know it?")),
+                (_("And then?"), _("How did you find out?")),
             ),
             Step(
                 10,
@@ -202,31 +200,33 @@ FORMATS = (
             Step(
                 10, _("What helped, what was missing?"), INTERVIEWER, 6, (_("What would have helped an hour earlier?"),)
             ),
-            Step(10, _("What should be otherwise next time?"), INTERVIEWER, 6, (_("And what must not change?"),)),
+            Step(10, _("What should be different next time?"), INTERVIEWER, 6, (_("And what must not change?"),)),
             Step(10, _("Read back; what may be quoted, under which name"), NOTE_TAKER, 2),
         ),
     ),
     MeetingFormat(
         "intra",
-        _("Review while the crisis lasts"),
+        _("In-crisis review"),
         _("Every three to seven days: what changes tomorrow, without waiting for the end."),
-        _("5 to 10 people of the crisis staff and of the field"),
-        _("the board, the figures of the last days, forty-five minutes that nobody moves"),
+        _("5 to 10 people from the crisis team and the field"),
+        _("the board, recent figures, a fixed forty-five-minute slot"),
         (
             Role(_("facilitator"), _("keeps the time to the minute: the crisis waits outside")),
             NOTE_TAKER_ROLE,
             DECISION_MAKER_ROLE,
-            Role(EVERYONE, _("the field speaks first, the staff after it")),
+            Role(EVERYONE, _("field staff speak first, then the crisis team")),
         ),
         (
             Step(5, _("What was decided last time: done, or not"), NOTE_TAKER, 3),
-            Step(10, _("What goes well, and must be kept"), EVERYONE, 4, (_("Who should do the same elsewhere?"),)),
+            Step(
+                10, _("What is going well and should continue"), EVERYONE, 4, (_("Who should do the same elsewhere?"),)
+            ),
             Step(
                 15,
-                _("What does not, and what it does to people"),
+                _("What is going wrong, and how it affects people"),
                 EVERYONE,
                 5,
-                (_("What waits longest?"), _("From whom do we hear nothing?")),
+                (_("What has been waiting longest?"), _("Who have we not heard from?")),
             ),
             Step(10, _("One to three changes from tomorrow: who, by when"), DECISION_MAKER, 5),
             Step(5, _("What is left for the debrief at the end"), NOTE_TAKER, 3),

@@ -31,9 +31,9 @@ def publish_debrief(*, room: Room, user: User, seen: str) -> None:
     activation = activations.lock_activation(activations.get_or_create_activation(situation=room.situation))
     debrief = queries.find_debrief(room.situation)
     if debrief is None or seen != activations.get_debrief_version(debrief):
-        raise NotAllowedError(_("The debrief has changed meanwhile: read the preview again."))
+        raise NotAllowedError(_("The debrief has since changed: check the preview again."))
     if privacy.list_copied_lines(room, queries.join_answers(debrief)):
-        raise NotAllowedError(_("These lines repeat private texts of the crisis room. Reword them before publishing."))
+        raise NotAllowedError(_("These lines repeat confidential crisis team texts. Reword them before publishing."))
     activations.set_debrief_public(activation=activation, user=user, is_open=True)
 
 
@@ -49,10 +49,10 @@ def create_lesson(*, situation: Situation, user: User, key: str) -> Lesson:
         next((each for each in queries.list_proposals(debrief) if str(each.key) == key), None) if debrief else None
     )
     if debrief is None or proposal is None:
-        raise NotAllowedError(_("The debrief has changed meanwhile: choose the line again."))
+        raise NotAllowedError(_("The debrief has since changed: select the line again."))
     copied = privacy.list_copied_lines(get_or_create_room(situation), queries.join_answers(debrief))
     if any(line.strip(queries.BULLETS) == proposal.text for line in copied):
-        raise NotAllowedError(_("This line repeats a private text of the crisis room: reword it first."))
+        raise NotAllowedError(_("This line repeats a confidential crisis team text: reword it first."))
     lesson = lessons.create_lesson(
         territory=situation.territory,
         user=user,

@@ -45,7 +45,7 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     if form_actions.run_form_action(
         form, lambda: actions.save_debrief(situation=situation, user=ctx.user, **form.cleaned_data)
     ):
-        messages.success(request, _("The debrief is written."))
+        messages.success(request, _("Debrief saved."))
         return redirect("watch:debrief", number)
     context = {
         **(build_debrief_context(activation, is_staff=True) if activation else {}),
@@ -111,7 +111,9 @@ def create_lesson(request: HttpRequest, number: int) -> HttpResponseBase:
     """Turn one line of a debrief into a lesson."""
     ctx, key = get_room_context(request, number), request.POST.get("proposal", "")
     form_actions.run_with_message(
-        request, _("It is saved."), lambda: actions.create_lesson(situation=ctx.room.situation, user=ctx.user, key=key)
+        request,
+        _("Your changes are saved."),
+        lambda: actions.create_lesson(situation=ctx.room.situation, user=ctx.user, key=key),
     )
     return redirect(f"{reverse('watch:debrief', args=[number])}#lessons")
 

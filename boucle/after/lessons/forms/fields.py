@@ -14,7 +14,7 @@ from boucle.foundation.situations.models import Situation
 
 def validate_not_future(day: date) -> None:
     if day > clock.today():
-        raise forms.ValidationError(_("This day is still to come: check the date."))
+        raise forms.ValidationError(_("This date is in the future: check it."))
 
 
 class EventField(forms.ModelChoiceField):  # type: ignore[type-arg]  # generic only in the stubs

@@ -47,12 +47,12 @@ def _get_station_labels() -> tuple[str, ...]:
 
 def format_loop_summary(counts: LoopStats) -> str:
     if not counts.lessons:
-        return _("Nothing has been written here yet: the loop begins with what somebody saw.")
-    parts = [_("No lesson has gone all the way round yet.") if not counts.verified else _format_verified_count(counts)]
+        return _("No content yet: everything starts with a testimony.")
+    parts = [_("No lesson has been completed yet.") if not counts.verified else _format_verified_count(counts)]
     if counts.slowest is not None:
         names = _get_station_labels()
         parts.append(
-            _("It takes longest from “%(from)s” to “%(to)s”.")
+            _("The longest delay is from “%(from)s” to “%(to)s”.")
             % {"from": names[counts.slowest].lower(), "to": names[counts.slowest + 1].lower()}
         )
     waiting = counts.stage(Stage.DECIDED)
@@ -62,15 +62,15 @@ def format_loop_summary(counts: LoopStats) -> str:
 
 
 def _format_pending_decisions(n: int) -> str:
-    return ngettext("%(n)s decision waits for its action.", "%(n)s decisions wait for their action.", n) % {"n": n}
+    return ngettext("%(n)s decision is awaiting action.", "%(n)s decisions are awaiting action.", n) % {"n": n}
 
 
 def _format_verified_count(counts: LoopStats) -> str:
     params = {"n": counts.verified, "all": counts.lessons, "days": number_format(round(counts.total_delay or 0))}
     return (
         ngettext(
-            "Yes: %(n)s lesson out of %(all)s has changed something that holds, in %(days)s days.",
-            "Yes: %(n)s lessons out of %(all)s have changed something that holds, in %(days)s days.",
+            "Yes: %(n)s lesson out of %(all)s led to a verified change, in %(days)s days.",
+            "Yes: %(n)s lessons out of %(all)s led to a verified change, in %(days)s days.",
             counts.verified,
         )
         % params
@@ -82,14 +82,14 @@ def build_loop_chart(counts: LoopStats) -> Figure:
     return Figure(
         key="anneau",
         headline=ngettext(
-            "%(n)s lesson out of %(all)s went all the way round",
-            "%(n)s lessons out of %(all)s went all the way round",
+            "%(n)s lesson out of %(all)s was completed",
+            "%(n)s lessons out of %(all)s were completed",
             counts.verified,
         )
         % params,
         reading=_(
-            "Between two stations: the median delay. A band gets thinner by what stops on the way (width: root of the"
-            " number)."
+            "Between two stages: the median time. The band narrows with each drop-out (width: square root of the "
+            "count)."
         ),
         title=_("The loop"),
         description=_format_chart_description(counts),
@@ -109,7 +109,7 @@ def _build_ring(counts: LoopStats) -> RingChart:
     return RingChart(
         stations,
         centre=_("%(n)s out of %(all)s") % {"n": counts.verified, "all": counts.lessons},
-        subtitle=_("went all the way round"),
+        subtitle=_("completed"),
         bottleneck_label=stop,
     )
 
@@ -122,8 +122,8 @@ def _format_chart_description(counts: LoopStats) -> str:
 def _build_loop_table(counts: LoopStats) -> Table:
     delays = [*map(_format_days, counts.delays), ""]
     return Table(
-        caption=_("From what somebody saw to a change that holds."),
-        head=(_("Station"), _("Arrived"), _("Median delay to the next one"), _("Stopped there")),
+        caption=_("From observation to verified change."),
+        head=(_("Station"), _("Arrived"), _("Median time to the next stage"), _("Stopped there")),
         rows=list(zip(_get_station_labels(), counts.arrived, delays, _format_stopped_counts(counts), strict=True)),
         texts=(2, 3),
     )
@@ -131,16 +131,16 @@ def _build_loop_table(counts: LoopStats) -> Table:
 
 def _format_stopped_counts(counts: LoopStats) -> tuple[str, ...]:
     decided = [
-        _("%(n)s refused with a reason") % {"n": counts.stage(Stage.REFUSED)},
+        _("%(n)s rejected with a reason") % {"n": counts.stage(Stage.REFUSED)},
         _("%(n)s without an action") % {"n": counts.stage(Stage.DECIDED)},
     ]
     return (
         _("%(n)s to read") % {"n": counts.unread},
         _("%(n)s without a decision") % {"n": counts.undecided},
         ", ".join(decided),
-        _("%(n)s under way, %(late)s actions late") % {"n": counts.stage(Stage.UNDER_WAY), "late": counts.late},
+        _("%(n)s under way, %(late)s actions overdue") % {"n": counts.stage(Stage.UNDER_WAY), "late": counts.late},
         _("%(n)s to check") % {"n": counts.stage(Stage.DONE)},
-        _("closed with proof"),
+        _("closed with evidence"),
     )
 
 
@@ -148,20 +148,22 @@ def list_bottlenecks(counts: LoopStats) -> list[Bottleneck]:
     bottlenecks = []
     if n := counts.stage(Stage.DECIDED):
         label = ngettext("%(n)s decision without an action", "%(n)s decisions without an action", n)
-        bottlenecks.append(Bottleneck("stuck", label % {"n": n}, _("Somebody must take it up, by a date.")))
+        bottlenecks.append(Bottleneck("stuck", label % {"n": n}, _("It needs an owner and a deadline.")))
     if n := counts.late:
-        label = ngettext("%(n)s action late", "%(n)s actions late", n)
+        label = ngettext("%(n)s overdue action", "%(n)s overdue actions", n)
         bottlenecks.append(
-            Bottleneck("stale", label % {"n": n}, _("The day has passed: whoever holds it is reminded."))
+            Bottleneck("stale", label % {"n": n}, _("The deadline has passed: the owner gets a reminder."))
         )
     if n := counts.stage(Stage.DONE):
         label = ngettext("%(n)s change to check", "%(n)s changes to check", n)
-        bottlenecks.append(Bottleneck("stale", label % {"n": n}, _("By an exercise, a test done again, an indicator.")))
+        bottlenecks.append(
+            Bottleneck("stale", label % {"n": n}, _("Through an exercise, a repeat test or an indicator."))
+        )
     if n := counts.undecided:
         label = ngettext("%(n)s lesson without a decision", "%(n)s lessons without a decision", n)
-        bottlenecks.append(Bottleneck("proposed", label % {"n": n}, _("It waits for those who decide.")))
+        bottlenecks.append(Bottleneck("proposed", label % {"n": n}, _("Awaiting a decision.")))
     if n := counts.stage(Stage.REFUSED):
-        label = ngettext("%(n)s refused, with its reason", "%(n)s refused, each with its reason", n)
+        label = ngettext("%(n)s rejected, with a reason", "%(n)s rejected, with reasons", n)
         bottlenecks.append(Bottleneck("rejected", label % {"n": n}, _("Read the reasons"), "refused"))
     return bottlenecks
 
@@ -174,15 +176,13 @@ def list_health_indicators(counts: LoopStats) -> list[HealthIndicator]:
     percent, of = "%", _("out of %(n)s")
     total: Any = number_format(round(counts.total_delay)) if counts.total_delay is not None else "–"
     return [
+        HealthIndicator(_format_percentage(counts.owned, counts.tasks), percent, _("of actions have a named owner")),
+        HealthIndicator(total, "", _("days from observation to verification, median")),
         HealthIndicator(
-            _format_percentage(counts.owned, counts.tasks), percent, _("of actions have somebody in charge, by name")
+            str(counts.recurring), of % {"n": counts.lessons}, _("already seen elsewhere or earlier: a recurrence")
         ),
-        HealthIndicator(total, "", _("days, from what was seen to the proof, median")),
+        HealthIndicator(str(counts.touched), of % {"n": counts.sections}, _("plan sections affected")),
         HealthIndicator(
-            str(counts.recurring), of % {"n": counts.lessons}, _("already seen elsewhere or before: it came back")
-        ),
-        HealthIndicator(str(counts.touched), of % {"n": counts.sections}, _("sections of plans touched by a lesson")),
-        HealthIndicator(
-            _format_percentage(counts.residents, counts.witnesses), percent, _("of those who testified are residents")
+            _format_percentage(counts.residents, counts.witnesses), percent, _("of witnesses are residents")
         ),
     ]

@@ -20,14 +20,14 @@ class Migration(migrations.Migration):
             name='Lesson',
             fields=[
                 ('contribution', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, primary_key=True, related_name='lesson', serialize=False, to='lifecycle.contribution')),
-                ('stage', models.CharField(choices=[('observed', 'Observed'), ('analysed', 'Understood'), ('decided', 'Decided'), ('under_way', 'Under way'), ('done', 'Done, to be checked'), ('verified', 'Closed with proof'), ('refused', 'Refused with its reason')], default='observed', max_length=9)),
+                ('stage', models.CharField(choices=[('observed', 'Observed'), ('analysed', 'Understood'), ('decided', 'Decided'), ('under_way', 'Under way'), ('done', "Done, to be verified"), ('verified', "Closed with evidence"), ('refused', "Rejected with reason")], default='observed', max_length=9)),
                 ('raw', models.TextField(blank=True, max_length=8000)),
                 ('expected', models.TextField(blank=True, max_length=4000)),
                 ('happened', models.TextField(blank=True, max_length=4000)),
                 ('why', models.TextField(blank=True, max_length=4000)),
                 ('next', models.TextField(blank=True, max_length=4000)),
-                ('novelty', models.PositiveSmallIntegerField(choices=[(1, 'little'), (2, 'clearly'), (3, 'very')], default=0)),
-                ('severity', models.PositiveSmallIntegerField(choices=[(1, 'little'), (2, 'clearly'), (3, 'very')], default=0)),
+                ('novelty', models.PositiveSmallIntegerField(choices=[(1, "slightly"), (2, 'clearly'), (3, 'very')], default=0)),
+                ('severity', models.PositiveSmallIntegerField(choices=[(1, "slightly"), (2, 'clearly'), (3, 'very')], default=0)),
                 ('loop', models.CharField(blank=True, choices=[('single', 'single loop: a procedure changes'), ('double', 'double loop: an assumption, a goal or a rule is questioned'), ('learning', 'learning to learn: how we debrief changes')], max_length=8)),
                 ('is_positive', models.BooleanField(default=False)),
                 ('is_error', models.BooleanField(default=False)),
@@ -44,7 +44,7 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['-contribution'],
                 'indexes': [models.Index(fields=['stage'], name='lesson_stage')],
-                'constraints': [models.CheckConstraint(condition=models.Q(('stage__in', ['observed', 'analysed', 'decided', 'under_way', 'done', 'verified', 'refused']), ('loop__in', ['', 'single', 'double', 'learning'])), name='lesson_words_known', violation_error_message='A lesson uses the stages and loops of the list.'), models.CheckConstraint(condition=models.Q(('novelty__in', [0, 1, 2, 3]), ('severity__in', [0, 1, 2, 3])), name='lesson_degrees_known', violation_error_message='Novelty and severity go from 1 to 3.'), models.CheckConstraint(condition=models.Q(models.Q(('stage', 'verified'), _negated=True), models.Q(('changed_on__isnull', False), ('verified_on__isnull', False)), _connector='OR'), name='lesson_closed_proved', violation_error_message='A lesson closes only on evidence: a change, and a check that it holds.'), models.CheckConstraint(condition=models.Q(models.Q(('is_error', True), _negated=True), models.Q(('error_words', ''), _negated=True), _connector='OR'), name='lesson_error_told', violation_error_message='An error that is published says what happened and what was understood.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('stage__in', ['observed', 'analysed', 'decided', 'under_way', 'done', 'verified', 'refused']), ('loop__in', ['', 'single', 'double', 'learning'])), name='lesson_words_known', violation_error_message="A lesson must use the listed stages and loops."), models.CheckConstraint(condition=models.Q(('novelty__in', [0, 1, 2, 3]), ('severity__in', [0, 1, 2, 3])), name='lesson_degrees_known', violation_error_message="Novelty and severity range from 1 to 3."), models.CheckConstraint(condition=models.Q(models.Q(('stage', 'verified'), _negated=True), models.Q(('changed_on__isnull', False), ('verified_on__isnull', False)), _connector='OR'), name='lesson_closed_proved', violation_error_message="A lesson can only be closed with evidence: a change, and a check that it works."), models.CheckConstraint(condition=models.Q(models.Q(('is_error', True), _negated=True), models.Q(('error_words', ''), _negated=True), _connector='OR'), name='lesson_error_told', violation_error_message="A published error must say what happened and what was learnt.")],
             },
         ),
         migrations.CreateModel(
@@ -62,14 +62,14 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['at', 'id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('verdict__in', ['accepted', 'amended', 'refused'])), name='lesson_verdict_known', violation_error_message='A recommendation is accepted, amended or refused.'), models.CheckConstraint(condition=models.Q(('reason', ''), _negated=True), name='lesson_decision_reasoned', violation_error_message='Say why: a decision without its reason is not published.'), models.CheckConstraint(condition=models.Q(models.Q(('verdict', 'amended'), _negated=True), models.Q(('words', ''), _negated=True), _connector='OR'), name='lesson_amendment_said', violation_error_message='Say what is decided in the place of what was recommended.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('verdict__in', ['accepted', 'amended', 'refused'])), name='lesson_verdict_known', violation_error_message='A recommendation is accepted, amended or refused.'), models.CheckConstraint(condition=models.Q(('reason', ''), _negated=True), name='lesson_decision_reasoned', violation_error_message="Enter a reason: a decision cannot be published without one."), models.CheckConstraint(condition=models.Q(models.Q(('verdict', 'amended'), _negated=True), models.Q(('words', ''), _negated=True), _connector='OR'), name='lesson_amendment_said', violation_error_message="Enter what was decided instead of the recommendation.")],
             },
         ),
         migrations.CreateModel(
             name='Check',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('method', models.CharField(choices=[('exercise', 'exercise'), ('retest', 'test done again'), ('event', 'real event'), ('indicator', 'indicator')], max_length=9)),
+                ('method', models.CharField(choices=[('exercise', 'exercise'), ('retest', "repeat test"), ('event', 'real event'), ('indicator', 'indicator')], max_length=9)),
                 ('holds', models.BooleanField()),
                 ('evidence', models.CharField(max_length=1000)),
                 ('measure', models.CharField(blank=True, max_length=120)),
@@ -83,14 +83,14 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['at', 'id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('method__in', ['exercise', 'retest', 'event', 'indicator'])), name='lesson_method_known', violation_error_message='A check is an exercise, a test, a real event or an indicator.'), models.CheckConstraint(condition=models.Q(('evidence', ''), _negated=True), name='lesson_check_proved', violation_error_message='Say what shows it: a lesson closes only on evidence.'), models.CheckConstraint(condition=models.Q(models.Q(('after__isnull', True), ('before__isnull', True), ('measure', '')), models.Q(models.Q(('measure', ''), _negated=True), ('after__isnull', False), ('before__isnull', False)), _connector='OR'), name='lesson_check_measured', violation_error_message='A figure needs its name, and its value before and after.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('method__in', ['exercise', 'retest', 'event', 'indicator'])), name='lesson_method_known', violation_error_message='A check is an exercise, a test, a real event or an indicator.'), models.CheckConstraint(condition=models.Q(('evidence', ''), _negated=True), name='lesson_check_proved', violation_error_message="Enter the evidence: it is required to close a lesson."), models.CheckConstraint(condition=models.Q(models.Q(('after__isnull', True), ('before__isnull', True), ('measure', '')), models.Q(models.Q(('measure', ''), _negated=True), ('after__isnull', False), ('before__isnull', False)), _connector='OR'), name='lesson_check_measured', violation_error_message="An indicator needs a name, a value before and a value after.")],
             },
         ),
         migrations.CreateModel(
             name='Change',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('target', models.CharField(choices=[('section', 'a section of a plan'), ('rule', 'a rule, an agreement'), ('training', 'a training'), ('equipment', 'equipment')], max_length=9)),
+                ('target', models.CharField(choices=[('section', 'a section of a plan'), ('rule', 'a rule, an agreement'), ('training', "training"), ('equipment', 'equipment')], max_length=9)),
                 ('before', models.PositiveIntegerField(blank=True, null=True)),
                 ('after', models.PositiveIntegerField(blank=True, null=True)),
                 ('words', models.CharField(blank=True, max_length=500)),
@@ -103,7 +103,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['on', 'id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('target__in', ['section', 'rule', 'training', 'equipment'])), name='lesson_target_known', violation_error_message='A lesson changes a section, a rule, a training or equipment.'), models.CheckConstraint(condition=models.Q(models.Q(('after__isnull', False), ('before__isnull', False), ('section__isnull', False), ('target', 'section'), ('after__gt', models.F('before'))), models.Q(models.Q(('target', 'section'), _negated=True), ('section__isnull', True), models.Q(('words', ''), _negated=True), models.Q(('evidence', ''), _negated=True)), _connector='OR'), name='lesson_change_shown', violation_error_message='A change of a section shows two revisions; any other says what changed and what proves it.'), models.UniqueConstraint(condition=models.Q(('section__isnull', False)), fields=('lesson', 'section', 'after'), name='lesson_change_once', violation_error_message='This change is written already.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('target__in', ['section', 'rule', 'training', 'equipment'])), name='lesson_target_known', violation_error_message="A lesson changes a section, a rule, training or equipment."), models.CheckConstraint(condition=models.Q(models.Q(('after__isnull', False), ('before__isnull', False), ('section__isnull', False), ('target', 'section'), ('after__gt', models.F('before'))), models.Q(models.Q(('target', 'section'), _negated=True), ('section__isnull', True), models.Q(('words', ''), _negated=True), models.Q(('evidence', ''), _negated=True)), _connector='OR'), name='lesson_change_shown', violation_error_message="A change to a section refers to two revisions; any other change needs a description and evidence."), models.UniqueConstraint(condition=models.Q(('section__isnull', False)), fields=('lesson', 'section', 'after'), name='lesson_change_once', violation_error_message="This change is already recorded.")],
             },
         ),
         migrations.CreateModel(
@@ -111,8 +111,8 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('number', models.PositiveSmallIntegerField()),
-                ('source', models.CharField(blank=True, choices=[('observed', 'Observed'), ('analysed', 'Understood'), ('decided', 'Decided'), ('under_way', 'Under way'), ('done', 'Done, to be checked'), ('verified', 'Closed with proof'), ('refused', 'Refused with its reason')], max_length=9)),
-                ('target', models.CharField(choices=[('observed', 'Observed'), ('analysed', 'Understood'), ('decided', 'Decided'), ('under_way', 'Under way'), ('done', 'Done, to be checked'), ('verified', 'Closed with proof'), ('refused', 'Refused with its reason')], max_length=9)),
+                ('source', models.CharField(blank=True, choices=[('observed', 'Observed'), ('analysed', 'Understood'), ('decided', 'Decided'), ('under_way', 'Under way'), ('done', "Done, to be verified"), ('verified', "Closed with evidence"), ('refused', "Rejected with reason")], max_length=9)),
+                ('target', models.CharField(choices=[('observed', 'Observed'), ('analysed', 'Understood'), ('decided', 'Decided'), ('under_way', 'Under way'), ('done', "Done, to be verified"), ('verified', "Closed with evidence"), ('refused', "Rejected with reason")], max_length=9)),
                 ('at', models.DateTimeField()),
                 ('why', models.CharField(blank=True, max_length=1000)),
                 ('by', models.ForeignKey(null=True, on_delete=django.db.models.deletion.PROTECT, related_name='+', to=settings.AUTH_USER_MODEL)),
@@ -120,7 +120,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['lesson', 'number'],
-                'constraints': [models.UniqueConstraint(fields=('lesson', 'number'), name='lesson_move_once'), models.CheckConstraint(condition=models.Q(('target__in', ['observed', 'analysed', 'decided', 'under_way', 'done', 'verified', 'refused'])), name='lesson_move_known', violation_error_message='A lesson uses the stages and loops of the list.'), models.CheckConstraint(condition=models.Q(models.Q(('target', 'refused'), _negated=True), models.Q(('why', ''), _negated=True), _connector='OR'), name='lesson_refused_reasoned', violation_error_message='Say why it is refused: everybody reads the reason.')],
+                'constraints': [models.UniqueConstraint(fields=('lesson', 'number'), name='lesson_move_once'), models.CheckConstraint(condition=models.Q(('target__in', ['observed', 'analysed', 'decided', 'under_way', 'done', 'verified', 'refused'])), name='lesson_move_known', violation_error_message="A lesson must use the listed stages and loops."), models.CheckConstraint(condition=models.Q(models.Q(('target', 'refused'), _negated=True), models.Q(('why', ''), _negated=True), _connector='OR'), name='lesson_refused_reasoned', violation_error_message="Enter the reason for rejection: it will be public.")],
             },
         ),
         migrations.CreateModel(
@@ -134,7 +134,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['at', 'id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('text', ''), _negated=True), name='recommendation_said', violation_error_message='Say what is recommended.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('text', ''), _negated=True), name='recommendation_said', violation_error_message="Enter the recommendation.")],
             },
         ),
         migrations.CreateModel(
@@ -153,7 +153,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['-contribution'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('speaker__in', ['resident', 'field', 'volunteer']), ('channel__in', ['form', 'phone', 'paper'])), name='testimony_words_known', violation_error_message='A testimony says who speaks, and how it came.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('speaker__in', ['resident', 'field', 'volunteer']), ('channel__in', ['form', 'phone', 'paper'])), name='testimony_words_known', violation_error_message="A testimony must state the witness’s role and the collection method.")],
             },
         ),
     ]

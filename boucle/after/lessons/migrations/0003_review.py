@@ -19,7 +19,7 @@ class Migration(migrations.Migration):
             name='Review',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('format', models.CharField(choices=[('debrief', 'debrief of half a day'), ('group', 'working group'), ('interviews', 'interviews'), ('intra', 'review while the crisis lasts')], max_length=10)),
+                ('format', models.CharField(choices=[('debrief', "half-day debrief"), ('group', 'working group'), ('interviews', 'interviews'), ('intra', "in-crisis review")], max_length=10)),
                 ('held_on', models.DateField()),
                 ('people', models.PositiveSmallIntegerField(default=0)),
                 ('kept', models.TextField(blank=True, max_length=4000)),
@@ -33,7 +33,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['-held_on', '-id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('format__in', ['debrief', 'group', 'interviews', 'intra'])), name='review_format_known', violation_error_message='A review is a debrief, a working group, interviews, or held meanwhile.'), models.CheckConstraint(condition=models.Q(('changed', ''), _negated=True), name='review_said', violation_error_message='Say what changes, or what is to be learnt.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('format__in', ['debrief', 'group', 'interviews', 'intra'])), name='review_format_known', violation_error_message="A review is a debrief, a working group, interviews or an in-crisis review."), models.CheckConstraint(condition=models.Q(('changed', ''), _negated=True), name='review_said', violation_error_message="Enter what changes or what should be learnt.")],
             },
         ),
     ]

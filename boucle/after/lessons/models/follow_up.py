@@ -25,7 +25,7 @@ class Recommendation(models.Model):
             models.CheckConstraint(
                 condition=~Q(text=""),
                 name="recommendation_said",
-                violation_error_message=_("Say what is recommended."),
+                violation_error_message=_("Enter the recommendation."),
             )
         ]
 
@@ -54,12 +54,12 @@ class Decision(models.Model):
             models.CheckConstraint(
                 condition=~Q(reason=""),
                 name="lesson_decision_reasoned",
-                violation_error_message=_("Say why: a decision without its reason is not published."),
+                violation_error_message=_("Enter a reason: a decision cannot be published without one."),
             ),
             models.CheckConstraint(
                 condition=~Q(verdict=Verdict.AMENDED) | ~Q(words=""),
                 name="lesson_amendment_said",
-                violation_error_message=_("Say what is decided in the place of what was recommended."),
+                violation_error_message=_("Enter what was decided instead of the recommendation."),
             ),
         ]
 
@@ -85,7 +85,7 @@ class Change(models.Model):
             models.CheckConstraint(
                 condition=Q(target__in=Target.values),
                 name="lesson_target_known",
-                violation_error_message=_("A lesson changes a section, a rule, a training or equipment."),
+                violation_error_message=_("A lesson changes a section, a rule, training or equipment."),
             ),
             models.CheckConstraint(
                 condition=(
@@ -95,14 +95,14 @@ class Change(models.Model):
                 | (~Q(target=Target.SECTION) & Q(section__isnull=True) & ~Q(words="") & ~Q(evidence="")),
                 name="lesson_change_shown",
                 violation_error_message=_(
-                    "A change of a section shows two revisions; any other says what changed and what proves it."
+                    "A change to a section refers to two revisions; any other change needs a description and evidence."
                 ),
             ),
             models.UniqueConstraint(
                 fields=["lesson", "section", "after"],
                 condition=Q(section__isnull=False),
                 name="lesson_change_once",
-                violation_error_message=_("This change is written already."),
+                violation_error_message=_("This change is already recorded."),
             ),
         ]
 
@@ -134,13 +134,13 @@ class Check(models.Model):
             models.CheckConstraint(
                 condition=~Q(evidence=""),
                 name="lesson_check_proved",
-                violation_error_message=_("Say what shows it: a lesson closes only on evidence."),
+                violation_error_message=_("Enter the evidence: it is required to close a lesson."),
             ),
             models.CheckConstraint(
                 condition=Q(measure="", before__isnull=True, after__isnull=True)
                 | (~Q(measure="") & Q(before__isnull=False, after__isnull=False)),
                 name="lesson_check_measured",
-                violation_error_message=_("A figure needs its name, and its value before and after."),
+                violation_error_message=_("An indicator needs a name, a value before and a value after."),
             ),
         ]
 

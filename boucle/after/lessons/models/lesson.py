@@ -54,22 +54,24 @@ class Lesson(models.Model):
             models.CheckConstraint(
                 condition=Q(stage__in=Stage.values) & Q(loop__in=["", *Loop.values]),
                 name="lesson_words_known",
-                violation_error_message=_("A lesson uses the stages and loops of the list."),
+                violation_error_message=_("A lesson must use the listed stages and loops."),
             ),
             models.CheckConstraint(
                 condition=Q(novelty__in=OPTIONAL_DEGREES) & Q(severity__in=OPTIONAL_DEGREES),
                 name="lesson_degrees_known",
-                violation_error_message=_("Novelty and severity go from 1 to 3."),
+                violation_error_message=_("Novelty and severity range from 1 to 3."),
             ),
             models.CheckConstraint(
                 condition=~Q(stage=Stage.VERIFIED) | Q(changed_on__isnull=False, verified_on__isnull=False),
                 name="lesson_closed_proved",
-                violation_error_message=_("A lesson closes only on evidence: a change, and a check that it holds."),
+                violation_error_message=_(
+                    "A lesson can only be closed with evidence: a change, and a check that it works."
+                ),
             ),
             models.CheckConstraint(
                 condition=~Q(is_error=True) | ~Q(error_words=""),
                 name="lesson_error_told",
-                violation_error_message=_("An error that is published says what happened and what was understood."),
+                violation_error_message=_("A published error must say what happened and what was learnt."),
             ),
         ]
         indexes = [models.Index(fields=["stage"], name="lesson_stage")]
@@ -100,12 +102,12 @@ class Move(models.Model):
             models.CheckConstraint(
                 condition=Q(target__in=Stage.values),
                 name="lesson_move_known",
-                violation_error_message=_("A lesson uses the stages and loops of the list."),
+                violation_error_message=_("A lesson must use the listed stages and loops."),
             ),
             models.CheckConstraint(
                 condition=~Q(target=Stage.REFUSED) | ~Q(why=""),
                 name="lesson_refused_reasoned",
-                violation_error_message=_("Say why it is refused: everybody reads the reason."),
+                violation_error_message=_("Enter the reason for rejection: it will be public."),
             ),
         ]
 

@@ -32,12 +32,12 @@ class Review(models.Model):
             models.CheckConstraint(
                 condition=Q(format__in=ReviewFormat.values),
                 name="review_format_known",
-                violation_error_message=_("A review is a debrief, a working group, interviews, or held meanwhile."),
+                violation_error_message=_("A review is a debrief, a working group, interviews or an in-crisis review."),
             ),
             models.CheckConstraint(
                 condition=~Q(changed=""),
                 name="review_said",
-                violation_error_message=_("Say what changes, or what is to be learnt."),
+                violation_error_message=_("Enter what changes or what should be learnt."),
             ),
         ]
 

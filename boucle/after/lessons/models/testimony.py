@@ -32,7 +32,7 @@ class Testimony(models.Model):
             models.CheckConstraint(
                 condition=Q(speaker__in=Speaker.values) & Q(channel__in=Channel.values),
                 name="testimony_words_known",
-                violation_error_message=_("A testimony says who speaks, and how it came."),
+                violation_error_message=_("A testimony must state the witness’s role and the collection method."),
             ),
         ]
 

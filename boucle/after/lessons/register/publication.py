@@ -45,7 +45,7 @@ def _render_analysis(lesson: Lesson) -> Iterator[str]:
     named = (
         (_("Expected"), lesson.expected),
         (_("Happened"), lesson.happened),
-        (_("Because"), lesson.why),
+        (_("Cause"), lesson.why),
         (_("From now on"), lesson.next),
     )
     yield from (f"**{name}.** {escape_markdown(text)}" for name, text in named if text)
@@ -74,15 +74,15 @@ def _render_change(change: timeline.ChangeDisplay) -> str:
         if change.title
         else f"{capfirst(row.get_target_display())} : {escape_markdown(row.words)}"
     )
-    proof = f"{capfirst(_('proof:'))} {escape_markdown(row.evidence)}" if row.evidence else ""
-    legend = f" ({_('in bold what was added, struck out what was removed')})" if change.pieces else ""
+    proof = f"{capfirst(_('evidence:'))} {escape_markdown(row.evidence)}" if row.evidence else ""
+    legend = f" ({_('additions in bold, deletions struck through')})" if change.pieces else ""
     return _render_section(
         name, [f"{about}, {_format_date(row.on)}{legend}", moderation_engine.render_markdown(change.pieces), proof]
     )
 
 
 def _render_check(check: Check) -> str:
-    name = pgettext("lesson", "Verified") if check.holds else _("Checked: it does not hold")
+    name = pgettext("lesson", "Verified") if check.holds else _("Checked: not effective")
     figure = f"{escape_markdown(check.measure)} : {check.before:g} → {check.after:g}" if check.measure else ""
     return _render_section(
         name,

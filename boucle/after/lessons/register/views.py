@@ -110,6 +110,6 @@ def testimony_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         "lessons": [
             lesson for lesson in lookups.list_lessons_from_testimony(testimony) if rules.can_see(lesson, request.user)
         ],
-        "what": _("What somebody saw"),
+        "what": _("Witness observation"),
     }
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "testimony", context), place)

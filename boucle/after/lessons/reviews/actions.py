@@ -64,8 +64,8 @@ def create_review(
 
 def _validate_review(changed: str, held_on: date, *, is_late: bool) -> None:
     if not changed:
-        raise NotAllowedError(_("Say what changes, or what is to be learnt."))
+        raise NotAllowedError(_("Enter what changes or what should be learnt."))
     if held_on > clock.today():
-        raise NotAllowedError(_("This day is still to come: write the review once it is held."))
+        raise NotAllowedError(_("This date is in the future: record the review after it has taken place."))
     if is_late:
-        raise NotAllowedError(_("This event is closed: it is too late for a review while it lasts."))
+        raise NotAllowedError(_("This event is closed: it is too late for an in-crisis review."))

@@ -19,18 +19,18 @@ from boucle.foundation.situations.models import Theme
 class NewLessonForm(EventChoiceForm):
     title = LineField(
         label=gettext_lazy("In one sentence"),
-        help_text=gettext_lazy("What surprised: “The tank holds three hours”: it held one."),
+        help_text=gettext_lazy("What was surprising: “The tank lasts three hours”: it lasted one."),
         max_length=120,
-        error_messages={"required": gettext_lazy("Say it in one sentence.")},
+        error_messages={"required": gettext_lazy("Summarise it in one sentence.")},
     )
     raw = TextField(
-        label=gettext_lazy("As it was said or noted"),
-        help_text=gettext_lazy("Raw words, for the staff. What everybody reads is written at the next step."),
+        label=gettext_lazy("Statement as recorded"),
+        help_text=gettext_lazy("Unedited statement, for staff only. You write the public text at the next step."),
         max_length=8000,
         widget=textarea(6),
-        error_messages={"required": gettext_lazy("Say in a few words what was seen.")},
+        error_messages={"required": gettext_lazy("Briefly describe the observation.")},
     )
-    event = build_event_field(gettext_lazy("From which event"))
+    event = build_event_field(gettext_lazy("Related event"))
     is_positive = forms.BooleanField(label=gettext_lazy("It went well: worth doing again"), required=False)
     key = forms.UUIDField(widget=forms.HiddenInput, required=False)
 
@@ -38,7 +38,7 @@ class NewLessonForm(EventChoiceForm):
 class AnalyseForm(forms.Form):
     title = LineField(label=gettext_lazy("In one sentence"), max_length=120)
     text = TextField(
-        label=gettext_lazy("What everybody reads first"),
+        label=gettext_lazy("Public summary"),
         help_text=gettext_lazy("Two sentences: what was learnt, what it changed or may change."),
         max_length=2000,
         required=False,
@@ -49,11 +49,11 @@ class AnalyseForm(forms.Form):
         label=gettext_lazy("What happened"),
         max_length=4000,
         widget=textarea(3),
-        error_messages={"required": gettext_lazy("Say what happened: the rest comes from there.")},
+        error_messages={"required": gettext_lazy("Describe what happened first.")},
     )
     why = TextField(
         label=gettext_lazy("Why"),
-        help_text=gettext_lazy("A cause that can be changed, not a culprit."),
+        help_text=gettext_lazy("A cause that can be changed, not someone to blame."),
         max_length=4000,
         required=False,
         widget=textarea(3),
@@ -61,36 +61,36 @@ class AnalyseForm(forms.Form):
     next = TextField(label=gettext_lazy("From now on"), max_length=4000, required=False, widget=textarea(3))
     novelty = forms.TypedChoiceField(
         label=gettext_lazy("New"),
-        choices=[(0, gettext_lazy("not said")), *Degree.choices],
+        choices=[(0, gettext_lazy("not specified")), *Degree.choices],
         coerce=int,
         help_text=gettext_lazy("How new it was for those who had to act."),
     )
     severity = forms.TypedChoiceField(
         label=gettext_lazy("Serious"),
-        choices=[(0, gettext_lazy("not said")), *Degree.choices],
+        choices=[(0, gettext_lazy("not specified")), *Degree.choices],
         coerce=int,
-        help_text=gettext_lazy("What it did, or could have done. With novelty it gives the level of the debrief."),
+        help_text=gettext_lazy("Actual or possible consequences. Together with novelty, they set the debrief level."),
     )
     loop = forms.ChoiceField(
-        label=gettext_lazy("What it questions"),
-        choices=[("", gettext_lazy("not said")), *Loop.choices],
+        label=gettext_lazy("Scope of the lesson"),
+        choices=[("", gettext_lazy("not specified")), *Loop.choices],
         required=False,
     )
     theme = forms.ModelChoiceField(
         label=gettext_lazy("Theme"),
-        help_text=gettext_lazy("Lessons of the same theme are looked for elsewhere."),
+        help_text=gettext_lazy("Used to find lessons on the same theme elsewhere."),
         queryset=Theme.objects.all(),
         to_field_name="slug",
         required=False,
-        empty_label=gettext_lazy("not said"),
+        empty_label=gettext_lazy("not specified"),
     )
     is_positive = forms.BooleanField(label=gettext_lazy("It went well: worth doing again"), required=False)
     reason = LineField(
-        label=gettext_lazy("Why its text changes"),
-        help_text=gettext_lazy("Everybody reads it, beside the text as it was."),
+        label=gettext_lazy("Reason for the change"),
+        help_text=gettext_lazy("This reason is published next to the previous text."),
         max_length=300,
         error_messages={
-            "required": gettext_lazy("This lesson has ended: say why its text changes. Everybody reads the reason.")
+            "required": gettext_lazy("This lesson is closed: enter the reason for the change. It will be public.")
         },
     )
 
@@ -108,7 +108,7 @@ class LinkSourceForm(forms.Form):
         required=False,
     )
     review = forms.ModelChoiceField(
-        label=gettext_lazy("Review that raised it"),
+        label=gettext_lazy("Source review"),
         queryset=Review.objects.none(),
         required=False,
         empty_label=gettext_lazy("None of these"),
@@ -126,28 +126,26 @@ class LinkSourceForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
         if not data.get("reference") and not data.get("review") and not self.errors:
-            self.add_error("reference", _("Give a reference, or choose a review."))
+            self.add_error("reference", _("Enter a reference or select a review."))
         return data
 
 
 class ReopenForm(forms.Form):
     why = TextField(
-        label=gettext_lazy("Why it is taken up again"),
+        label=gettext_lazy("Reason for reopening"),
         max_length=1000,
         widget=textarea(3),
-        error_messages={"required": gettext_lazy("Say why it is taken up again.")},
+        error_messages={"required": gettext_lazy("Enter the reason for reopening.")},
     )
 
 
 class PublishErrorForm(forms.Form):
     error_words = TextField(
-        label=gettext_lazy("What the register says"),
-        help_text=gettext_lazy("What happened, what you understood, what you changed. No culprit, no excuse."),
+        label=gettext_lazy("Register text"),
+        help_text=gettext_lazy("What happened, what you understood, what you changed. No blame, no excuses."),
         max_length=4000,
         widget=textarea(7),
-        error_messages={
-            "required": gettext_lazy("An error that is published says what happened and what was understood.")
-        },
+        error_messages={"required": gettext_lazy("A published error must say what happened and what was learnt.")},
     )
 
 
@@ -156,7 +154,7 @@ class RecommendForm(forms.Form):
         label=gettext_lazy("What should be done"),
         max_length=2000,
         widget=textarea(4),
-        error_messages={"required": gettext_lazy("Say what is recommended.")},
+        error_messages={"required": gettext_lazy("Enter the recommendation.")},
     )
 
 
@@ -168,47 +166,47 @@ class DecideForm(ModelForm):
         fields = ("verdict", "body", "on", "words", "reason")
         labels = {
             "verdict": gettext_lazy("The decision"),
-            "body": gettext_lazy("Who decides"),
-            "words": gettext_lazy("What is decided"),
+            "body": gettext_lazy("Decision-maker"),
+            "words": gettext_lazy("Decisions taken"),
             "reason": gettext_lazy("Why"),
         }
         help_texts = {
-            "body": gettext_lazy("A council, a service: nobody’s name."),
-            "words": gettext_lazy("Where it is not what was recommended."),
-            "reason": gettext_lazy("Everybody reads it: cost, delay, another way, a risk that is accepted."),
+            "body": gettext_lazy("A council or a service: no names."),
+            "words": gettext_lazy("If different from the recommendation."),
+            "reason": gettext_lazy("This reason is public: cost, time, an alternative, an accepted risk."),
         }
         widgets = {"verdict": forms.RadioSelect, "words": textarea(3), "reason": textarea(3)}
         error_messages = {
-            "verdict": {"required": gettext_lazy("Say what is decided: accepted, amended or refused.")},
-            "body": {"required": gettext_lazy("Say who decides: a council, a service, a function.")},
-            "reason": {"required": gettext_lazy("Say why: a decision without its reason is not published.")},
+            "verdict": {"required": gettext_lazy("Select the decision: accepted, amended or refused.")},
+            "body": {"required": gettext_lazy("Enter the decision-maker: a council, a service or a job title.")},
+            "reason": {"required": gettext_lazy("Enter a reason: a decision cannot be published without one.")},
         }
 
 
 class TaskForm(forms.Form):
     title = LineField(
-        label=gettext_lazy("What is to be done"),
+        label=gettext_lazy("Measures to take"),
         max_length=160,
-        error_messages={"required": gettext_lazy("Say in a few words what is to be done.")},
+        error_messages={"required": gettext_lazy("Enter the action to take.")},
     )
-    role = LineField(label=gettext_lazy("Which service or role does it"), max_length=60, required=False)
+    role = LineField(label=gettext_lazy("Responsible service or role"), max_length=60, required=False)
     owner = forms.ModelChoiceField(
-        label=gettext_lazy("Who in it"), queryset=User.objects.none(), required=False, empty_label="—"
+        label=gettext_lazy("Person responsible"), queryset=User.objects.none(), required=False, empty_label="—"
     )
     email = forms.EmailField(
-        label=gettext_lazy("Email of the service"),
+        label=gettext_lazy("Service email"),
         help_text=gettext_lazy(
-            "It receives the action, with a link to say that it is done: no account is needed. Never shown."
-            " Empty: the address that the emergency plan knows, if there is one."
+            "The service receives the action, with a link to mark it as done without an account. Never shown. "
+            "Default: the address in the emergency plan, if there is one."
         ),
         required=False,
     )
     due = DateField(
-        label=gettext_lazy("By when"),
-        error_messages={"required": gettext_lazy("Say by when: an action without a date waits for ever.")},
+        label=gettext_lazy("Deadline"),
+        error_messages={"required": gettext_lazy("Enter a deadline.")},
     )
     means = LineField(
-        label=gettext_lazy("Means that it takes"),
+        label=gettext_lazy("Resources needed"),
         help_text=gettext_lazy("Money, people, equipment."),
         max_length=300,
         required=False,
@@ -224,5 +222,5 @@ class TaskForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
         if not data.get("role") and data.get("owner") is None:
-            self.add_error("role", _("Say who does it: a service or a role, and if you can a person."))
+            self.add_error("role", _("Enter the owner: a service or a role, and a person if possible."))
         return data

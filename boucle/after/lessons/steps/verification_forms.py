@@ -27,22 +27,24 @@ class ChangeForm(forms.Form):
         label=gettext_lazy("What changed"),
         choices=Target.choices,
         widget=forms.RadioSelect,
-        error_messages={"required": gettext_lazy("Say what changed.")},
+        error_messages={"required": gettext_lazy("Enter what changed.")},
     )
     section = forms.ChoiceField(
-        label=gettext_lazy("Which section, from which version to which"),
-        help_text=gettext_lazy("The difference is shown on the page of the lesson."),
+        label=gettext_lazy("Section and versions"),
+        help_text=gettext_lazy("The difference is shown on the lesson page."),
         required=False,
     )
-    words = LineField(label=gettext_lazy("What changed, where no text shows it"), max_length=500, required=False)
+    words = LineField(
+        label=gettext_lazy("Description of a change outside the plan text"), max_length=500, required=False
+    )
     evidence = TextField(
-        label=gettext_lazy("What proves it"),
-        help_text=gettext_lazy("A report, an invoice, an attendance sheet, an address. Nobody’s name."),
+        label=gettext_lazy("Supporting evidence"),
+        help_text=gettext_lazy("A report, an invoice, an attendance sheet, a link. No names."),
         max_length=1000,
         required=False,
         widget=textarea(2),
     )
-    on = DateField(label=gettext_lazy("Changed on"), required=False)
+    on = DateField(label=gettext_lazy("Date of change"), required=False)
 
     def __init__(self, *args: Any, versions: Versions, since: date, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -58,7 +60,7 @@ class ChangeForm(forms.Form):
         if data.get("target") != Target.SECTION:
             return data
         if not choice:
-            self.add_error("section", _("Choose the section, and what it was before and after."))
+            self.add_error("section", _("Select the section and its versions before and after."))
             return data
         reference, before, after = choice.split(":")
         return {**data, "words": "", "section": self.sections[reference], "revisions": (int(before), int(after))}
@@ -87,32 +89,32 @@ def _format_revision_choice(contribution: Contribution, before: int, after: int)
 
 class CheckForm(EventChoiceForm):
     method = forms.ChoiceField(
-        label=gettext_lazy("How it was checked"),
+        label=gettext_lazy("Verification method"),
         choices=Method.choices,
         widget=forms.RadioSelect,
-        error_messages={"required": gettext_lazy("Say how it was checked.")},
+        error_messages={"required": gettext_lazy("Select the verification method.")},
     )
     holds = forms.TypedChoiceField(
         coerce=lambda value: value == "yes",
-        label=gettext_lazy("Does the change hold?"),
+        label=gettext_lazy("Is the change effective?"),
         choices=[
-            ("yes", gettext_lazy("Yes: the lesson closes with this proof")),
-            ("no", gettext_lazy("No: it goes back to its actions")),
+            ("yes", gettext_lazy("Yes: close the lesson with this evidence")),
+            ("no", gettext_lazy("No: reopen its actions")),
         ],
         widget=forms.RadioSelect,
-        error_messages={"required": gettext_lazy("Say whether it holds.")},
+        error_messages={"required": gettext_lazy("Select whether the change is effective.")},
     )
     evidence = TextField(
-        label=gettext_lazy("What shows it"),
+        label=gettext_lazy("Proof"),
         help_text=gettext_lazy("What was seen, measured, written, and where it can be read."),
         max_length=1000,
         widget=textarea(3),
-        error_messages={"required": gettext_lazy("Say what shows it: a lesson closes only on evidence.")},
+        error_messages={"required": gettext_lazy("Enter the evidence: it is required to close a lesson.")},
     )
-    event = build_event_field(gettext_lazy("During which event"))
+    event = build_event_field(gettext_lazy("Related event"))
     measure = LineField(
-        label=gettext_lazy("A figure, if there is one"),
-        help_text=gettext_lazy("What is counted, with its unit: “minutes without water”."),
+        label=gettext_lazy("Indicator (optional)"),
+        help_text=gettext_lazy("What is measured, with its unit: “minutes without water”."),
         max_length=120,
         required=False,
     )

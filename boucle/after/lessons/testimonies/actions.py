@@ -49,7 +49,7 @@ def submit_testimony(
     """
     cleaned = text.clean(words)
     if not cleaned:
-        raise NotAllowedError(_("Say in a few words what you saw, where and when."))
+        raise NotAllowedError(_("Briefly describe what you saw, where and when."))
     if channel != Channel.FORM and by.user is not None:
         rules.check_manage(territory.pk, by.user)
     proposal = lifecycle_actions.propose(
@@ -92,7 +92,7 @@ def _build_public_content(original: str, may_quote: bool) -> dict[str, Any]:
         return {"title": documents_engine.summarize(original, TITLE_LENGTH), "text": original}
     return {
         "title": _("Testimony not to be quoted"),
-        "text": _("Its author prefers not to be quoted. Whoever draws lessons has read it."),
+        "text": _("The author prefers not to be quoted. The lessons team has read their testimony."),
     }
 
 
@@ -108,7 +108,7 @@ def set_embargo(*, testimony: Testimony, user: User, is_inquired: bool, until: d
     locked.save(update_fields=["is_inquired", "embargo_until"])
     if testimonies_rules.is_embargoed(locked) and locked.contribution.is_public:
         by = lifecycle_rules.Principal(user=user)
-        lifecycle_actions.archive(contribution=locked.contribution, by=by, note=_("An inquiry runs."))
+        lifecycle_actions.archive(contribution=locked.contribution, by=by, note=_("An inquiry is under way."))
     return locked
 
 
@@ -132,10 +132,10 @@ def correct_testimony(
     """
     cleaned = text.clean(words)
     if not cleaned:
-        raise NotAllowedError(_("Say in a few words what you saw, where and when."))
+        raise NotAllowedError(_("Briefly describe what you saw, where and when."))
     locked = Testimony.objects.select_for_update(of=("self",)).select_related("contribution").get(pk=testimony.pk)
     if locked.may_quote and not may_quote and locked.contribution.is_public:
-        raise NotAllowedError(_("Your words are public. To hide them at once, take your testimony back."))
+        raise NotAllowedError(_("Your testimony is public. To hide it immediately, withdraw it."))
     public = _build_public_content(cleaned, may_quote)
     own = {"speaker": Speaker(speaker), "pseudonym": text.clean_line(pseudonym)[:60], "may_quote": may_quote}
     content = {**public, **own, "seen_on": seen_on.isoformat() if seen_on else ""}

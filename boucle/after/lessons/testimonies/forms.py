@@ -26,24 +26,27 @@ class TestimonyForm(EventChoiceForm):
 
     words = TextField(
         label=gettext_lazy("What you saw"),
-        help_text=gettext_lazy("Where, when, what worked, what was missing. Nobody’s name: say “my neighbour”."),
+        help_text=gettext_lazy("Where, when, what worked, what was missing. No names: say “my neighbour”."),
         max_length=8000,
         widget=textarea(8),
-        error_messages={"required": gettext_lazy("Say in a few words what you saw, where and when.")},
+        error_messages={"required": gettext_lazy("Briefly describe what you saw, where and when.")},
     )
     names = forms.ChoiceField(
-        label=gettext_lazy("Names that we think we read"),
+        label=gettext_lazy("Names detected"),
         choices=[
-            (MASK, gettext_lazy("Mask them: “[…]” takes their place")),
-            (KEEP, gettext_lazy("Keep them: they are no people, or they agree")),
+            (MASK, gettext_lazy("Replace them with “[…]”")),
+            (KEEP, gettext_lazy("Keep them: they are not people, or they have agreed")),
         ],
         widget=forms.RadioSelect,
         required=False,
     )
-    event = build_event_field(gettext_lazy("About which event"))
-    seen_on = DateField(label=gettext_lazy("Which day"), required=False, validators=[validate_not_future])
+    event = build_event_field(gettext_lazy("Related event"))
+    seen_on = DateField(label=gettext_lazy("Date"), required=False, validators=[validate_not_future])
     speaker = forms.ChoiceField(
-        label=gettext_lazy("You speak as"), choices=Speaker.choices, initial=Speaker.RESIDENT, widget=forms.RadioSelect
+        label=gettext_lazy("You are taking part as"),
+        choices=Speaker.choices,
+        initial=Speaker.RESIDENT,
+        widget=forms.RadioSelect,
     )
     pseudonym = LineField(
         label=gettext_lazy("A name of your choice"),
@@ -52,8 +55,8 @@ class TestimonyForm(EventChoiceForm):
         required=False,
     )
     may_quote = forms.BooleanField(
-        label=gettext_lazy("My words may be shown to everybody."),
-        help_text=gettext_lazy("Otherwise only those who draw lessons read them."),
+        label=gettext_lazy("My testimony may be published."),
+        help_text=gettext_lazy("Otherwise only the lessons team reads it."),
         required=False,
     )
 
@@ -73,7 +76,7 @@ class TestimonyForm(EventChoiceForm):
         elif self.found and data.get("names") != KEEP:
             self.add_error(
                 "names",
-                _("We think that we read names or numbers of people: %(names)s. Say what becomes of them.")
+                _("Possible names or personal numbers were detected: %(names)s. Choose what to do with them.")
                 % {"names": ", ".join(f"“{name}”" for name in dict.fromkeys(self.found))},
             )
         return data
@@ -88,13 +91,13 @@ class TestimonyForm(EventChoiceForm):
 class SubmitTestimonyForm(TestimonyForm, GuardedForm):
     email = EmailField(
         label=gettext_lazy("Email, kept private"),
-        help_text=gettext_lazy("To keep your private link, and to be notified of the outcome. Never shown."),
+        help_text=gettext_lazy("To receive your private link and hear the outcome. Never shown."),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
     consent = forms.BooleanField(
-        label=gettext_lazy("I agree that what I saw serves to draw lessons. I can take it back at any time."),
-        error_messages={"required": gettext_lazy("Tick this box: without your agreement nothing is sent.")},
+        label=gettext_lazy("I agree to my testimony being used to draw lessons. I can withdraw it at any time."),
+        error_messages={"required": gettext_lazy("Tick this box: nothing is sent without your consent.")},
     )
 
     def contact(self) -> lifecycle_actions.ContactDetails:
@@ -124,7 +127,7 @@ class CorrectTestimonyForm(RevisionForm, TestimonyForm):
 
 class StaffTestimonyForm(TestimonyForm):
     channel = forms.ChoiceField(
-        label=gettext_lazy("How it came"),
+        label=gettext_lazy("Collection method"),
         choices=[(channel.value, channel.label) for channel in (Channel.PHONE, Channel.PAPER)],
         initial=Channel.PHONE,
         widget=forms.RadioSelect,
@@ -134,6 +137,6 @@ class StaffTestimonyForm(TestimonyForm):
 
 class EmbargoForm(forms.Form):
     is_inquired = forms.BooleanField(
-        label=gettext_lazy("A judicial inquiry runs: show nothing until this is taken out."), required=False
+        label=gettext_lazy("Judicial inquiry under way: publish nothing while this box is ticked."), required=False
     )
-    embargo_until = DateField(label=gettext_lazy("Or show nothing before"), required=False)
+    embargo_until = DateField(label=gettext_lazy("Or do not publish before"), required=False)

@@ -22,12 +22,10 @@ def check_embargo(contribution: Contribution, verb: str) -> None:
     if testimony is None or not is_embargoed(testimony):
         return
     if verb == Verb.REVISE:
-        raise NotAllowedError(
-            _("This testimony is under embargo: its words stay as they were given until it is lifted.")
-        )
+        raise NotAllowedError(_("This testimony is under embargo: it cannot be edited until the embargo is lifted."))
     if testimony.is_inquired or testimony.embargo_until is None:
         raise NotAllowedError(
-            _("An inquiry runs: this testimony is kept, and shown to nobody until the embargo is lifted.")
+            _("An inquiry is under way: this testimony is kept and stays hidden until the embargo is lifted.")
         )
     raise NotAllowedError(
         _("This testimony is under embargo until %(day)s.") % {"day": date_format(testimony.embargo_until, "j F Y")}

@@ -38,9 +38,9 @@ class TestimonyPages(ContributionPages):
         "ask": "lessons/contribution/ask.html",
     }
     mine, yours = gettext_lazy("my testimony"), gettext_lazy("your testimony")
-    arrived = gettext_lazy("Thank you, what you saw has arrived")
+    arrived = gettext_lazy("Thank you, we have received your testimony")
     what_follows = gettext_lazy(
-        "A referent reads it. If a lesson comes from it, you will find it by your private link."
+        "A referent will read it. If it leads to a lesson, you can find it through your private link."
     )
     verbs = (Verb.REVISE, Verb.WITHDRAW, Verb.RESTORE)
     has_title = False
@@ -69,7 +69,7 @@ class TestimonyPages(ContributionPages):
 
     def get_revised_message(self, contribution: Contribution) -> str:
         """Return the same confirmation every time, since a correction may have changed only the private text."""
-        return _("Your correction has arrived.")
+        return _("We have received your correction.")
 
 
 PAGES = TestimonyPages()
@@ -119,7 +119,7 @@ def create_testimony(request: HttpRequest, slug: str) -> HttpResponseBase:
             **form.get_testimony_fields(),
         )
 
-    context = {"title": _("Say what you saw"), "back": reverse("lessons:list", args=[place.slug])}
+    context = {"title": _("Submit a testimony"), "back": reverse("lessons:list", args=[place.slug])}
     return PAGES.handle_proposal(request, form, submit, {**context, "back_label": _("What we learn")})
 
 

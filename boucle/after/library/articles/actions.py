@@ -42,7 +42,7 @@ def propose_article(
     """
     if reuse_of is not None:
         if not reuse_of.contribution.is_public:
-            raise lifecycle_rules.NotAllowedError(_("The article that you did again is no longer public."))
+            raise lifecycle_rules.NotAllowedError(_("The article you reused is no longer public."))
         content = {**content, "variety": ArticleType.FIELDWORK.value, "reuse_of": reuse_of.contribution.reference}
     proposal = lifecycle_actions.propose(
         kind="sheet",

@@ -53,7 +53,7 @@ class AuthorsField(forms.CharField):
         if len(value) > MAX_AUTHORS:
             raise forms.ValidationError(_("An article has at most %(most)s authors.") % {"most": MAX_AUTHORS})
         if any("@" in names.format_name(each) for each in value):
-            raise forms.ValidationError(_("Only names stand here: an email address would be shown to everybody."))
+            raise forms.ValidationError(_("Enter names only: an email address would be visible to everyone."))
 
 
 class ThemesField(forms.MultipleChoiceField):
@@ -74,14 +74,14 @@ class ImageForm(forms.Form):
     picture = ImageField(
         label=gettext_lazy("An image"),
         help_text=gettext_lazy(
-            "Nobody who could be recognised without agreeing. Its hidden data (place, date) is removed."
-            " Write ![](image:1) where the text should show the first one; otherwise it stands below."
+            "No recognisable people without their consent. Hidden data (place, date) is removed. Write ![](image:1) "
+            "where the first image should appear; otherwise it appears below the text."
         ),
         required=False,
     )
     picture_description = LineField(
-        label=gettext_lazy("What the image shows"),
-        help_text=gettext_lazy("For those who do not see it: a tap, a key on a hook."),
+        label=gettext_lazy("Image description"),
+        help_text=gettext_lazy("For people who cannot see it: a tap, a key on a hook."),
         required=False,
         max_length=200,
     )
@@ -89,7 +89,7 @@ class ImageForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
         if data.get("picture") and not data.get("picture_description") and "picture_description" not in self.errors:
-            self.add_error("picture_description", _("Say in a few words what the picture shows."))
+            self.add_error("picture_description", _("Briefly describe the image."))
         return data
 
     @property
@@ -108,29 +108,29 @@ COLLAPSED_FIELDS = ("picture", "picture_description", "themes", "keywords", "hel
 class ArticleForm(forms.Form):
     title = LineField(
         label=gettext_lazy("A title"),
-        help_text=gettext_lazy("What somebody who looks for it would type."),
+        help_text=gettext_lazy("What someone searching for it would type."),
         max_length=120,
-        error_messages={"required": gettext_lazy("Give it a title.")},
+        error_messages={"required": gettext_lazy("Enter a title.")},
     )
     variety = forms.ChoiceField(
-        label=gettext_lazy("What it is"),
+        label=gettext_lazy("Type"),
         choices=MANUAL_TYPE_CHOICES,
         initial=ArticleType.METHOD,
-        error_messages={"required": gettext_lazy("Say what it is: a lead, a method, a reference…")},
+        error_messages={"required": gettext_lazy("Select the article type: lead, method, reference…")},
     )
     text = TextField(
-        label=gettext_lazy("What is to be known"),
+        label=gettext_lazy("What to know"),
         help_text=gettext_lazy(
-            "Markdown is understood, footnotes too: write [^1] in the text and [^1]: with the note below."
-            " Name nobody without their agreement."
+            "You can use Markdown, including footnotes: write [^1] in the text and [^1]: with the note below. Do not "
+            "name anyone without their consent."
         ),
         max_length=8000,
         widget=textarea(9),
-        error_messages={"required": gettext_lazy("Say what is to be known.")},
+        error_messages={"required": gettext_lazy("Enter the article content.")},
     )
     redo = TextField(
-        label=gettext_lazy("How to do it again"),
-        help_text=gettext_lazy("Who it takes, how long, what it costs, what to watch for."),
+        label=gettext_lazy("How to replicate it"),
+        help_text=gettext_lazy("Who is needed, how long it takes, what it costs, what to watch for."),
         required=False,
         max_length=8000,
         widget=textarea(5),
@@ -138,34 +138,32 @@ class ArticleForm(forms.Form):
     theme = forms.ChoiceField(label=gettext_lazy("Theme"), required=False)
     themes = ThemesField(
         label=gettext_lazy("It is also about"),
-        help_text=gettext_lazy("Six at most, beside its theme."),
+        help_text=gettext_lazy("Up to six, in addition to its theme."),
         required=False,
     )
     phase = forms.ChoiceField(
-        label=gettext_lazy("When it is useful"),
+        label=gettext_lazy("Relevant phase"),
         choices=[("", gettext_lazy("Before, during and after")), *Phase.choices],
         required=False,
     )
     hazard = forms.ChoiceField(
-        label=gettext_lazy("Hazard"), choices=[("", gettext_lazy("Every hazard")), *Hazard.choices], required=False
+        label=gettext_lazy("Hazard"), choices=[("", gettext_lazy("All hazards")), *Hazard.choices], required=False
     )
     keywords = LineField(
         label=gettext_lazy("Keywords"), help_text=gettext_lazy("Separated by commas."), required=False, max_length=300
     )
-    held_on = DateField(
-        label=gettext_lazy("Day"), help_text=gettext_lazy("Of the fieldwork, if it has one."), required=False
-    )
+    held_on = DateField(label=gettext_lazy("Day"), help_text=gettext_lazy("Of the fieldwork, if any."), required=False)
     sources = TextField(
         label=gettext_lazy("Sources"),
-        help_text=gettext_lazy("What it rests on: a report, a page, a witness who agreed."),
+        help_text=gettext_lazy("What it is based on: a report, a page, a witness who has agreed."),
         required=False,
         max_length=4000,
         widget=textarea(3),
     )
-    link = URLField(label=gettext_lazy("Where it can be read or taken"), required=False, max_length=1000)
+    link = URLField(label=gettext_lazy("Link to view or download"), required=False, max_length=1000)
     archived_link = URLField(
-        label=gettext_lazy("A copy kept elsewhere"),
-        help_text=gettext_lazy("The address of an archive of that page, for the day when it is gone."),
+        label=gettext_lazy("Archived copy"),
+        help_text=gettext_lazy("The URL of an archived copy of the page, in case it disappears."),
         required=False,
         max_length=1000,
     )
@@ -175,13 +173,14 @@ class ArticleForm(forms.Form):
     authors = AuthorsField(
         label=gettext_lazy("Signed by"),
         help_text=gettext_lazy(
-            "Shown. One a line: a person as “Surname, First name”, an organisation as it is called. Only who agreed."
+            "Public. One per line: a person as “Surname, First name”, an organisation by its name. Only those who "
+            "have agreed."
         ),
         required=False,
         widget=forms.Textarea(attrs={"rows": 2, "autocapitalize": "words"}),
     )
     review_months = forms.IntegerField(
-        label=gettext_lazy("To be read again after (months)"),
+        label=gettext_lazy("Review after (months)"),
         initial=DEFAULT_REVIEW_MONTHS,
         min_value=1,
         max_value=MAX_REVIEW_MONTHS,
@@ -234,16 +233,16 @@ def get_form_initial(content: dict[str, Any], territory: Territory) -> dict[str,
 class ProposeForm(ImageForm, ArticleForm, GuardedForm):
     email = EmailField(
         label=gettext_lazy("Email, kept private"),
-        help_text=gettext_lazy("To be told what becomes of it. Never shown."),
+        help_text=gettext_lazy("To be told of the decision. Never shown."),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
     consent = forms.BooleanField(
         label=gettext_lazy(
-            "I agree that my article is published under the licence chosen, and whoever is named in it agreed too."
-            " I can take it back at any time."
+            "I agree to my article being published under the chosen licence, and so does everyone named in it. I can "
+            "withdraw it at any time."
         ),
-        error_messages={"required": gettext_lazy("Tick this box: without your agreement nothing is sent.")},
+        error_messages={"required": gettext_lazy("Tick this box: nothing is sent without your consent.")},
     )
 
     def contact(self) -> lifecycle_actions.ContactDetails:

@@ -22,7 +22,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('address', models.CharField(max_length=1000, unique=True)),
-                ('state', models.CharField(choices=[('answers', 'answers'), ('moved', 'has moved'), ('gone', 'no longer answers')], max_length=7)),
+                ('state', models.CharField(choices=[('answers', 'answers'), ('moved', "redirected"), ('gone', "no longer responds")], max_length=7)),
                 ('answer', models.CharField(blank=True, max_length=120)),
                 ('failures', models.PositiveSmallIntegerField(default=0)),
                 ('at', models.DateTimeField()),
@@ -30,7 +30,7 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['address'],
                 'indexes': [models.Index(fields=['at'], name='library_check_at')],
-                'constraints': [models.CheckConstraint(condition=models.Q(('state__in', ['answers', 'moved', 'gone'])), name='check_state_known', violation_error_message='A link answers, has moved, or no longer answers.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('state__in', ['answers', 'moved', 'gone'])), name='check_state_known', violation_error_message="A link is valid, redirected or broken.")],
             },
         ),
         migrations.CreateModel(
@@ -48,7 +48,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['title', 'id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('title', ''), _negated=True), name='notebook_titled', violation_error_message='Give the notebook a title.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('title', ''), _negated=True), name='notebook_titled', violation_error_message="Enter the notebook title.")],
             },
         ),
         migrations.CreateModel(
@@ -63,7 +63,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['notebook', 'position', 'id'],
-                'constraints': [models.UniqueConstraint(fields=('notebook', 'contribution'), name='entry_once', violation_error_message='This fiche is in the notebook already.')],
+                'constraints': [models.UniqueConstraint(fields=('notebook', 'contribution'), name='entry_once', violation_error_message="This fiche is already in the notebook.")],
             },
         ),
         migrations.CreateModel(
@@ -79,16 +79,16 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['contribution', 'id'],
-                'constraints': [models.UniqueConstraint(fields=('contribution', 'key'), name='picture_once'), models.CheckConstraint(condition=models.Q(('description', ''), _negated=True), name='picture_described', violation_error_message='Say in a few words what the picture shows.')],
+                'constraints': [models.UniqueConstraint(fields=('contribution', 'key'), name='picture_once'), models.CheckConstraint(condition=models.Q(('description', ''), _negated=True), name='picture_described', violation_error_message="Briefly describe the image.")],
             },
         ),
         migrations.CreateModel(
             name='Sheet',
             fields=[
                 ('contribution', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, primary_key=True, related_name='sheet', serialize=False, to='lifecycle.contribution')),
-                ('variety', models.CharField(choices=[('lead', 'lead'), ('fieldwork', 'fieldwork'), ('reference', 'reference'), ('portrait', 'portrait of an actor'), ('article', 'article'), ('method', 'method'), ('dataset', 'data set'), ('kit', 'kit'), ('session', 'report of a session')], default='lead', max_length=9)),
+                ('variety', models.CharField(choices=[('lead', 'lead'), ('fieldwork', 'fieldwork'), ('reference', 'reference'), ('portrait', "stakeholder profile"), ('article', 'article'), ('method', 'method'), ('dataset', 'data set'), ('kit', 'kit'), ('session', "session report")], default='lead', max_length=9)),
                 ('phase', models.CharField(blank=True, choices=[('before', 'before'), ('during', 'during'), ('after', 'after')], max_length=6)),
-                ('hazard', models.CharField(blank=True, choices=[('shedding', 'load shedding, power cut'), ('flood', 'flood'), ('storm', 'storm'), ('snow', 'snow and ice'), ('heat', 'heat wave'), ('drought', 'drought, lack of water'), ('fire', 'forest fire'), ('ground', 'ground movement'), ('quake', 'earthquake'), ('avalanche', 'avalanche'), ('industry', 'industrial accident'), ('transport', 'transport of dangerous goods'), ('nuclear', 'nuclear accident'), ('dam', 'dam failure'), ('health', 'health crisis'), ('cyber', 'cyberattack'), ('other', 'other')], max_length=10)),
+                ('hazard', models.CharField(blank=True, choices=[('shedding', 'load shedding, power cut'), ('flood', 'flood'), ('storm', 'storm'), ('snow', 'snow and ice'), ('heat', 'heat wave'), ('drought', "drought, water shortage"), ('fire', 'forest fire'), ('ground', 'ground movement'), ('quake', 'earthquake'), ('avalanche', 'avalanche'), ('industry', 'industrial accident'), ('transport', 'transport of dangerous goods'), ('nuclear', 'nuclear accident'), ('dam', 'dam failure'), ('health', 'health crisis'), ('cyber', 'cyberattack'), ('other', 'other')], max_length=10)),
                 ('keywords', models.CharField(blank=True, max_length=300)),
                 ('byline', models.CharField(blank=True, max_length=300)),
                 ('redo', models.TextField(blank=True, max_length=8000)),
@@ -109,7 +109,7 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['-contribution'],
                 'indexes': [models.Index(fields=['session', 'position'], name='sheet_in_session'), models.Index(condition=models.Q(('link', ''), _negated=True), fields=['link'], name='sheet_link')],
-                'constraints': [models.CheckConstraint(condition=models.Q(('variety__in', ['lead', 'fieldwork', 'reference', 'portrait', 'article', 'method', 'dataset', 'kit', 'session']), ('phase__in', ['', 'before', 'during', 'after']), ('hazard__in', ['', 'shedding', 'flood', 'storm', 'snow', 'heat', 'drought', 'fire', 'ground', 'quake', 'avalanche', 'industry', 'transport', 'nuclear', 'dam', 'health', 'cyber', 'other']), ('licence__in', ['etalab-2.0', 'CC-BY-4.0', 'CC-BY-SA-4.0', 'CC0-1.0', 'ODbL-1.0'])), name='sheet_words_known', violation_error_message='A sheet uses the varieties, phases, hazards and licences of the library.'), models.CheckConstraint(condition=models.Q(('review_months__range', (1, 60))), name='sheet_reviewed_in_time', violation_error_message='A sheet is read again after one to sixty months.'), models.CheckConstraint(condition=models.Q(('session__isnull', True), models.Q(('session', models.F('contribution')), _negated=True), _connector='OR'), name='sheet_not_in_itself', violation_error_message='A sheet is not a part of itself.'), models.CheckConstraint(condition=models.Q(('reuse_of__isnull', True), models.Q(('reuse_of', models.F('contribution')), _negated=True), _connector='OR'), name='sheet_reuses_another', violation_error_message='A sheet is not a reuse of itself.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('variety__in', ['lead', 'fieldwork', 'reference', 'portrait', 'article', 'method', 'dataset', 'kit', 'session']), ('phase__in', ['', 'before', 'during', 'after']), ('hazard__in', ['', 'shedding', 'flood', 'storm', 'snow', 'heat', 'drought', 'fire', 'ground', 'quake', 'avalanche', 'industry', 'transport', 'nuclear', 'dam', 'health', 'cyber', 'other']), ('licence__in', ['etalab-2.0', 'CC-BY-4.0', 'CC-BY-SA-4.0', 'CC0-1.0', 'ODbL-1.0'])), name='sheet_words_known', violation_error_message="An article must use the library’s types, phases, hazards and licences."), models.CheckConstraint(condition=models.Q(('review_months__range', (1, 60))), name='sheet_reviewed_in_time', violation_error_message="An article is reviewed after one to sixty months."), models.CheckConstraint(condition=models.Q(('session__isnull', True), models.Q(('session', models.F('contribution')), _negated=True), _connector='OR'), name='sheet_not_in_itself', violation_error_message="An article cannot be part of itself."), models.CheckConstraint(condition=models.Q(('reuse_of__isnull', True), models.Q(('reuse_of', models.F('contribution')), _negated=True), _connector='OR'), name='sheet_reuses_another', violation_error_message="An article cannot be a reuse of itself.")],
             },
         ),
         migrations.CreateModel(

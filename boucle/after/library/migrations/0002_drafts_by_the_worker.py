@@ -67,6 +67,6 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='draft',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('published_at__isnull', True), ('stage__in', ['checking', 'waiting'])), models.Q(('published_at__isnull', False), ('stage', 'done')), _connector='OR'), name='draft_done_dated', violation_error_message='A draft in the library has the moment when it came there.'),
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('published_at__isnull', True), ('stage__in', ['checking', 'waiting'])), models.Q(('published_at__isnull', False), ('stage', 'done')), _connector='OR'), name='draft_done_dated', violation_error_message="A published draft must have a publication date."),
         ),
     ]

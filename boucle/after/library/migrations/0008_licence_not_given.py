@@ -18,10 +18,10 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='sheet',
             name='licence',
-            field=models.CharField(choices=[('etalab-2.0', 'Licence Ouverte 2.0'), ('CC-BY-4.0', 'Creative Commons, attribution'), ('CC-BY-SA-4.0', 'Creative Commons, attribution, share alike'), ('CC0-1.0', 'Creative Commons zero'), ('ODbL-1.0', 'Open Database Licence'), ('NOASSERTION', 'not said: ask its authors')], default='etalab-2.0', max_length=12),
+            field=models.CharField(choices=[('etalab-2.0', 'Licence Ouverte 2.0'), ('CC-BY-4.0', 'Creative Commons, attribution'), ('CC-BY-SA-4.0', 'Creative Commons, attribution, share alike'), ('CC0-1.0', 'Creative Commons zero'), ('ODbL-1.0', 'Open Database Licence'), ('NOASSERTION', "not specified: ask the authors")], default='etalab-2.0', max_length=12),
         ),
         migrations.AddConstraint(
             model_name='sheet',
-            constraint=models.CheckConstraint(condition=models.Q(('variety__in', ['lead', 'fieldwork', 'reference', 'portrait', 'article', 'method', 'dataset', 'kit', 'session']), ('phase__in', ['', 'before', 'during', 'after']), ('hazard__in', ['', 'shedding', 'flood', 'storm', 'snow', 'heat', 'drought', 'fire', 'ground', 'quake', 'avalanche', 'industry', 'transport', 'nuclear', 'dam', 'health', 'cyber', 'other']), ('licence__in', ['etalab-2.0', 'CC-BY-4.0', 'CC-BY-SA-4.0', 'CC0-1.0', 'ODbL-1.0', 'NOASSERTION'])), name='sheet_words_known', violation_error_message='A sheet uses the varieties, phases, hazards and licences of the library.'),
+            constraint=models.CheckConstraint(condition=models.Q(('variety__in', ['lead', 'fieldwork', 'reference', 'portrait', 'article', 'method', 'dataset', 'kit', 'session']), ('phase__in', ['', 'before', 'during', 'after']), ('hazard__in', ['', 'shedding', 'flood', 'storm', 'snow', 'heat', 'drought', 'fire', 'ground', 'quake', 'avalanche', 'industry', 'transport', 'nuclear', 'dam', 'health', 'cyber', 'other']), ('licence__in', ['etalab-2.0', 'CC-BY-4.0', 'CC-BY-SA-4.0', 'CC0-1.0', 'ODbL-1.0', 'NOASSERTION'])), name='sheet_words_known', violation_error_message="An article must use the library’s types, phases, hazards and licences."),
         ),
     ]

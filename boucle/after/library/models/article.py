@@ -53,22 +53,22 @@ class Article(models.Model):
                 & Q(hazard__in=["", *Hazard.values])
                 & Q(licence__in=Licence.values),
                 name="sheet_words_known",
-                violation_error_message=_("A sheet uses the varieties, phases, hazards and licences of the library."),
+                violation_error_message=_("An article must use the library’s types, phases, hazards and licences."),
             ),
             models.CheckConstraint(
                 condition=Q(review_months__range=(1, MAX_REVIEW_MONTHS)),
                 name="sheet_reviewed_in_time",
-                violation_error_message=_("A sheet is read again after one to sixty months."),
+                violation_error_message=_("An article is reviewed after one to sixty months."),
             ),
             models.CheckConstraint(
                 condition=Q(session__isnull=True) | ~Q(session=F("contribution")),
                 name="sheet_not_in_itself",
-                violation_error_message=_("A sheet is not a part of itself."),
+                violation_error_message=_("An article cannot be part of itself."),
             ),
             models.CheckConstraint(
                 condition=Q(reuse_of__isnull=True) | ~Q(reuse_of=F("contribution")),
                 name="sheet_reuses_another",
-                violation_error_message=_("A sheet is not a reuse of itself."),
+                violation_error_message=_("An article cannot be a reuse of itself."),
             ),
         ]
         indexes = [
@@ -131,7 +131,7 @@ class Picture(models.Model):
             models.CheckConstraint(
                 condition=~Q(description=""),
                 name="picture_described",
-                violation_error_message=_("Say in a few words what the picture shows."),
+                violation_error_message=_("Briefly describe the image."),
             ),
         ]
 

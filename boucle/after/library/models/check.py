@@ -22,7 +22,7 @@ class Check(models.Model):
             models.CheckConstraint(
                 condition=Q(state__in=LinkState.values),
                 name="check_state_known",
-                violation_error_message=_("A link answers, has moved, or no longer answers."),
+                violation_error_message=_("A link is valid, redirected or broken."),
             )
         ]
         indexes = [models.Index(fields=["at"], name="library_check_at")]

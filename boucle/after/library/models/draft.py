@@ -49,7 +49,7 @@ class Draft(models.Model):
                 condition=Q(published_at__isnull=True, stage__in=[DraftStage.CHECKING, DraftStage.WAITING])
                 | Q(published_at__isnull=False, stage=DraftStage.DONE),
                 name="draft_done_dated",
-                violation_error_message=_("A draft in the library has the moment when it came there."),
+                violation_error_message=_("A published draft must have a publication date."),
             ),
         ]
         indexes = [models.Index(fields=["keep_until"], name="library_draft_until")]

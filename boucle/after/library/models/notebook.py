@@ -25,7 +25,7 @@ class Notebook(models.Model):
             models.CheckConstraint(
                 condition=~Q(title=""),
                 name="notebook_titled",
-                violation_error_message=_("Give the notebook a title."),
+                violation_error_message=_("Enter the notebook title."),
             )
         ]
 
@@ -49,7 +49,7 @@ class Entry(models.Model):
             models.UniqueConstraint(
                 fields=["notebook", "contribution"],
                 name="entry_once",
-                violation_error_message=_("This fiche is in the notebook already."),
+                violation_error_message=_("This fiche is already in the notebook."),
             )
         ]
 

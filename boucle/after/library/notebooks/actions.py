@@ -23,7 +23,7 @@ def create_notebook(*, territory: Territory, user: User, title: str, introductio
     accounts_rules.check_coordinate(user, territory.pk)
     title = text.clean_line(title)
     if not title:
-        raise NotAllowedError(_("Give the notebook a title."))
+        raise NotAllowedError(_("Enter the notebook title."))
     now = clock.now()
     return Notebook.objects.create(
         territory=territory,
@@ -61,7 +61,7 @@ def add_entry(*, notebook: Notebook, user: User, reference: str, chapter: str = 
     if contribution is None or not contribution.is_public:
         raise NotAllowedError(_("No public fiche has this reference: copy it from its page."))
     if contribution.nature not in PUBLIC_NATURES:
-        raise NotAllowedError(_("What is of an exercise stays in it: it does not enter a notebook."))
+        raise NotAllowedError(_("Exercise content cannot be added to a notebook."))
     last = locked.entries.aggregate(last=Max("position"))["last"] or 0
     fields = {"chapter": text.clean_line(chapter)[:120], "why": text.clean_line(why)[:500]}
     entry, is_new = Entry.objects.get_or_create(

@@ -116,14 +116,14 @@ def build_notebook_booklet(notebook: Notebook) -> Booklet:
     is_mixed = len(licences) > 1
     chapters = [Chapter(_("Introduction"), notebook.introduction)]
     chapters += [
-        Chapter(part.name or _("Gathered"), _render_chapter(part, articles, pieces, figures, is_mixed=is_mixed))
+        Chapter(part.name or _("Collected"), _render_chapter(part, articles, pieces, figures, is_mixed=is_mixed))
         for part in gathered
     ]
     return Booklet(
         title=notebook.title,
         subtitle=f"{notebook.territory.name}, {date_format(notebook.changed_at, 'j F Y')}",
         address=settings.ORIGIN + reverse("library:notebook", args=[notebook.slug]),
-        licence=_("Each text has its own licence, said below it") if is_mixed else "".join(licences),
+        licence=_("Each text has its own licence, shown below it") if is_mixed else "".join(licences),
         language="fr",
         chapters=[chapter for chapter in chapters if chapter.text.strip()],
         figures=[figure for group in figures.values() for figure in group],

@@ -28,28 +28,30 @@ class NewNotebookForm(ModelForm):
         model = Notebook
         fields = ["title", "introduction"]
         labels = {
-            "title": gettext_lazy("Title of the notebook"),
-            "introduction": gettext_lazy("What it follows, and for whom"),
+            "title": gettext_lazy("Notebook title"),
+            "introduction": gettext_lazy("Subject and audience"),
         }
         widgets = {"introduction": textarea(5)}
-        error_messages = {"title": {"required": gettext_lazy("Give the notebook a title.")}}
+        error_messages = {"title": {"required": gettext_lazy("Enter the notebook title.")}}
 
 
 class NotebookForm(NewNotebookForm):
     class Meta(NewNotebookForm.Meta):
         fields = ["title", "introduction", "is_open"]
-        labels = {**NewNotebookForm.Meta.labels, "is_open": gettext_lazy("Everybody may read it")}
+        labels = {**NewNotebookForm.Meta.labels, "is_open": gettext_lazy("Visible to the public")}
 
 
 class EntryForm(forms.Form):
     reference = LineField(
-        label=gettext_lazy("Reference of a fiche"),
-        help_text=gettext_lazy("Of any room: an article, a session, a lesson, an initiative. It stands on its page."),
+        label=gettext_lazy("Fiche reference"),
+        help_text=gettext_lazy(
+            "From any section: an article, a session, a lesson, an initiative. It is shown on its page."
+        ),
         max_length=20,
-        error_messages={"required": gettext_lazy("Copy the reference from the page of the fiche.")},
+        error_messages={"required": gettext_lazy("Copy the reference from the fiche’s page.")},
     )
     chapter = LineField(label=gettext_lazy("Chapter"), required=False, max_length=120)
-    why = LineField(label=gettext_lazy("Why it is here"), required=False, max_length=500)
+    why = LineField(label=gettext_lazy("Reason for selection"), required=False, max_length=500)
 
 
 @require_safe

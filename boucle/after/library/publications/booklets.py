@@ -64,7 +64,7 @@ def _format_session_title(article: Article) -> str:
 
 def _build_introduction(article: Article, figures: Figures) -> Chapter:
     return Chapter(
-        _("What it was about"),
+        _("Session topic"),
         booklet.join_blocks([_render_article_text(article, figures), *_render_speakers(article)]),
     )
 
@@ -90,7 +90,7 @@ def _prefix_images_and_footnotes(article: Article, markdown: str, name: str, own
 def render_full_article(article: Article, figures: Figures) -> list[str]:
     own = figures.get(article.pk, [])
     blocks = [escape_markdown(article.byline), _render_article_text(article, figures)]
-    for key, name, markdown in (("b", _("How to do it again"), article.redo), ("c", _("Sources"), article.sources)):
+    for key, name, markdown in (("b", _("How to replicate it"), article.redo), ("c", _("Sources"), article.sources)):
         blocks += (
             [booklet.format_heading(name, 4), _prefix_images_and_footnotes(article, markdown, key, own)]
             if markdown
@@ -114,7 +114,7 @@ def _render_speakers(article: Article, level: int = 3) -> list[str]:
         ", ".join(filter(None, (_format_speaker_name(speaker), escape_markdown(speaker["role"]))))
         for speaker in article.speakers
     ]
-    return [booklet.format_heading(_("Who spoke"), level), "\n".join(booklet.as_list_item(line) for line in lines)]
+    return [booklet.format_heading(_("Speakers"), level), "\n".join(booklet.as_list_item(line) for line in lines)]
 
 
 def _format_speaker_name(speaker: dict[str, str]) -> str:
@@ -148,7 +148,7 @@ def _render_sub_themes(parts: dict[str, list[Article]], figures: Figures, level:
 def _render_piece(article: Article, figures: Figures) -> str:
     redo = _prefix_images_and_footnotes(article, article.redo, "b", figures.get(article.pk, []))
     return booklet.join_blocks(
-        [_render_article_text(article, figures), *([f"**{_('How to do it again')}**", redo] if redo else [])]
+        [_render_article_text(article, figures), *([f"**{_('How to replicate it')}**", redo] if redo else [])]
     )
 
 

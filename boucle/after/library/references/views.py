@@ -31,18 +31,19 @@ MAX_FILE_BYTES = 2 * 1024 * 1024  # about ten thousand references
 
 class ReferencesForm(TextFileForm):
     max_bytes = MAX_FILE_BYTES
-    too_large_message = gettext_lazy("This file weighs more than 2 MB: cut it in two.")
+    too_large_message = gettext_lazy("This file is larger than 2 MB: split it.")
     empty_message = gettext_lazy("Choose a file, or paste its text.")
 
     file = forms.FileField(
         label=gettext_lazy("A file"),
         help_text=gettext_lazy(
-            "BibTeX (.bib), RIS (.ris) or CSL-JSON (.json), as reference managers write them. Your notes are left out."
+            "BibTeX (.bib), RIS (.ris) or CSL-JSON (.json), exported from a reference manager. Your notes are not "
+            "imported."
         ),
         required=False,
     )
     text = forms.CharField(
-        label=gettext_lazy("Or its text, pasted"),
+        label=gettext_lazy("Or paste its text"),
         required=False,
         max_length=MAX_FILE_BYTES,
         widget=forms.Textarea(attrs={"rows": 10, "spellcheck": "false"}),
@@ -117,15 +118,15 @@ def _run_import(place: Territory, user: User, text: str) -> dict[str, Any]:
 
 def _build_retry_form(text: str) -> ReferencesForm:
     form = ReferencesForm(initial={"text": text})
-    form.fields["text"].label, form.fields["text"].required = _("Correct them, and send them again"), True
+    form.fields["text"].label, form.fields["text"].required = _("Correct and resubmit them"), True
     return form
 
 
 def _get_rejection_message(rejected: items.RejectedEntry) -> str:
     return {
-        "syntax": _("This entry is not written as the format asks: a comma, a brace or its end is missing."),
+        "syntax": _("This entry is not in the required format: a comma, a brace or its end is missing."),
         "name": _("The names of its authors could not be read: one comma at most between surname and first name."),
-        "title": _("It has no title: nothing to find it by."),
-        "twice": _("The same reference stands above in this file."),
+        "title": _("It has no title."),
+        "twice": _("The same reference appears earlier in this file."),
         "empty": _("No reference was found: this is neither BibTeX, RIS nor CSL-JSON."),
     }[rejected.why]

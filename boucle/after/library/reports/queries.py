@@ -73,13 +73,13 @@ def list_warnings(draft: Draft) -> list[DraftWarning]:
 
 def _format_warning(code: str, excerpt: str) -> str:
     return {
-        "date": _("The text does not say on which day this session was held: %(words)s"),
-        "scheme": _("This address has no https:// in the text; it was added, check that it is right: %(words)s"),
-        "twice": _("This session stands twice: what the second adds was put with the first. %(words)s"),
-        "speakers": _("Nobody is said to have spoken in this session: %(words)s"),
+        "date": _("The text does not give this session’s date: %(words)s"),
+        "scheme": _("This URL has no https:// in the text; it was added, check that it is correct: %(words)s"),
+        "twice": _("This session appears twice: the second was merged into the first. %(words)s"),
+        "speakers": _("The text does not say who spoke in this session: %(words)s"),
         "mail": _(
-            "The preface holds email addresses: they will not be published. The names beside them will, unless "
-            "you take them out. %(words)s"
+            "The preface contains email addresses: they will not be published. The names beside them will, unless you"
+            " remove them. %(words)s"
         ),
         "empty": _("No session was found: %(words)s"),
     }[code] % {"words": excerpt}

@@ -40,7 +40,7 @@ class ReportForm(TextFileForm):
         widget=forms.FileInput(attrs={"accept": ".docx,.odt,.txt,.md"}),
     )
     text = forms.CharField(
-        label=gettext_lazy("Or the text itself, pasted"),
+        label=gettext_lazy("Or paste the text"),
         required=False,
         max_length=MAX_FILE_BYTES,
         widget=textarea(14),
@@ -95,13 +95,13 @@ class DraftForm(forms.Form):
     title = forms.CharField(label=gettext_lazy("Title of the report"), max_length=120)
     preface = forms.CharField(
         label=gettext_lazy("Preface"),
-        help_text=gettext_lazy("Take out the addresses of people: those of email are removed in any case."),
+        help_text=gettext_lazy("Remove people’s addresses: email addresses are always removed."),
         required=False,
         widget=textarea(8),
     )
 
     licence = forms.ChoiceField(
-        label=gettext_lazy("Licence that its authors gave"),
+        label=gettext_lazy("Licence granted by its authors"),
         help_text=gettext_lazy("For the sessions, leads and fieldwork. The works that they refer to keep their own."),
         choices=[(value, label) for value, label in reversed(Licence.choices)],
         required=False,
@@ -174,7 +174,7 @@ def review_draft(request: HttpRequest, key: str) -> HttpResponseBase:
 
     if form_actions.run_form_action(form, save):
         if "publish" not in request.POST:
-            messages.success(request, _("Kept. Nothing is published yet."))
+            messages.success(request, _("Saved. Nothing is published yet."))
         return redirect("library:draft", draft.key)
     draft.refresh_from_db()
     context = {
@@ -208,7 +208,7 @@ def draft_progress(request: HttpRequest, key: str) -> HttpResponseBase:
 def discard_draft(request: HttpRequest, key: str) -> HttpResponseBase:
     """Delete a draft; articles already published stay."""
     draft = _get_draft_or_404(request, key)
-    message = _("The draft is thrown away, with the names in it.")
+    message = _("The draft has been deleted, with the names it contained.")
     if form_actions.run_with_message(
         request, message, lambda: drafts.discard_draft(draft=draft, user=current_user.get_member(request))
     ):

@@ -48,7 +48,7 @@ def submit_challenge(
         raise NotAllowedError(_("This service has no such figure."))
     text = core_text.clean(text)
     if not text:
-        raise NotAllowedError(_("Say what you know, and how you know it."))
+        raise NotAllowedError(_("Enter what you know and your source."))
     content = {
         "title": _build_title(service, figure),
         "text": text,
@@ -93,10 +93,10 @@ def answer_challenge(*, challenge: Challenge, user: User, fate: str, reason: str
     inventory = challenge.service.inventory
     rules.check_manage(inventory, user)
     if challenge.contribution.state != State.PUBLISHED:
-        raise NotAllowedError(_("Referents publish it first: then it is answered."))
+        raise NotAllowedError(_("Referents must publish it before it can be answered."))
     reason = core_text.clean_line(reason)[:1000]
     if not reason or fate not in (Fate.KEPT, Fate.CHANGED):
-        raise NotAllowedError(_("Say why, to whoever wrote it."))
+        raise NotAllowedError(_("Give the author a reason."))
     if fate == Fate.CHANGED:
         _change_figure(challenge, value or challenge.value, user)
     challenge.fate, challenge.answer = fate, reason
@@ -110,9 +110,9 @@ def answer_challenge(*, challenge: Challenge, user: User, fate: str, reason: str
 def _change_figure(challenge: Challenge, value: str, user: User) -> None:
     row = challenge.service if challenge.figure in SERVICE_FIGURES else challenge.dependency
     if row is None:
-        raise NotAllowedError(_("This dependency is gone: there is no figure left to change."))
+        raise NotAllowedError(_("This dependency no longer exists: there is no figure to change."))
     if not value:
-        raise NotAllowedError(_("Give the new value of the figure."))
+        raise NotAllowedError(_("Enter the new value."))
     previous = figures.serialize_figures(row)
     for name, number in figures.parse_figure(challenge.figure, value).items():
         setattr(row, name, number)

@@ -41,13 +41,13 @@ class ChallengeForm(GuardedForm):
 
     text = forms.CharField(
         label=gettext_lazy("What you know"),
-        help_text=gettext_lazy("What you saw, measured or were told. No name of a private person."),
+        help_text=gettext_lazy("What you saw, measured or were told. Do not name private individuals."),
         max_length=2000,
         widget=forms.Textarea(attrs={"rows": 4}),
     )
     source = forms.CharField(
-        label=gettext_lazy("How you know it"),
-        help_text=gettext_lazy("I run it, I was there on such an evening, a document…"),
+        label=gettext_lazy("Your source"),
+        help_text=gettext_lazy("I operate it, I was there that evening, a document…"),
         max_length=300,
     )
 
@@ -71,20 +71,20 @@ def _add_value_fields(form: forms.Form, figure: Figure) -> list[str]:
     fields: dict[str, forms.Field]
     if figure == Figure.AUTONOMY:
         fields = {
-            "likely": HoursField(label=_("The likely autonomy, you say")),
-            "low": HoursField(label=_("At the shortest")),
-            "high": HoursField(label=_("At the longest")),
+            "likely": HoursField(label=_("Your estimate of the likely autonomy")),
+            "low": HoursField(label=_("Minimum")),
+            "high": HoursField(label=_("Maximum")),
         }
     elif figure == Figure.PEOPLE:
         fields = {
             "number": forms.IntegerField(
-                label=_("How many people, you say"), min_value=0, required=False, max_value=2**31 - 1
+                label=_("Your estimate of the number of people"), min_value=0, required=False, max_value=2**31 - 1
             )
         }
     elif figure == Figure.FAILURE:
-        fields = {"chance": PercentField(label=_("The chance that it fails, you say, in %"))}
+        fields = {"chance": PercentField(label=_("Your estimate of the failure risk, in %"))}
     else:
-        fields = {"time": HoursField(label=_("How long, you say"))}
+        fields = {"time": HoursField(label=_("Your estimate of the duration"))}
     form.fields.update(fields)
     return list(fields)
 
@@ -96,7 +96,7 @@ def _serialize_value(form: forms.Form, figure: Figure, cleaned: dict[str, Any]) 
         low = cleaned["low"] if cleaned["low"] is not None else cleaned["likely"]
         high = cleaned["high"] if cleaned["high"] is not None else cleaned["likely"]
         if not low <= cleaned["likely"] <= high:
-            form.add_error("likely", _("The likely autonomy lies between the shortest and the longest."))
+            form.add_error("likely", _("The likely autonomy must be between the minimum and maximum."))
         return f"{low}/{cleaned['likely']}/{high}"
     value = next(cleaned[name] for name in ("number", "chance", "time") if name in cleaned)
     return "" if value is None else f"{value:g}" if isinstance(value, float) else str(value)
@@ -104,13 +104,13 @@ def _serialize_value(form: forms.Form, figure: Figure, cleaned: dict[str, Any]) 
 
 class AnswerForm(forms.Form):
     fate = forms.ChoiceField(
-        label=gettext_lazy("What becomes of it"),
+        label=gettext_lazy("Follow-up"),
         choices=[(fate.value, fate.label) for fate in (Fate.CHANGED, Fate.KEPT)],
         widget=forms.RadioSelect,
     )
     reason = forms.CharField(
         label=gettext_lazy("Why"), max_length=1000, widget=forms.Textarea(attrs={"rows": 4}),
-        help_text=gettext_lazy("Public, and said to whoever brought it."),
+        help_text=gettext_lazy("Published, and sent to the author of the challenge."),
     )  # fmt: skip
 
 
@@ -239,7 +239,7 @@ def answer_challenge(request: HttpRequest, slug: str, reference: str) -> HttpRes
     if form_actions.run_form_action(
         form, lambda: actions.answer_challenge(challenge=challenge, user=user, **form.cleaned_data)
     ):
-        messages.success(request, _("It is answered: whoever brought it reads why."))
+        messages.success(request, _("The response is saved and visible to the author of the challenge."))
         return access.redirect_to("challenges", inventory)
     context = {**_build_challenge_context(challenge), "form": form}
     return access.render_manage_page(request, inventory, "answer", context, status=form_actions.get_form_status(form))

@@ -13,7 +13,7 @@ from boucle.before.dominos.engine.model import Floats
 from boucle.foundation.core import errors
 from boucle.foundation.core.errors import gettext_noop as _
 
-UNBOUNDED_MESSAGE = _("These sectors lose more and more from one another: no loss is the last.")
+UNBOUNDED_MESSAGE = _("These sectors keep increasing each other’s losses: the losses never converge.")
 SHAPE_MESSAGE = _("%(sectors)s sectors have a matrix of %(sectors)s by %(sectors)s and as many losses.")
 
 

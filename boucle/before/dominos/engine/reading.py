@@ -29,9 +29,9 @@ KIND_SYNONYMS = {
 SYNONYMS = {"kind": KIND_SYNONYMS, "vulnerability": kinds.PEOPLE_ALIASES}
 
 MISSING_ID = _("The service has no id.")
-DUPLICATE_ID = _("“%(id)s” is there twice: the first row counts.")
-INVALID_PEOPLE = _("“%(value)s” is no number of people, 0 or more.")
-INVALID_RESTART = _("“%(value)s” is no time to restart, in hours, 0 or more.")
+DUPLICATE_ID = _("“%(id)s” is a duplicate: the first row is used.")
+INVALID_PEOPLE = _("“%(value)s” is not a number of people, 0 or more.")
+INVALID_RESTART = _("“%(value)s” is not a restart time in hours, 0 or more.")
 UNUSED_SERVICE = _("“%(id)s” serves nobody and feeds nothing: its losses cost nothing.")
 MAX_PEOPLE = 10**10
 

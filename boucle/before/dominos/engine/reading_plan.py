@@ -24,7 +24,7 @@ MEASURE_HEADERS = {
 UNKNOWN_SERVICE = _("No service has the id “%(value)s”.")
 UNKNOWN_TRANCHE = _("No service is in the tranche “%(value)s”.")
 MISSING_TARGET = _("The row names neither a service nor a tranche.")
-AMBIGUOUS_TARGET = _("The row names a service and a tranche: one of the two.")
+AMBIGUOUS_TARGET = _("The row names both a service and a tranche: keep only one.")
 CHANGE_SYNONYMS = {
     "autonomy": "autonomie",
     "refill": "recharge|heures d alimentation",
@@ -33,14 +33,14 @@ CHANGE_SYNONYMS = {
     "sheltered": "a l abri|abrite|protege|jamais coupe|epargne|never cut",
 }
 
-INVALID_START = _("“%(value)s” is no hour, 0 or more, counted from the start.")
-INVALID_END = _("“%(value)s” is no hour after the beginning of the outage.")
+INVALID_START = _("“%(value)s” is not an hour, 0 or more, counted from the start.")
+INVALID_END = _("“%(value)s” is not a time after the start of the outage.")
 OVERLAPPING_OUTAGE = _("This outage begins before another one of the same service is over.")
-EMPTY_SCHEDULE = _("This file holds no cut.")
+EMPTY_SCHEDULE = _("This file contains no cuts.")
 MISSING_NAME = _("The measure has no name.")
-INVALID_CHANGE = _("“%(value)s” is no change: autonomy, refill, failure, restart or sheltered.")
-INVALID_VALUE = _("“%(value)s” is no value of this change.")
-INVALID_PRICE = _("“%(value)s” is no price, 0 or more.")
+INVALID_CHANGE = _("“%(value)s” is not a change: autonomy, refill, failure, restart or sheltered.")
+INVALID_VALUE = _("“%(value)s” is not a valid value for this change.")
+INVALID_PRICE = _("“%(value)s” is not a price, 0 or more.")
 
 
 @dataclass(frozen=True)

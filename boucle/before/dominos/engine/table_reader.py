@@ -22,7 +22,7 @@ FAST_PATH_MIN_BYTES = 10_000_000  # too large to come from a spreadsheet
 ESCAPE_SEQUENCES = (b'"', b"'=", b"'+", b"'-", b"'@")  # quoted or formula-escaped cells
 MISSING_COLUMN = _("The column “%(column)s” is missing from the first line.")
 TOO_MANY_CELLS = _("More cells than columns.")
-UNCLOSED_QUOTE = _("A quotation mark that is not closed.")
+UNCLOSED_QUOTE = _("A quotation mark is not closed.")
 
 
 @dataclass(frozen=True)

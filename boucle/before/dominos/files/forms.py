@@ -23,7 +23,7 @@ class UploadForm(forms.Form):
         widget=forms.ClearableFileInput(attrs={"accept": SPREADSHEET_EXTENSIONS}),
     )
     cuts = forms.FileField(
-        label=gettext_lazy("Schedules of cuts: spreadsheet or CSV"),
+        label=gettext_lazy("Outage schedules: spreadsheet or CSV"),
         required=False,
         widget=forms.ClearableFileInput(attrs={"accept": SPREADSHEET_EXTENSIONS}),
     )
@@ -34,5 +34,5 @@ class UploadForm(forms.Form):
         if not files and not self.errors:
             raise forms.ValidationError(_("Choose at least one file."))
         if sum(item.size for item in files) > MAX_UPLOAD_BYTES:
-            raise forms.ValidationError(_("These files weigh more than 20 MB: cut them in several."))
+            raise forms.ValidationError(_("These files are larger than 20 MB: split them."))
         return cleaned

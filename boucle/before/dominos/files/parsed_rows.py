@@ -22,8 +22,10 @@ EXTRA_HEADER_ALIASES = {
     "latitude": "lat", "longitude": "lon", "ouvert": "open", "confiance": "confidence",
     "adresse": "address", "adresse postale": "address", "rue": "address", "code postal": "postcode", "cp": "postcode",
 }  # fmt: skip
-INVALID_CONFIDENCE = errors.gettext_noop("“%(value)s” is no confidence: measured, declared, estimated or assumed.")
-INVALID_DATE = errors.gettext_noop("“%(value)s” is no date such as 2026-11-18.")
+INVALID_CONFIDENCE = errors.gettext_noop(
+    "“%(value)s” is not a confidence level: measured, declared, estimated or assumed."
+)
+INVALID_DATE = errors.gettext_noop("“%(value)s” is not a date such as 2026-11-18.")
 CONFIDENCE_SYNONYMS = {
     "measured": "mesure|releve",
     "declared": "declare|dit par qui le fait tourner|dit par l exploitant",

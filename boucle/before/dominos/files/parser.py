@@ -26,14 +26,17 @@ from boucle.foundation.territories.models import Territory
 
 EXTRA_COLUMNS = ("lat", "lon", "address", "postcode", "open", *SOURCE_COLUMNS)
 UNKNOWN_KIND = errors.gettext_noop(
-    "“%(value)s” is no kind of service of the list: it is taken as “other”, and closed until you choose its kind."
+    "“%(value)s” is not a listed service type: it is imported as “other” and stays confidential until you select its "
+    "type."
 )
-UNKNOWN_VULNERABILITY = errors.gettext_noop("“%(value)s” is no vulnerability of the list.")
-UNKNOWN_COMMUNE = errors.gettext_noop("“%(value)s” is no commune of this territory.")
-INVALID_POINT = errors.gettext_noop("“%(value)s” is no latitude and longitude in degrees.")
-UNRESOLVED_ADDRESS = errors.gettext_noop("“%(value)s” is not one sure address: the service has no point on the map.")
+UNKNOWN_VULNERABILITY = errors.gettext_noop("“%(value)s” is not a listed vulnerability.")
+UNKNOWN_COMMUNE = errors.gettext_noop("“%(value)s” is not a commune in this territory.")
+INVALID_POINT = errors.gettext_noop("“%(value)s” is not a latitude and longitude in degrees.")
+UNRESOLVED_ADDRESS = errors.gettext_noop(
+    "“%(value)s” does not match one definite address: the service has no point on the map."
+)
 FORCED_PRIVATE = errors.gettext_noop(
-    "“%(id)s” is a home, a device or a few frail people: it is taken closed, the public never sees it."
+    "“%(id)s” is a home, a device or a few vulnerable people: it is imported as confidential and is never public."
 )
 
 

@@ -22,12 +22,14 @@ HEADER_ALIASES = {
 }
 COLUMNS = ("event", "day", "season", "tranche", "service", "from", "to")
 
-MISSING_NAME = errors.gettext_noop("The row names no schedule: write its name under “event”.")
-MISSING_DAY = errors.gettext_noop("No schedule “%(value)s” is there yet: a new one needs its day, such as 2026-11-18.")
-AMBIGUOUS_NAME = errors.gettext_noop("Several schedules are named “%(value)s”: say the day of this one.")
+MISSING_NAME = errors.gettext_noop("The row names no schedule: enter its name in the “event” column.")
+MISSING_DAY = errors.gettext_noop(
+    "Schedule “%(value)s” does not exist yet: a new one needs a date, such as 2026-11-18."
+)
+AMBIGUOUS_NAME = errors.gettext_noop("Several schedules are named “%(value)s”: specify the date.")
 MISSING_END = errors.gettext_noop("The cut has no end.")
-OVERLAPPING_CUT = errors.gettext_noop("Another cut of the same one is not over by then.")
-DUPLICATE_ROW = errors.gettext_noop("The row says again what line %(line)s says.")
+OVERLAPPING_CUT = errors.gettext_noop("Another cut of the same item has not ended by then.")
+DUPLICATE_ROW = errors.gettext_noop("The row duplicates row %(line)s.")
 
 Target = tuple[str, str]  # (tranche, service code); exactly one is set
 TimeSpan = tuple[int, int]  # minutes from midnight of the schedule's day

@@ -82,7 +82,7 @@ class InventoryImport(ImportWizard[ParsedFiles]):
     def save(self, upload: ParsedFiles, form: Any) -> HttpResponse:
         form_actions.run_with_message(
             self.request,
-            _("It is taken. The same files again change nothing."),
+            _("Import complete. Importing the same files again changes nothing."),
             lambda: import_files(inventory=self.inventory, user=self.user, parsed=upload),
         )
         cache.delete(self.cache_key)
@@ -116,7 +116,7 @@ def _format_counts(parsed: ParsedFiles) -> list[str]:
     cuts = sum(len(new_schedule.cuts) for new_schedule in parsed.schedules)
     counts_by_message = {
         ngettext("%(count)s new service", "%(count)s new services", new): new,
-        ngettext("%(count)s service changes", "%(count)s services change", changed): changed,
+        ngettext("%(count)s service changed", "%(count)s services changed", changed): changed,
         ngettext("%(count)s dependency read", "%(count)s dependencies read", needs): needs,
         ngettext("%(count)s new schedule", "%(count)s new schedules", fresh): fresh,
         ngettext("%(count)s new cut", "%(count)s new cuts", cuts): cuts,

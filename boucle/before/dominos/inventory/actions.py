@@ -59,7 +59,7 @@ def create_inventory(
 def _clean_name(name: str) -> str:
     name = text.clean_line(name)[:120]
     if not name:
-        raise NotAllowedError(_("Give the inventory a name."))
+        raise NotAllowedError(_("Enter the inventory name."))
     return name
 
 
@@ -192,7 +192,7 @@ def _check_gates(service: Service) -> None:
 
 
 def _build_manual_source() -> FigureSource:
-    return FigureSource(_("written by hand"), Confidence.ESTIMATED, clock.today())
+    return FigureSource(_("entered manually"), Confidence.ESTIMATED, clock.today())
 
 
 def validate_row(row: Service | Dependency) -> None:
@@ -208,7 +208,7 @@ def record_provenance(
 ) -> None:
     """Record the source of each new or changed figure. Figures that the source does not cover are marked as assumed."""
     holder: dict[str, Any] = {"service": row} if isinstance(row, Service) else {"dependency": row}
-    default_source = FigureSource(_("nobody said it: what the platform takes without a figure"), Confidence.ASSUMED)
+    default_source = FigureSource(_("default value, no source available"), Confidence.ASSUMED)
     figure_sources = {
         figure: figure_source if figure_source.figures is None or figure in figure_source.figures else default_source
         for figure in Figure
@@ -238,7 +238,9 @@ def delete_service(*, service: Service, user: User) -> None:
     inventory = service.inventory
     rules.check_manage(inventory, user)
     if service.challenges.exists():
-        raise NotAllowedError(_("People contested a figure of this service: it stays, so that they are answered."))
+        raise NotAllowedError(
+            _("A figure for this service has been contested: the service is kept so that it can be answered.")
+        )
     service.delete()
     bump_revision(inventory)
 

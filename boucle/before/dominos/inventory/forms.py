@@ -36,7 +36,7 @@ class HoursField(forms.CharField):
             return None
         found = cells.parse_hour(entered.strip())
         if not 0 <= found <= MAX_HOURS:
-            raise forms.ValidationError(_("Write hours, 0 or more, such as 1:30 or 1,5."))
+            raise forms.ValidationError(_("Enter a number of hours, 0 or more, such as 1:30 or 1,5."))
         return round(60 * found)
 
     def prepare_value(self, value: Any) -> Any:
@@ -64,13 +64,13 @@ class InventoryForm(forms.Form):
 
 class SourcedForm(forms.Form):
     source = forms.CharField(
-        label=gettext_lazy("Where these figures come from"),
-        help_text=gettext_lazy("A visit, an exercise, who runs it, a plan of the network."),
+        label=gettext_lazy("Source of the figures"),
+        help_text=gettext_lazy("A visit, an exercise, the operator, a network plan."),
         max_length=300,
     )
     dated_on = DateField(label=gettext_lazy("Date of the source"), required=False)
     confidence = forms.ChoiceField(
-        label=gettext_lazy("How sure"), choices=Confidence.choices, initial=Confidence.DECLARED
+        label=gettext_lazy("Confidence level"), choices=Confidence.choices, initial=Confidence.DECLARED
     )
 
     def get_figure_source(self) -> FigureSource:
@@ -98,7 +98,7 @@ class ServiceForm(GeocodingMixin, SourcedForm):
         max_length=300,
     )
     people = forms.IntegerField(label=gettext_lazy("People served"), min_value=0, max_value=2**31 - 1, initial=0)
-    vulnerability = forms.ChoiceField(label=gettext_lazy("Who they are"), choices=Vulnerability.choices)
+    vulnerability = forms.ChoiceField(label=gettext_lazy("Population type"), choices=Vulnerability.choices)
     tranche = forms.CharField(
         label=gettext_lazy("Tranche"), help_text=gettext_lazy("Of the rotation that cuts it."), max_length=40,
         required=False,
@@ -109,7 +109,7 @@ class ServiceForm(GeocodingMixin, SourcedForm):
     )
     is_closed = forms.BooleanField(
         label=gettext_lazy(
-            "Closed: a priority site, or people who depend on a device at home. Never shown to the public"
+            "Confidential: a priority site, or people who depend on a device at home. Never shown to the public"
         ),
         required=False,
     )
@@ -139,8 +139,8 @@ class ServiceForm(GeocodingMixin, SourcedForm):
             self.add_error(
                 "is_closed",
                 _(
-                    "Homes, devices and a few frail people are never shown: tick this box, or write ten people at"
-                    " least as one group, without a point."
+                    "Homes, devices and a few vulnerable people are never shown: tick this box, or group at least ten"
+                    " people, with no precise point."
                 ),
             )
         return entered
@@ -160,8 +160,8 @@ class ServiceForm(GeocodingMixin, SourcedForm):
             self.add_error(
                 "point",
                 _(
-                    "This address is not known here. Put the point on the map, or write the latitude, then the"
-                    " longitude, such as 50.5704, 5.6844."
+                    "Address not found. Place the point on the map, or enter the latitude, then the longitude, such "
+                    "as 50.5704, 5.6844."
                 ),
             )
         elif point is not None and not territories_queries.contains_point(self.inventory.territory, *point):
@@ -178,9 +178,7 @@ class ServiceForm(GeocodingMixin, SourcedForm):
         if len(exact) == 1:
             return exact[0].territory
         message = (
-            _("Several communes answer to “%(name)s”. Write its postal code.")
-            if exact
-            else _("We know no “%(name)s” here.")
+            _("Several communes match “%(name)s”. Enter its postcode.") if exact else _("“%(name)s” was not found.")
         )
         self.add_error("commune", message % {"name": entered})
         return None
@@ -220,18 +218,18 @@ def build_typical_initial(kind: str) -> dict[str, Any]:
 
 class DependencyForm(SourcedForm):
     suppliers = forms.MultipleChoiceField(
-        label=gettext_lazy("What it needs"),
-        help_text=gettext_lazy("Several ones stand behind one reserve together."),
+        label=gettext_lazy("Suppliers"),
+        help_text=gettext_lazy("Several suppliers share the same reserve."),
         widget=forms.SelectMultiple(attrs={"size": 8}),
     )
-    gate = forms.ChoiceField(label=gettext_lazy("How many of them"), choices=Gate.choices)
+    gate = forms.ChoiceField(label=gettext_lazy("Suppliers required"), choices=Gate.choices)
     need = forms.IntegerField(label=gettext_lazy("k, for “at least k”"), min_value=1, max_value=999, required=False)
     likely = HoursField(label=gettext_lazy("Likely autonomy"))
-    low = HoursField(label=gettext_lazy("At the shortest"))
-    high = HoursField(label=gettext_lazy("At the longest"))
-    failure = PercentField(label=gettext_lazy("Chance that the backup is not there, in %"))
+    low = HoursField(label=gettext_lazy("Minimum"))
+    high = HoursField(label=gettext_lazy("Maximum"))
+    failure = PercentField(label=gettext_lazy("Probability of backup failure, in %"))
     refill = HoursField(
-        label=gettext_lazy("Supply that gives back an hour of autonomy"), help_text=gettext_lazy("Empty: at once")
+        label=gettext_lazy("Recharge time for one hour of autonomy"), help_text=gettext_lazy("Empty: at once")
     )
 
     def __init__(self, *args: Any, service: Service, **options: Any) -> None:
@@ -247,7 +245,7 @@ class DependencyForm(SourcedForm):
         low = entered["low"] if entered.get("low") is not None else likely
         high = entered["high"] if entered.get("high") is not None else likely
         if not self.errors and not low <= likely <= high:
-            self.add_error("likely", _("The likely autonomy lies between the shortest and the longest."))
+            self.add_error("likely", _("The likely autonomy must be between the minimum and maximum."))
         if (
             entered.get("gate") == Gate.SOME
             and entered.get("need")

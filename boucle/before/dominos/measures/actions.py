@@ -40,7 +40,7 @@ def save_measure(
     rules.check_manage(inventory, user)
     name = text.clean_line(name)[:120]
     if not name:
-        raise NotAllowedError(_("Give the measure a name."))
+        raise NotAllowedError(_("Enter the measure name."))
     for planned_change in changes:
         _validate_change(inventory, planned_change)
     values = {"cost": cost, "delay": text.clean_line(delay)[:60]}
@@ -67,9 +67,9 @@ def _validate_change(inventory: Inventory, planned_change: MeasureChange) -> Non
     )
     max_value = 1 if planned_change.change == Change.FAILURE else MAX_HOURS
     if not 0 <= planned_change.value <= max_value:
-        raise NotAllowedError(_("A change is one of the list, with hours or a probability from 0 to 1."))
+        raise NotAllowedError(_("A change must be from the list, with hours or a probability from 0 to 1."))
     if not 0 <= planned_change.start <= 60 * MAX_HOURS:
-        raise NotAllowedError(_("A change begins at the midnight of the day, or after."))
+        raise NotAllowedError(_("A change must start at or after midnight on the day."))
     dependencies = Dependency.objects.filter(service=planned_change.service)
     if planned_change.supplier is not None and not dependencies.filter(supplier=planned_change.supplier).exists():
         message = _("“%(service)s” does not depend on “%(supplier)s”: the measure would change nothing.")

@@ -14,7 +14,7 @@ from boucle.before.dominos.models import Inventory
 
 class MeasureForm(forms.Form):
     name = forms.CharField(label=gettext_lazy("Measure"), max_length=120)
-    service = forms.ChoiceField(label=gettext_lazy("Which service"))
+    service = forms.ChoiceField(label=gettext_lazy("Service"))
     change = forms.ChoiceField(label=gettext_lazy("What changes"), choices=Change.choices)
     value = forms.CharField(
         label=gettext_lazy("New value"),
@@ -22,15 +22,15 @@ class MeasureForm(forms.Form):
         max_length=12,
         required=False,
     )
-    supplier = forms.ChoiceField(label=gettext_lazy("Behind which supply"), required=False)
+    supplier = forms.ChoiceField(label=gettext_lazy("Supply concerned"), required=False)
     start = HoursField(
-        label=gettext_lazy("From which hour"),
+        label=gettext_lazy("From what time"),
         help_text=gettext_lazy("Such as 18:00 on the day of the cut; empty when it is there before."),
     )
     cost = forms.IntegerField(label=gettext_lazy("Cost, in euros"), min_value=0, max_value=2**31 - 1, required=False)
     delay = forms.CharField(
-        label=gettext_lazy("When it can be there"), max_length=60, required=False,
-        help_text=gettext_lazy("As you would say it: this evening, in spring."),
+        label=gettext_lazy("Lead time"), max_length=60, required=False,
+        help_text=gettext_lazy("For example: this evening, in spring."),
     )  # fmt: skip
 
     def __init__(self, *args: Any, inventory: Inventory, **options: Any) -> None:
@@ -50,6 +50,6 @@ class MeasureForm(forms.Form):
         if change == Change.SHELTERED:
             number = 0.0
         if not 0 <= number <= max_value and "value" not in self.errors:
-            self.add_error("value", _("Write hours such as 4 or 1:30, or a share from 0 to 1 for a failure."))
+            self.add_error("value", _("Enter hours such as 4 or 1:30, or a probability from 0 to 1 for a failure."))
         cleaned["number"] = number
         return cleaned

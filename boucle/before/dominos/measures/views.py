@@ -23,7 +23,7 @@ def measure_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     inventory, user = access.get_managed_inventory(request, slug)
     form = MeasureForm(form_actions.get_post_data(request), inventory=inventory)
     if form_actions.run_form_action(form, lambda: _add_change(inventory, user, form)):
-        messages.success(request, _("It is saved."))
+        messages.success(request, _("Your changes are saved."))
         return access.redirect_to("measures", inventory)
     measures = inventory.measures.prefetch_related("parts__service", "parts__supplier")
     rows = [
@@ -58,5 +58,5 @@ def delete_measure(request: HttpRequest, slug: str, pk: int) -> HttpResponseBase
     """Delete a measure."""
     inventory, user = access.get_managed_inventory(request, slug)
     measure = get_object_or_404(inventory.measures, pk=pk)
-    form_actions.run_with_message(request, _("It is removed."), lambda: remove_measure(measure=measure, user=user))
+    form_actions.run_with_message(request, _("Removed."), lambda: remove_measure(measure=measure, user=user))
     return access.redirect_to("measures", inventory)

@@ -51,7 +51,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['name', 'id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('name', ''), _negated=True), name='inventory_named', violation_error_message='Give the inventory a name.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('name', ''), _negated=True), name='inventory_named', violation_error_message="Enter the inventory name.")],
             },
         ),
         migrations.CreateModel(
@@ -65,7 +65,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['inventory', 'id'],
-                'constraints': [models.UniqueConstraint(fields=('inventory', 'name'), name='domino_measure_once', violation_error_message='Another measure has this name already.'), models.CheckConstraint(condition=models.Q(('name', ''), _negated=True), name='domino_measure_named', violation_error_message='Give the measure a name.')],
+                'constraints': [models.UniqueConstraint(fields=('inventory', 'name'), name='domino_measure_once', violation_error_message='Another measure has this name already.'), models.CheckConstraint(condition=models.Q(('name', ''), _negated=True), name='domino_measure_named', violation_error_message="Enter the measure name.")],
             },
         ),
         migrations.CreateModel(
@@ -80,7 +80,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['inventory', 'day', 'id'],
-                'constraints': [models.UniqueConstraint(fields=('inventory', 'slug'), name='schedule_slug_once'), models.CheckConstraint(condition=models.Q(('name', ''), _negated=True), name='schedule_named', violation_error_message='Give the schedule a name.')],
+                'constraints': [models.UniqueConstraint(fields=('inventory', 'slug'), name='schedule_slug_once'), models.CheckConstraint(condition=models.Q(('name', ''), _negated=True), name='schedule_named', violation_error_message="Enter the schedule name.")],
             },
         ),
         migrations.CreateModel(
@@ -91,7 +91,7 @@ class Migration(migrations.Migration):
                 ('revision', models.PositiveBigIntegerField()),
                 ('seed', models.PositiveIntegerField()),
                 ('draws', models.PositiveIntegerField()),
-                ('stage', models.CharField(choices=[('waiting', 'waits its turn'), ('running', 'is being computed'), ('done', 'computed'), ('failed', 'could not be computed')], default='waiting', max_length=7)),
+                ('stage', models.CharField(choices=[('waiting', "pending"), ('running', "being computed"), ('done', 'computed'), ('failed', 'could not be computed')], default='waiting', max_length=7)),
                 ('steps_done', models.PositiveSmallIntegerField(default=0)),
                 ('result', models.JSONField(blank=True, null=True)),
                 ('asked_at', models.DateTimeField()),
@@ -122,13 +122,13 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('code', models.CharField(max_length=40)),
                 ('name', models.CharField(max_length=120)),
-                ('kind', models.CharField(choices=[('feeder', 'electricity feeder'), ('substation', 'substation'), ('generator', 'generator'), ('mast', 'telephone mast'), ('exchange', 'telephone exchange'), ('pump', 'pumping station'), ('reservoir', 'water reservoir'), ('treatment', 'water treatment'), ('gas', 'gas station of the network'), ('fuel', 'fuel station'), ('heat', 'district heating'), ('hospital', 'hospital'), ('care_home', 'care home'), ('devices', 'people who depend on a device'), ('emergency', 'fire and rescue'), ('lift', 'lift'), ('traffic_light', 'traffic light'), ('milking', 'milking parlour'), ('school', 'school'), ('shop', 'food shop'), ('pharmacy', 'pharmacy'), ('homes', 'homes'), ('other', 'other')], max_length=20)),
+                ('kind', models.CharField(choices=[('feeder', 'electricity feeder'), ('substation', 'substation'), ('generator', 'generator'), ('mast', 'telephone mast'), ('exchange', 'telephone exchange'), ('pump', 'pumping station'), ('reservoir', 'water reservoir'), ('treatment', 'water treatment'), ('gas', "gas network station"), ('fuel', 'fuel station'), ('heat', 'district heating'), ('hospital', 'hospital'), ('care_home', 'care home'), ('devices', 'people who depend on a device'), ('emergency', 'fire and rescue'), ('lift', 'lift'), ('traffic_light', 'traffic light'), ('milking', 'milking parlour'), ('school', 'school'), ('shop', 'food shop'), ('pharmacy', 'pharmacy'), ('homes', 'homes'), ('other', 'other')], max_length=20)),
                 ('network', models.CharField(blank=True, max_length=40)),
                 ('lat', models.FloatField(blank=True, null=True)),
                 ('lon', models.FloatField(blank=True, null=True)),
                 ('tile', models.BigIntegerField(blank=True, null=True)),
                 ('people', models.PositiveIntegerField(default=0)),
-                ('vulnerability', models.CharField(choices=[('everybody', 'everybody'), ('elderly', 'elderly people'), ('children', 'children'), ('patients', 'patients'), ('disabled', 'people with a disability'), ('devices', 'people who depend on a device'), ('isolated', 'people who live alone or far')], default='everybody', max_length=20)),
+                ('vulnerability', models.CharField(choices=[('everybody', "the audience"), ('elderly', 'elderly people'), ('children', 'children'), ('patients', 'patients'), ('disabled', 'people with a disability'), ('devices', 'people who depend on a device'), ('isolated', "people living alone or remotely")], default='everybody', max_length=20)),
                 ('tranche', models.CharField(blank=True, max_length=40)),
                 ('restart', models.PositiveIntegerField(default=0)),
                 ('is_vital', models.BooleanField(default=False)),
@@ -139,7 +139,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['inventory', 'code'],
-                'constraints': [models.UniqueConstraint(fields=('inventory', 'code'), name='service_code_once', violation_error_message='Another service has this code already.'), models.CheckConstraint(condition=models.Q(('kind__in', ['feeder', 'substation', 'generator', 'mast', 'exchange', 'pump', 'reservoir', 'treatment', 'gas', 'fuel', 'heat', 'hospital', 'care_home', 'devices', 'emergency', 'lift', 'traffic_light', 'milking', 'school', 'shop', 'pharmacy', 'homes', 'other']), ('vulnerability__in', ['everybody', 'elderly', 'children', 'patients', 'disabled', 'devices', 'isolated'])), name='service_words_known', violation_error_message='A service uses the kinds and the vulnerabilities of the list.'), models.CheckConstraint(condition=models.Q(models.Q(('code', ''), _negated=True), models.Q(('name', ''), _negated=True)), name='service_named', violation_error_message='A service has a code and a name.'), models.CheckConstraint(condition=models.Q(models.Q(('lat__isnull', True), ('lon__isnull', True), ('tile__isnull', True)), models.Q(('lat__isnull', False), ('lat__range', (-90, 90)), ('lon__isnull', False), ('lon__range', (-180, 180)), ('tile__isnull', False)), _connector='OR'), name='service_point_whole', violation_error_message='A point needs a latitude and a longitude, in degrees.'), models.CheckConstraint(condition=models.Q(('restart__lte', 527040)), name='service_restarts', violation_error_message='A service restarts within a year.')],
+                'constraints': [models.UniqueConstraint(fields=('inventory', 'code'), name='service_code_once', violation_error_message='Another service has this code already.'), models.CheckConstraint(condition=models.Q(('kind__in', ['feeder', 'substation', 'generator', 'mast', 'exchange', 'pump', 'reservoir', 'treatment', 'gas', 'fuel', 'heat', 'hospital', 'care_home', 'devices', 'emergency', 'lift', 'traffic_light', 'milking', 'school', 'shop', 'pharmacy', 'homes', 'other']), ('vulnerability__in', ['everybody', 'elderly', 'children', 'patients', 'disabled', 'devices', 'isolated'])), name='service_words_known', violation_error_message="A service must use the listed types and vulnerabilities."), models.CheckConstraint(condition=models.Q(models.Q(('code', ''), _negated=True), models.Q(('name', ''), _negated=True)), name='service_named', violation_error_message='A service has a code and a name.'), models.CheckConstraint(condition=models.Q(models.Q(('lat__isnull', True), ('lon__isnull', True), ('tile__isnull', True)), models.Q(('lat__isnull', False), ('lat__range', (-90, 90)), ('lon__isnull', False), ('lon__range', (-180, 180)), ('tile__isnull', False)), _connector='OR'), name='service_point_whole', violation_error_message='A point needs a latitude and a longitude, in degrees.'), models.CheckConstraint(condition=models.Q(('restart__lte', 527040)), name='service_restarts', violation_error_message='A service restarts within a year.')],
             },
         ),
         migrations.CreateModel(
@@ -150,7 +150,7 @@ class Migration(migrations.Migration):
                 ('value', models.CharField(max_length=60)),
                 ('source', models.CharField(max_length=300)),
                 ('dated_on', models.DateField(blank=True, null=True)),
-                ('confidence', models.CharField(choices=[('measured', 'measured'), ('declared', 'told by who runs it'), ('estimated', 'estimated'), ('assumed', 'assumed')], max_length=10)),
+                ('confidence', models.CharField(choices=[('measured', 'measured'), ('declared', "declared by the operator"), ('estimated', 'estimated'), ('assumed', 'assumed')], max_length=10)),
                 ('written_at', models.DateTimeField()),
                 ('dependency', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, related_name='provenances', to='dominos.dependency')),
                 ('written_by', models.ForeignKey(null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL)),
@@ -158,7 +158,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['-id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('dependency__isnull', True), ('figure__in', ('people', 'restart')), ('service__isnull', False)), models.Q(('dependency__isnull', False), ('figure__in', ('autonomy', 'failure', 'refill')), ('service__isnull', True)), _connector='OR'), name='provenance_of_one_figure', violation_error_message='A source is about one figure of one service or of one dependency.'), models.CheckConstraint(condition=models.Q(models.Q(('source', ''), _negated=True), ('confidence__in', ['measured', 'declared', 'estimated', 'assumed'])), name='provenance_sourced', violation_error_message='Say where the figure comes from, and how sure it is.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('dependency__isnull', True), ('figure__in', ('people', 'restart')), ('service__isnull', False)), models.Q(('dependency__isnull', False), ('figure__in', ('autonomy', 'failure', 'refill')), ('service__isnull', True)), _connector='OR'), name='provenance_of_one_figure', violation_error_message='A source is about one figure of one service or of one dependency.'), models.CheckConstraint(condition=models.Q(models.Q(('source', ''), _negated=True), ('confidence__in', ['measured', 'declared', 'estimated', 'assumed'])), name='provenance_sourced', violation_error_message="Enter the figure’s source and confidence level.")],
             },
         ),
         migrations.CreateModel(
@@ -173,7 +173,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['measure', 'id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('change__in', ['autonomy', 'refill', 'failure', 'restart', 'sheltered']), ('value__gte', 0), models.Q(models.Q(('change', 'failure'), _negated=True), ('value__lte', 1), _connector='OR')), name='part_possible', violation_error_message='A change is one of the list, with hours or a probability from 0 to 1.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('change__in', ['autonomy', 'refill', 'failure', 'restart', 'sheltered']), ('value__gte', 0), models.Q(models.Q(('change', 'failure'), _negated=True), ('value__lte', 1), _connector='OR')), name='part_possible', violation_error_message="A change must be from the list, with hours or a probability from 0 to 1.")],
             },
         ),
         migrations.AddField(
@@ -198,7 +198,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['schedule', 'start', 'id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('service__isnull', True), models.Q(('tranche', ''), _negated=True)), models.Q(('service__isnull', False), ('tranche', '')), _connector='OR'), name='cut_of_something', violation_error_message='A cut is of a tranche, or of one service.'), models.CheckConstraint(condition=models.Q(('end__gt', models.F('start'))), name='cut_ends_after_it_begins', violation_error_message='A cut ends after it begins.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('service__isnull', True), models.Q(('tranche', ''), _negated=True)), models.Q(('service__isnull', False), ('tranche', '')), _connector='OR'), name='cut_of_something', violation_error_message="A cut affects a tranche or a single service."), models.CheckConstraint(condition=models.Q(('end__gt', models.F('start'))), name='cut_ends_after_it_begins', violation_error_message='A cut ends after it begins.')],
             },
         ),
         migrations.CreateModel(
@@ -209,7 +209,7 @@ class Migration(migrations.Migration):
                 ('former', models.CharField(blank=True, max_length=60)),
                 ('value', models.CharField(blank=True, max_length=60)),
                 ('source', models.CharField(blank=True, max_length=300)),
-                ('fate', models.CharField(choices=[('waiting', 'not answered yet'), ('kept', 'the figure is kept'), ('changed', 'the figure is changed')], default='waiting', max_length=8)),
+                ('fate', models.CharField(choices=[('waiting', 'not answered yet'), ('kept', "figure kept"), ('changed', "figure changed")], default='waiting', max_length=8)),
                 ('answer', models.CharField(blank=True, max_length=1000)),
                 ('answered_at', models.DateTimeField(blank=True, null=True)),
                 ('answered_by', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL)),
@@ -218,12 +218,12 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['-contribution'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('fate__in', ['waiting', 'kept', 'changed']), ('figure__in', ['people', 'restart', 'autonomy', 'failure', 'refill'])), name='challenge_words_known', violation_error_message='A challenge is about a figure of the list.'), models.CheckConstraint(condition=models.Q(models.Q(('answered_at__isnull', True), ('fate', 'waiting')), models.Q(models.Q(('fate', 'waiting'), _negated=True), ('answered_at__isnull', False)), _connector='OR'), name='challenge_answered_dated', violation_error_message='An answer has a date.'), models.CheckConstraint(condition=models.Q(('fate', 'waiting'), models.Q(('answer', ''), _negated=True), _connector='OR'), name='challenge_answer_said', violation_error_message='Say why, to whoever wrote it.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('fate__in', ['waiting', 'kept', 'changed']), ('figure__in', ['people', 'restart', 'autonomy', 'failure', 'refill'])), name='challenge_words_known', violation_error_message='A challenge is about a figure of the list.'), models.CheckConstraint(condition=models.Q(models.Q(('answered_at__isnull', True), ('fate', 'waiting')), models.Q(models.Q(('fate', 'waiting'), _negated=True), ('answered_at__isnull', False)), _connector='OR'), name='challenge_answered_dated', violation_error_message='An answer has a date.'), models.CheckConstraint(condition=models.Q(('fate', 'waiting'), models.Q(('answer', ''), _negated=True), _connector='OR'), name='challenge_answer_said', violation_error_message="Give the author a reason.")],
             },
         ),
         migrations.AddConstraint(
             model_name='dependency',
-            constraint=models.UniqueConstraint(fields=('service', 'supplier', 'group'), name='dependency_once', violation_error_message='This dependency is already there.'),
+            constraint=models.UniqueConstraint(fields=('service', 'supplier', 'group'), name='dependency_once', violation_error_message="This dependency already exists."),
         ),
         migrations.AddConstraint(
             model_name='dependency',
@@ -231,7 +231,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='dependency',
-            constraint=models.CheckConstraint(condition=models.Q(('high__lte', 527040), ('likely__lte', models.F('high')), ('low__lte', models.F('likely'))), name='autonomy_in_order', violation_error_message='The likely autonomy lies between the shortest and the longest.'),
+            constraint=models.CheckConstraint(condition=models.Q(('high__lte', 527040), ('likely__lte', models.F('high')), ('low__lte', models.F('likely'))), name='autonomy_in_order', violation_error_message="The likely autonomy must be between the minimum and maximum."),
         ),
         migrations.AddConstraint(
             model_name='dependency',
@@ -239,6 +239,6 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='dependency',
-            constraint=models.CheckConstraint(condition=models.Q(('gate__in', ['all', 'any', 'some', 'network']), ('need__gte', 1)), name='gate_known', violation_error_message='A gate is one of the list, and needs one supplier at least.'),
+            constraint=models.CheckConstraint(condition=models.Q(('gate__in', ['all', 'any', 'some', 'network']), ('need__gte', 1)), name='gate_known', violation_error_message="A gate must be from the list and needs at least one supplier."),
         ),
     ]

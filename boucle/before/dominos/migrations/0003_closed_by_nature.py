@@ -32,8 +32,7 @@ class Migration(migrations.Migration):
                 condition=Q(is_open=False) | ~CLOSED_BY_NATURE,
                 name="service_closed_by_nature",
                 violation_error_message=(
-                    "Homes, devices and a few frail people are never shown to the public: close this service, or write"
-                    " ten people at least as one group, without a point."
+                    "Homes, devices and a few vulnerable people are never shown to the public: make this service confidential, or group at least ten people, with no precise location."
                 ),
             ),
         ),

@@ -12,8 +12,8 @@ from boucle.foundation.lifecycle.models import Contribution
 
 class Fate(models.TextChoices):
     WAITING = "waiting", _("not answered yet")
-    KEPT = "kept", _("the figure is kept")
-    CHANGED = "changed", _("the figure is changed")
+    KEPT = "kept", _("figure kept")
+    CHANGED = "changed", _("figure changed")
 
 
 class Challenge(models.Model):
@@ -52,7 +52,7 @@ class Challenge(models.Model):
             models.CheckConstraint(
                 condition=Q(fate=Fate.WAITING) | ~Q(answer=""),
                 name="challenge_answer_said",
-                violation_error_message=_("Say why, to whoever wrote it."),
+                violation_error_message=_("Give the author a reason."),
             ),
         ]
 

@@ -9,8 +9,8 @@ from boucle.before.plans.models import Section
 
 
 class Stage(models.TextChoices):
-    WAITING = "waiting", _("waits its turn")
-    RUNNING = "running", _("is being computed")
+    WAITING = "waiting", _("pending")
+    RUNNING = "running", _("being computed")
     DONE = "done", _("computed")
     FAILED = "failed", _("could not be computed")
 

@@ -26,7 +26,7 @@ class Inventory(models.Model):
             models.CheckConstraint(
                 condition=~models.Q(name=""),
                 name="inventory_named",
-                violation_error_message=_("Give the inventory a name."),
+                violation_error_message=_("Enter the inventory name."),
             )
         ]
 

@@ -26,7 +26,7 @@ class Measure(models.Model):
             models.CheckConstraint(
                 condition=~Q(name=""),
                 name="domino_measure_named",
-                violation_error_message=_("Give the measure a name."),
+                violation_error_message=_("Enter the measure name."),
             ),
         ]
 
@@ -50,7 +50,7 @@ class Part(models.Model):
             models.CheckConstraint(
                 condition=Q(change__in=Change.values, value__gte=0) & (~Q(change=Change.FAILURE) | Q(value__lte=1)),
                 name="part_possible",
-                violation_error_message=_("A change is one of the list, with hours or a probability from 0 to 1."),
+                violation_error_message=_("A change must be from the list, with hours or a probability from 0 to 1."),
             )
         ]
 

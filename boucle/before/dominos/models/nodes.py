@@ -62,7 +62,7 @@ class Service(models.Model):
             models.CheckConstraint(
                 condition=Q(kind__in=Kind.values, vulnerability__in=Vulnerability.values),
                 name="service_words_known",
-                violation_error_message=_("A service uses the kinds and the vulnerabilities of the list."),
+                violation_error_message=_("A service must use the listed types and vulnerabilities."),
             ),
             models.CheckConstraint(
                 condition=~Q(code="") & ~Q(name=""),
@@ -90,8 +90,8 @@ class Service(models.Model):
                 condition=Q(is_open=False) | ~MUST_BE_PRIVATE,
                 name="service_closed_by_nature",
                 violation_error_message=_(
-                    "Homes, devices and a few frail people are never shown to the public: close this service, or write"
-                    " ten people at least as one group, without a point."
+                    "Homes, devices and a few vulnerable people are never shown to the public: make this service "
+                    "confidential, or group at least ten people, with no precise location."
                 ),
             ),
         ]
@@ -138,7 +138,7 @@ class Dependency(models.Model):
             models.UniqueConstraint(
                 fields=["service", "supplier", "group"],
                 name="dependency_once",
-                violation_error_message=_("This dependency is already there."),
+                violation_error_message=_("This dependency already exists."),
             ),
             models.CheckConstraint(
                 condition=~Q(service=F("supplier")),
@@ -148,7 +148,7 @@ class Dependency(models.Model):
             models.CheckConstraint(
                 condition=Q(low__lte=F("likely"), likely__lte=F("high"), high__lte=MAX_MINUTES),
                 name="autonomy_in_order",
-                violation_error_message=_("The likely autonomy lies between the shortest and the longest."),
+                violation_error_message=_("The likely autonomy must be between the minimum and maximum."),
             ),
             models.CheckConstraint(
                 condition=Q(failure__gte=0, failure__lte=1),
@@ -158,7 +158,7 @@ class Dependency(models.Model):
             models.CheckConstraint(
                 condition=Q(gate__in=Gate.values, need__gte=1),
                 name="gate_known",
-                violation_error_message=_("A gate is one of the list, and needs one supplier at least."),
+                violation_error_message=_("A gate must be from the list and needs at least one supplier."),
             ),
         ]
 

@@ -48,7 +48,7 @@ class Provenance(models.Model):
             models.CheckConstraint(
                 condition=~Q(source="") & Q(confidence__in=Confidence.values),
                 name="provenance_sourced",
-                violation_error_message=_("Say where the figure comes from, and how sure it is."),
+                violation_error_message=_("Enter the figure’s source and confidence level."),
             ),
         ]
 

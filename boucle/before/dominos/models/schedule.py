@@ -24,7 +24,7 @@ class Schedule(models.Model):
             models.CheckConstraint(
                 condition=~Q(name=""),
                 name="schedule_named",
-                violation_error_message=_("Give the schedule a name."),
+                violation_error_message=_("Enter the schedule name."),
             ),
         ]
 
@@ -47,7 +47,7 @@ class Cut(models.Model):
             models.CheckConstraint(
                 condition=(Q(service__isnull=True) & ~Q(tranche="")) | Q(service__isnull=False, tranche=""),
                 name="cut_of_something",
-                violation_error_message=_("A cut is of a tranche, or of one service."),
+                violation_error_message=_("A cut affects a tranche or a single service."),
             ),
             models.CheckConstraint(
                 condition=Q(end__gt=F("start")),

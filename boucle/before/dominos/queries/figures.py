@@ -52,7 +52,7 @@ def format_figure(figure: str, value: str) -> str:
         low, likely, high = (int(part) for part in value.split("/"))
         return formatting.format_autonomy(low, likely, high)
     if figure == Figure.REFILL and not int(value):
-        return _("at once")
+        return _("without delay")
     return formatting.format_duration(int(value))
 
 

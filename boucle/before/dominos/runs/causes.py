@@ -49,7 +49,7 @@ def explain_loss(run: Run, affected_services: list[AffectedService], code: str =
         Figure(
             key="chain",
             headline=heading % {"name": affected.service.name, "time": formatting.format_clock(affected.lost[0][0])},
-            reading=_("On the left the chain that leads to it; on the right what the same cut makes fall besides.")
+            reading=_("Left: the chain of causes. Right: what else the same cut brings down.")
             if branch
             else _("The chain that leads to it, from the cut down."),
             title=_("Chain of causes"),

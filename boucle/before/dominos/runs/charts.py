@@ -67,7 +67,7 @@ def build_measures_chart(run: Run, stored: Results) -> Figure | None:
         key="measures",
         headline=_format_measures_headline(effects),
         reading=_format_measures_caption(run, stored),
-        title=_("Measures by the person-hours that they spare"),
+        title=_("Measures by person-hours saved"),
         description=", ".join(
             f"{effect.measure.name} {formatting.format_number(effect.amount)}" for effect in effects[:MAX_BARS]
         ),
@@ -83,12 +83,12 @@ def _format_price(measure: Measure) -> str:
 
 def _format_measures_headline(effects: Sequence[MeasureEffect]) -> str:
     if effects[0].amount < MIN_PERSON_HOURS:
-        return _("None of these measures spares anything this time")
-    return _("First by what it spares: %(name)s") % {"name": effects[0].measure.name}
+        return _("None of these measures saves anything this time")
+    return _("Largest saving: %(name)s") % {"name": effects[0].measure.name}
 
 
 def _format_measures_caption(run: Run, stored: Results) -> str:
-    message = _("Person-hours spared, of %(count)s.") % {"count": formatting.format_number(run.tally.total)}
+    message = _("Person-hours saved, out of %(count)s.") % {"count": formatting.format_number(run.tally.total)}
     if stored.row is None:
         return message
     return f"{message} {_('Line: nine draws in ten.')}"
@@ -111,7 +111,7 @@ def _build_measures_table(effects: Sequence[MeasureEffect], stored: Results) -> 
     if stored.row is not None:
         drawn = _("%(draws)s draws, seed %(seed)s.")
         caption = f"{drawn % {'draws': formatting.format_number(stored.row.draws), 'seed': stored.row.seed}} {caption}"
-    head = (_("Measure"), _("Spares (p·h)"), _("Between"), _("Cost"), _("When"))
+    head = (_("Measure"), _("Saves (p·h)"), _("Between"), _("Cost"), _("When"))
     return Table(caption, head, lines, texts=(4,))
 
 
@@ -132,8 +132,8 @@ def format_vital_caution(run: Run, stored: Results) -> str:
     if last is None or last.vital[0] not in services:
         return _("Person-hours count people, not lives: vital functions come first, whatever their rank.")
     message = _(
-        "“%(measure)s” spares %(count)s person-hours, and keeps “%(name)s”."
-        " Vital functions come first, whatever the rank."
+        "“%(measure)s” saves only %(count)s person-hours, but keeps “%(name)s” running. Vital functions come first, "
+        "whatever the rank."
     )
     return message % {
         "measure": last.measure.name,
@@ -149,12 +149,12 @@ def build_breakdown_chart(key: str, rows: Sequence[tuple[str, float]]) -> Figure
     total = sum(amount for _name, amount in rows)
     is_place = key == "places"
     levels = [Level(name, amount, formatting.format_number(amount)) for name, amount in rows[:MAX_BARS]]
-    message = _("%(name)s loses most by ricochet") if is_place else _("Who loses most: %(name)s")
+    message = _("%(name)s has the largest knock-on losses") if is_place else _("Who loses most: %(name)s")
     column = _("Commune") if is_place else _("People")
     return Figure(
         key=key,
         headline=message % {"name": rows[0][0]},
-        reading=_("Person-hours lost by ricochet, of %(count)s.") % {"count": formatting.format_number(total)},
+        reading=_("Knock-on person-hours lost, out of %(count)s.") % {"count": formatting.format_number(total)},
         title=_("Person-hours lost, by commune") if is_place else _("Person-hours lost, by vulnerability"),
         description=", ".join(f"{name} {formatting.format_number(amount)}" for name, amount in rows[:MAX_BARS]),
         picture=LevelChart(levels, top=rows[0][1], has_track=True),
@@ -225,7 +225,7 @@ def build_tornado_chart(run: Run, rows: Sequence[dict[str, Any]]) -> Figure | No
     count %= {"count": formatting.format_number(len(rows))}
     return Figure(
         key="tornado",
-        headline=_("Know this autonomy better first: %(name)s") % {"name": _format_family(rows[0])},
+        headline=_("Autonomy to check first: %(name)s") % {"name": _format_family(rows[0])},
         reading=_(
             "Person-hours lost, with the autonomies of one family at their longest, then at their shortest; %(count)s"
             " whose autonomy is not sure. Line: all at their likely value, %(total)s."

@@ -75,14 +75,13 @@ def _build_fairness_chart(places: list[tuple[str, int, float]], mean: float) -> 
     return Figure(
         key="fair",
         headline=_format_fairness_headline(places, mean),
-        reading=_("Hours cut for each inhabitant. Line: the mean, %(mean)s h.")
-        % {"mean": formatting.format_decimal(mean)},
-        title=_("Hours cut for each inhabitant, by commune"),
+        reading=_("Outage hours per resident. Line: the mean, %(mean)s h.") % {"mean": formatting.format_decimal(mean)},
+        title=_("Outage hours per resident, by commune"),
         description=", ".join(f"{name} {_format_hours_cut(hours)}" for name, _people, hours in places),
         picture=LevelChart(levels, top=top, mark=mean, has_track=True),
         table=Table(
             _("People of the services that the rotation can cut."),
-            (_("Commune"), _("People"), _("Hours for each")),
+            (_("Commune"), _("People"), _("Hours per person")),
             [
                 (name, formatting.format_number(people), formatting.format_decimal(hours, 1))
                 for name, people, hours in places
@@ -107,9 +106,9 @@ def _list_fairness_figures(fairness: equity.Equity) -> list[tuple[str, str, str]
     assert fairness.never is not None and fairness.worst_to_mean is not None
     assert fairness.gini is not None and fairness.jain is not None
     return [
-        (_("hours cut for each inhabitant, on average"), formatting.format_decimal(fairness.mean), "h"),
+        (_("outage hours per resident, on average"), formatting.format_decimal(fairness.mean), "h"),
         (_("of the inhabitants never cut"), formatting.format_number(100 * fairness.never), "%"),
-        (_("the worst off, held to the mean"), f"× {formatting.format_compact(fairness.worst_to_mean)}", ""),
+        (_("the worst off, relative to the mean"), f"× {formatting.format_compact(fairness.worst_to_mean)}", ""),
         (_("Gini: 0 if all alike"), formatting.format_decimal(fairness.gini), ""),
         (_("Jain: 1 if all alike"), formatting.format_decimal(fairness.jain), ""),
     ]

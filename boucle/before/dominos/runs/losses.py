@@ -125,7 +125,7 @@ def _compute_ticks(start: int, end: int) -> list[tuple[float, str]]:
 
 def _format_timeline_headline(run: Run, affected_services: list[AffectedService]) -> str:
     if not affected_services:
-        return _("Nothing falls: this schedule cuts no service of the inventory.")
+        return _("Nothing fails: this schedule cuts no service in the inventory.")
     minutes = max(high - low for low, high in _merge_cuts(run))
     last = max((high for affected in affected_services for _low, high in affected.lost), default=0)
     if last >= run.horizon:
@@ -146,11 +146,11 @@ def _format_timeline_caption(run: Run, affected_services: list[AffectedService],
     }
     if len(shown) < len(affected_services):
         message = _(
-            "%(shown)s services of the %(moved)s that move, out of %(total)s, from %(start)s to %(end)s;"
-            " the others are in the table."
+            "%(shown)s of the %(moved)s services affected, out of %(total)s, from %(start)s to %(end)s; the others "
+            "are in the table."
         )
     else:
-        message = _("%(shown)s services move out of %(total)s, from %(start)s to %(end)s.")
+        message = _("%(shown)s of %(total)s services affected, from %(start)s to %(end)s.")
     return message % values
 
 
@@ -219,7 +219,7 @@ def format_run_title(schedule: Schedule) -> str:
 
 def summarise_run(run: Run, affected_services: list[AffectedService]) -> str:
     messages = [_summarise_losses(affected_services), _format_first_break(run)]
-    return " ".join(item for item in messages if item) or _("Nothing that the inventory holds is lost.")
+    return " ".join(item for item in messages if item) or _("Nothing in the inventory is lost.")
 
 
 def _summarise_losses(affected_services: list[AffectedService]) -> str:
@@ -230,9 +230,11 @@ def _summarise_losses(affected_services: list[AffectedService]) -> str:
             people[what] = people.get(what, 0) + affected.service.people
     worst = sorted(((count, what) for what, count in people.items() if count), reverse=True)[:MAX_LOSSES]
     if not worst:
-        return _("Nobody loses anything by ricochet.") if affected_services else ""
+        return _("Nobody suffers knock-on losses.") if affected_services else ""
     first = ngettext(
-        "By ricochet, %(count)s person loses %(what)s", "By ricochet, %(count)s people lose %(what)s", worst[0][0]
+        "As a knock-on effect, %(count)s person loses %(what)s",
+        "As a knock-on effect, %(count)s people lose %(what)s",
+        worst[0][0],
     ) % {"count": formatting.format_number(worst[0][0]), "what": worst[0][1]}
     if len(worst) == 1:
         return f"{first}."
@@ -247,9 +249,9 @@ def _format_first_break(run: Run) -> str:
     """
     breaks = tally.breaks(run.town.model, run.losses)
     if not breaks:
-        return _("No vital function breaks.")
+        return _("No vital function fails.")
     first = next((item for item in breaks if run.town.services[item.service].people), breaks[0])
-    message = _("The first vital function breaks at %(time)s: %(name)s.")
+    message = _("The first vital function fails at %(time)s: %(name)s.")
     return message % {"time": formatting.format_clock(first.minute), "name": run.town.services[first.service].name}
 
 
@@ -257,13 +259,11 @@ def format_cost(run: Run, band: tuple[float, float] | None) -> str:
     """Return a sentence giving the indirect and direct person-hours lost, with the 90% interval if there is one."""
     values = {"count": formatting.format_number(run.ricochet), "direct": formatting.format_number(run.direct)}
     if band is None:
-        message = _(
-            "%(count)s person-hours lost by ricochet. The %(direct)s of the cut itself are not counted in them."
-        )
+        message = _("%(count)s knock-on person-hours lost. This excludes the %(direct)s from the cut itself.")
         return message % values
     message = _(
-        "%(count)s person-hours lost by ricochet, nine times in ten between %(low)s and %(high)s."
-        " The %(direct)s of the cut itself are not counted in them."
+        "%(count)s knock-on person-hours lost, nine times in ten between %(low)s and %(high)s. This excludes the "
+        "%(direct)s from the cut itself."
     )
     return message % {**values, "low": formatting.format_number(band[0]), "high": formatting.format_number(band[1])}
 

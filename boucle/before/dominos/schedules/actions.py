@@ -26,7 +26,7 @@ def create_schedule(*, inventory: Inventory, user: User, name: str, day: date, s
     rules.check_manage(inventory, user)
     name = text.clean_line(name)[:120]
     if not name:
-        raise NotAllowedError(_("Give the schedule a name."))
+        raise NotAllowedError(_("Enter the schedule name."))
     taken = [*RESERVED_SLUGS, *inventory.schedules.values_list("slug", flat=True)]
     created = Schedule.objects.create(
         inventory=inventory,
@@ -55,7 +55,7 @@ def add_cut(
         raise NotAllowedError(_("A cut ends after it begins."))
     others = schedule.cuts.filter(tranche=tranche, service=service, start__lt=end, end__gt=start)
     if others.exists():
-        raise NotAllowedError(_("Another cut of the same one is not over by then."))
+        raise NotAllowedError(_("Another cut of the same item has not ended by then."))
     created = Cut.objects.create(schedule=schedule, tranche=tranche, service=service, start=start, end=end)
     bump_revision(inventory)
     return created
@@ -63,7 +63,7 @@ def add_cut(
 
 def _check_cut_target(inventory: Inventory, tranche: str, service: Service | None) -> None:
     if service is not None and service.inventory_id != inventory.pk:
-        raise NotAllowedError(_("This service is not of this inventory."))
+        raise NotAllowedError(_("This service is not in this inventory."))
     if service is None and tranche not in queries.list_tranches(inventory):
         raise NotAllowedError(_("No service is in the tranche “%(name)s”.") % {"name": tranche})
 

@@ -17,7 +17,7 @@ class ScheduleForm(forms.Form):
     day = DateField(label=gettext_lazy("Day"))
     season = forms.CharField(
         label=gettext_lazy("Season"),
-        help_text=gettext_lazy("Schedules of one season make one rotation: its fairness is read over all of them."),
+        help_text=gettext_lazy("A season’s schedules form one rotation, whose fairness is assessed as a whole."),
         required=False,
         max_length=60,
     )
@@ -25,7 +25,7 @@ class ScheduleForm(forms.Form):
 
 class RotationForm(forms.Form):
     country = forms.ChoiceField(
-        label=gettext_lazy("As in"),
+        label=gettext_lazy("Rotation model"),
         choices=(
             ("BE", gettext_lazy("Belgium: one tranche each evening, 17:00 to 20:00, from 8 to 2")),
             ("FR", gettext_lazy("France: two hours each, from 8:00 to 12:00 and from 18:00 to 20:00")),
@@ -37,7 +37,7 @@ class RotationForm(forms.Form):
 
 
 class CutForm(forms.Form):
-    what = forms.ChoiceField(label=gettext_lazy("What is cut"))
+    what = forms.ChoiceField(label=gettext_lazy("Item cut off"))
     start = HoursField(label=gettext_lazy("From"), required=True, help_text=gettext_lazy("Such as 17:00"))
     end = HoursField(label=gettext_lazy("Until"), required=True, help_text=gettext_lazy("After midnight: 25:30"))
 

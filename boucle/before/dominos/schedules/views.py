@@ -29,7 +29,7 @@ def schedule_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     if form_actions.run_form_action(
         rotation_form, lambda: add_rotation(inventory=inventory, user=user, **rotation_form.cleaned_data)
     ):
-        messages.success(request, _("The schedules are written."))
+        messages.success(request, _("Schedules saved."))
         return access.redirect_to("schedules", inventory)
     created: list[Schedule] = []
     if form_actions.run_form_action(
@@ -50,7 +50,7 @@ def schedule_detail(request: HttpRequest, slug: str, schedule: str) -> HttpRespo
     opened = access.get_schedule_or_404(inventory, schedule)
     form = CutForm(form_actions.get_post_data(request), inventory=inventory)
     if form_actions.run_form_action(form, lambda: _add_cut_from_form(inventory, opened, user, form)):
-        messages.success(request, _("The cut is added."))
+        messages.success(request, _("Cut added."))
         return access.redirect_to("schedule", inventory, opened.slug)
     context = {
         "schedule": opened,
@@ -78,7 +78,7 @@ def delete_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpRespo
     """Delete a schedule."""
     inventory, user = access.get_managed_inventory(request, slug)
     opened = access.get_schedule_or_404(inventory, schedule)
-    form_actions.run_with_message(request, _("It is removed."), lambda: remove_schedule(schedule=opened, user=user))
+    form_actions.run_with_message(request, _("Removed."), lambda: remove_schedule(schedule=opened, user=user))
     return access.redirect_to("schedules", inventory)
 
 
@@ -95,7 +95,7 @@ def recompute_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpRe
     is_whole = request.POST.get("whole") == "1"
     form_actions.run_with_message(
         request,
-        _("The worker computes it. The page shows how far it is."),
+        _("The calculation is running. This page shows its progress."),
         lambda: runs_actions.queue_computation(schedule=opened, user=user, is_whole=is_whole, **form.cleaned_data),
     )
     return access.redirect_to("run_whole" if is_whole else "run", inventory, opened.slug)

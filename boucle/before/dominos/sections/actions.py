@@ -29,7 +29,7 @@ def attach_run(*, schedule: Schedule, section: Section, user: User) -> Attachmen
     """Attach a run to a plan section. The inventory must be published, because sections are public."""
     rules.check_write(section, user)
     if not schedule.inventory.is_open:
-        raise NotAllowedError(_("Open the inventory to the public first: the section shows its figures to everybody."))
+        raise NotAllowedError(_("Make the inventory public first: the section shows its figures to everyone."))
     created, _new = Attachment.objects.get_or_create(
         schedule=schedule, section=section, defaults={"attached_at": clock.now()}
     )
@@ -65,7 +65,7 @@ def create_risk_note(*, attachment: Attachment, section: Section, user: User, ri
     """
     rules.check_write(attachment.section, user)
     if section.plan_id != attachment.section.plan_id:
-        raise NotAllowedError(_("This section is of another plan."))
+        raise NotAllowedError(_("This section belongs to another plan."))
     by = lifecycle_rules.Principal(user=user)
     created = notes_actions.submit_note(
         section=section, text=text, speaker=Speaker.SERVICE, by=by, form_key=build_note_key(attachment, section, risk)

@@ -171,7 +171,7 @@ def _copy_risk_or_measure_to_plan(request: HttpRequest, attachment: Attachment, 
             messages.success(request, _("It is a measure of the section."))
         elif risk in {secondary_risk.name for secondary_risk in build_attached_run(attachment).risks}:
             create_risk_section(section=attachment.section, user=user, risk=risk)
-            messages.success(request, _("It is a section in draft, below this one."))
+            messages.success(request, _("It is a draft section, below this one."))
     except NotAllowedError as error:
         messages.error(request, str(error))
 
@@ -188,7 +188,7 @@ def _add_risk_note(request: HttpRequest, attachment: Attachment, user: User, nam
     is_public = created.state == State.PUBLISHED
     messages.success(
         request,
-        _("It is a note on the section, and waits for its answer.")
+        _("It is a note on the section, awaiting a response.")
         if is_public
         else _("It is a note on the section: a referent reads it first."),
     )

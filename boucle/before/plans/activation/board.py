@@ -194,7 +194,7 @@ def list_facts(situation: Situation) -> list[Fact]:
         _build_task_fact(_("Done on time"), tally.on_time, page),
         _build_task_fact(_("Done late, or late at the end"), tally.late, page),
         _build_task_fact(pgettext_lazy("tasks", "Dropped"), tally.dropped, page),
-        Fact(_("From the activation to the first tick"), stats.first_minutes, minutes, page),
+        Fact(_("Time from activation to first completed task"), stats.first_minutes, minutes, page),
         *([played] if stats.played else []),  # exercises only
         *(
             _build_task_fact(_("Done on time: %(role)s") % {"role": role}, each.on_time, page)

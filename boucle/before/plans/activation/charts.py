@@ -17,7 +17,7 @@ Roles = Sequence[tuple[str, TaskCounts]]
 def build_progress_chart(board: Board) -> Figure:
     tally = board.tally
     headline = _("%(done)s done, %(open)s still to do") % {"done": tally.done, "open": tally.open}
-    reading = _("One bar for each role; late is what is still open past its hour.")
+    reading = _("One bar per role. A task still open after its deadline is late.")
     return _build_role_chart("progress", headline, reading, board.by_role)
 
 
@@ -50,7 +50,7 @@ def _build_role_chart(key: str, headline: str, reading: str, roles: Roles) -> Fi
             STYLES,
         ),
         table=Table(
-            caption=_("How many tasks, by role"),
+            caption=_("Number of tasks by role"),
             head=_get_column_labels(),
             rows=[_build_role_row(role, tally) for role, tally in roles],
         ),
@@ -70,7 +70,7 @@ def _get_column_labels() -> list[str]:
 
 
 def _format_role(role: str) -> str:
-    return role or _("people by name")
+    return role or _("named people")
 
 
 def _format_tally(tally: TaskCounts) -> str:

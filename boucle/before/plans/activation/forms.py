@@ -21,9 +21,9 @@ from boucle.foundation.situations.models import Template
 DEFAULT_REVIEW_DAYS = 7
 MAX_PEOPLE = 5000
 NATURE_HELP_TEXTS = {
-    Nature.EXERCISE: gettext_lazy("every page says so, nothing reaches the public’s lists nor open data"),
-    Nature.REAL: gettext_lazy("the public pages of the territory show it at once"),
-    Nature.PLANNED: gettext_lazy("an event that you know of: the public pages announce it"),
+    Nature.EXERCISE: gettext_lazy("flagged on every page, excluded from public lists and open data"),
+    Nature.REAL: gettext_lazy("shown immediately on the territory’s public pages"),
+    Nature.PLANNED: gettext_lazy("an event known in advance, announced on the public pages"),
 }
 MAX_EXERCISE_MINUTES = 14 * 24 * 60
 
@@ -31,27 +31,25 @@ MAX_EXERCISE_MINUTES = 14 * 24 * 60
 class ActivateForm(forms.Form):
     nature = forms.TypedChoiceField(
         coerce=Nature,
-        label=gettext_lazy("What it is"),
+        label=gettext_lazy("Type"),
         choices=[(choice.value, choice.label) for choice in ALLOWED_NATURES],
         widget=forms.RadioSelect,
     )
     name = forms.CharField(
         label=gettext_lazy("Name of the situation"),
-        help_text=gettext_lazy("As everybody will say it: “Power cut of 19 January”."),
+        help_text=gettext_lazy("For example: “Power cut of 19 January”."),
         max_length=120,
     )
     starts_at = DateTimeField(
         label=gettext_lazy("Beginning"),
-        help_text=gettext_lazy("Empty: now. What is due so many minutes after counts from here."),
+        help_text=gettext_lazy("Empty: now. Deadlines in minutes count from this time."),
         required=False,
     )
     end_review_on = DateField(
         label=gettext_lazy("End review"),
         help_text=gettext_lazy("The day on which you decide whether it goes on. You will be reminded."),
     )
-    plays_alone = forms.BooleanField(
-        label=gettext_lazy("In an exercise, each inject arrives at its minute by itself"), required=False
-    )
+    plays_alone = forms.BooleanField(label=gettext_lazy("In an exercise, play injects automatically"), required=False)
     form_key = forms.UUIDField(required=False, widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, scenario: Scenario, **options: Any) -> None:
@@ -59,7 +57,9 @@ class ActivateForm(forms.Form):
         initial = {"name": scenario.name, "end_review_on": end, "plays_alone": True, "form_key": uuid4()}
         options["initial"] = initial
         super().__init__(*args, **options)
-        self.fields["nature"].error_messages["required"] = _("Say whether it is an exercise, real or planned.")
+        self.fields["nature"].error_messages["required"] = _(
+            "Select whether it is an exercise, a real situation or a planned event."
+        )
 
     def clean_end_review_on(self) -> Any:
         day = self.cleaned_data["end_review_on"]
@@ -95,8 +95,8 @@ class DebriefForm(forms.Form):
     format = forms.ChoiceField(label=gettext_lazy("Format"), choices=DebriefFormat.choices)
     held_on = DateField(label=gettext_lazy("Held on"))
     people = forms.IntegerField(
-        label=gettext_lazy("How many people took part"),
-        help_text=gettext_lazy("A number: nobody’s name is kept."),
+        label=gettext_lazy("Number of participants"),
+        help_text=gettext_lazy("Enter a number: no names are recorded."),
         min_value=0,
         max_value=MAX_PEOPLE,
     )
@@ -107,7 +107,7 @@ class DebriefForm(forms.Form):
     )
     happened = _build_textarea_field(
         gettext_lazy("What happened?"),
-        gettext_lazy("Facts and hours, no names. The figures are beside."),
+        gettext_lazy("Facts and times, no names. The figures are alongside."),
         required=True,
     )
     why = _build_textarea_field(
@@ -128,8 +128,8 @@ class DebriefForm(forms.Form):
         )
         options["initial"] = {**initial, "seen": get_debrief_version(debrief)}
         super().__init__(*args, **options)
-        self.fields["expected"].error_messages["required"] = _("Say what was expected.")
-        self.fields["happened"].error_messages["required"] = _("Say what happened.")
+        self.fields["expected"].error_messages["required"] = _("Describe what was expected.")
+        self.fields["happened"].error_messages["required"] = _("Describe what happened.")
 
 
 class ScenarioForm(forms.Form):
@@ -139,21 +139,21 @@ class ScenarioForm(forms.Form):
         max_length=120,
     )
     hazard = forms.ChoiceField(
-        label=gettext_lazy("Hazard"), choices=[("", gettext_lazy("Every hazard")), *Hazard.choices], required=False
+        label=gettext_lazy("Hazard"), choices=[("", gettext_lazy("All hazards")), *Hazard.choices], required=False
     )
     introduction = forms.CharField(
-        label=gettext_lazy("What is supposed to happen"),
-        help_text=gettext_lazy("For the crisis staff: the public does not read it."),
+        label=gettext_lazy("Expected sequence of events"),
+        help_text=gettext_lazy("Crisis team only: not visible to the public."),
         max_length=4000,
         required=False,
         widget=textarea(5),
     )
     template = forms.ModelChoiceField(
-        label=gettext_lazy("What the public reads when it is activated"),
+        label=gettext_lazy("Public message on activation"),
         help_text=gettext_lazy("The template of the situation: its themes, its instructions, its delays."),
         queryset=Template.objects.order_by("slug"),
         required=False,
-        empty_label=gettext_lazy("Nothing ready: the texts are written later"),
+        empty_label=gettext_lazy("No template: the texts will be written later"),
     )
     measures = forms.ModelMultipleChoiceField(
         label=gettext_lazy("Measures"),
@@ -170,7 +170,7 @@ class ScenarioForm(forms.Form):
         field = self.fields["measures"]
         assert isinstance(field, forms.ModelMultipleChoiceField)
         field.queryset = Measure.objects.filter(queries.ACTIVE_MEASURES, section__plan=plan)
-        self.fields["name"].error_messages["required"] = _("Give the scenario a name: what happens, and where.")
+        self.fields["name"].error_messages["required"] = _("Enter the scenario name: the event and its location.")
 
     def sections(self) -> list[tuple[Section, list[tuple[Measure, bool]]]]:
         selected = {str(getattr(each, "pk", each)) for each in self["measures"].value() or []}
@@ -193,7 +193,7 @@ def get_scenario_initial(scenario: Scenario | None) -> dict[str, Any]:
 class InjectForm(ModelForm):
     minutes = forms.IntegerField(
         label=gettext_lazy("Minute"),
-        help_text=gettext_lazy("So many minutes after the beginning of the exercise."),
+        help_text=gettext_lazy("In minutes from the start of the exercise."),
         min_value=0,
         max_value=MAX_EXERCISE_MINUTES,
     )
@@ -203,15 +203,15 @@ class InjectForm(ModelForm):
         model = Inject
         fields = ("minutes", "title", "text", "role", "expected")
         labels = {
-            "title": gettext_lazy("What happens"),
+            "title": gettext_lazy("Event"),
             "text": gettext_lazy("More about it"),
-            "role": gettext_lazy("For which role"),
-            "expected": gettext_lazy("What should happen then"),
+            "role": gettext_lazy("Role concerned"),
+            "expected": gettext_lazy("Expected response"),
         }
         help_texts = {
             "title": gettext_lazy("As the players will hear it: “The care home calls: no heating since noon”."),
-            "role": gettext_lazy("As the measures write it. Empty: for everybody."),
-            "expected": gettext_lazy("For whoever runs the exercise: the players do not read it."),
+            "role": gettext_lazy("Same wording as in the measures. Empty: all roles."),
+            "expected": gettext_lazy("Exercise facilitator only: not visible to players."),
         }
         widgets = {"text": textarea(4)}
 

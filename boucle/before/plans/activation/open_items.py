@@ -33,7 +33,7 @@ def list_item_sources() -> list[ItemSource]:
     return [
         ItemSource(
             kind="recipient",
-            label=_("Calls to make to the crisis cell"),
+            label=_("Calls to make to the crisis team"),
             rows=rows.annotate(was_texted=has_sms).select_related("activation__situation", "user"),
             build=_build_recipient_item,
             territory_field="activation__situation__territory",

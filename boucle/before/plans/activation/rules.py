@@ -41,7 +41,7 @@ def can_run(activation: Activation, user: accounts_queries.AnyUser) -> bool:
 
 def check_run(activation: Activation, user: accounts_queries.AnyUser) -> None:
     if not can_run(activation, user):
-        raise ForbiddenError(_("This plan is kept by the coordinators of its territory."))
+        raise ForbiddenError(_("This plan is managed by its territory’s coordinators."))
 
 
 def _check_running(activation: Activation) -> None:
@@ -52,7 +52,7 @@ def _check_running(activation: Activation) -> None:
 def check_playable(activation: Activation) -> None:
     """Raise NotAllowedError unless the activation is a running exercise, since injects are fictional."""
     if activation.situation.nature != Nature.EXERCISE:
-        raise NotAllowedError(_("Injects are invented: they are played in an exercise only."))
+        raise NotAllowedError(_("Injects are fictional: they are only played in an exercise."))
     _check_running(activation)
 
 

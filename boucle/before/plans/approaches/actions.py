@@ -25,11 +25,11 @@ def choose_approach(*, plan: Plan, user: User, code: str, with_steps: bool = Fal
     rules.check_manage(plan, user)
     chosen = find_approach(code)
     if chosen is None:
-        raise NotAllowedError(_("Choose one of the four ways of planning."))
+        raise NotAllowedError(_("Select one of the four planning methods."))
     plan.model = chosen.code
     plan.save(update_fields=["model"])
     actions.invalidate_pages(plan)
-    title = core_text.clean_line(_("How this plan is made: %(way)s") % {"way": chosen.name})
+    title = core_text.clean_line(_("Method used for this plan: %(way)s") % {"way": chosen.name})
     if not with_steps or plan.sections.filter(contribution__title=title).exists():
         return None
     text = "\n".join(f"{number}. {step}" for number, step in enumerate(chosen.steps, start=1))
@@ -45,12 +45,12 @@ def save_placements(*, plan: Plan, token: str, points: Mapping[str, tuple[int, i
     """
     for code, point in points.items():
         if code and find_approach(code) is None:
-            raise NotAllowedError(_("Choose one of the four ways of planning."))
+            raise NotAllowedError(_("Select one of the four planning methods."))
         placements = Placement.objects.filter(plan=plan, model=code, voice_hash=hash_participant(plan, token))
         if point is None:
             placements.delete()
         elif max(abs(point[0]), abs(point[1])) > AXIS_LIMIT:
-            raise NotAllowedError(_("A place on the axes goes from -100 to 100."))
+            raise NotAllowedError(_("A position on the axes ranges from -100 to 100."))
         else:
             fields = {"x": point[0], "y": point[1], "day": clock.today()}
             Placement.objects.update_or_create(

@@ -22,11 +22,11 @@ def build_placement_chart(placed_subjects: Sequence[placements.PlacedSubject]) -
         key="carte",
         headline=_format_headline(placed_subjects),
         reading=_(
-            "Each mark is one person. The dotted frame holds the half of them that is closest to the middle; from the"
-            " table you read where it stands. Under %(least)s people, nothing is shown."
+            "Each mark is one person. The dotted box spans the first to third quartile on each axis; the table gives "
+            "the values. Nothing is shown below %(least)s people."
         )
         % {"least": placements.MIN_PARTICIPANTS},
-        title=_("Where people place the ways of planning"),
+        title=_("Positioning of planning methods"),
         description="; ".join(_format_subject(placed_subject) for placed_subject in shown),
         picture=engine.QuadrantChart(
             clouds=[
@@ -56,9 +56,9 @@ def _format_headline(placed_subjects: Sequence[placements.PlacedSubject]) -> str
         None,
     )
     if today is None:
-        return _("What people say of the ways of planning")
-    return _("This plan is made %(side)s, and its work is %(turn)s: so says the middle of %(people)s") % {
-        "side": _("rather from the top down") if today.x.median < 0 else _("rather from the bottom up"),
+        return _("Views on planning methods")
+    return _("This plan’s development is %(side)s and %(turn)s: the median view of %(people)s") % {
+        "side": _("mostly top-down") if today.x.median < 0 else _("mostly bottom-up"),
         "turn": _("rather linear") if today.y.median < 0 else _("rather circular"),
         "people": _format_people_count(today),
     }
@@ -80,14 +80,16 @@ def _format_subject(placed_subject: placements.PlacedSubject) -> str:
 
 def _build_table(placed_subjects: Sequence[placements.PlacedSubject]) -> Table:
     head = [
-        _("Way of planning"),
+        _("Planning method"),
         _("People"),
         _("From top down (-100) to bottom up (100): median"),
-        _("Middle half"),
+        _("Interquartile range"),
         _("From linear (-100) to circular (100): median"),
-        _("Middle half"),
+        _("Interquartile range"),
     ]
-    caption = _("Median: as many people on either side. Middle half: half of the people are between these two numbers.")
+    caption = _(
+        "Median: as many people on either side. Interquartile range: half of the people are between these two values."
+    )
     return Table(caption, head, [_build_row(placed_subject) for placed_subject in placed_subjects])
 
 

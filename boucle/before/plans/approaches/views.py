@@ -37,8 +37,8 @@ ROW_LABELS = {
     "actors": gettext_lazy("Who takes part"),
     "principles": gettext_lazy("How it works"),
     "dynamics": gettext_lazy("How it changes"),
-    "pluses": gettext_lazy("Pluses"),
-    "minuses": gettext_lazy("Minuses"),
+    "pluses": gettext_lazy("Advantages"),
+    "minuses": gettext_lazy("Disadvantages"),
 }
 
 
@@ -77,7 +77,7 @@ class PlacementForm(forms.Form):
         for code, _name in subjects:
             x, y = mine.get(code, CENTRE)
             self.fields[f"box-{code}"] = forms.BooleanField(
-                label=gettext_lazy("I place it"), required=False, initial=code in mine
+                label=gettext_lazy("Give my position"), required=False, initial=code in mine
             )
             self.fields[f"x-{code}"] = _build_axis_field(gettext_lazy("From top down to bottom up"))
             self.fields[f"y-{code}"] = _build_axis_field(gettext_lazy("From linear to circular"))
@@ -115,7 +115,7 @@ def approach_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     visitor = guard_rules.get_visitor(request)
     guard_actions.record_submission(network=visitor.network)
     if visitor.is_blocked:
-        message = _("A great many forms came from your network this hour. Send it again in an hour.")
+        message = _("Too many forms were sent from your network in the last hour. Try again in an hour.")
         return _render_approaches(request, plan, form, message=message, status=RATE_LIMITED_STATUS)
     if not form.is_valid():
         return _render_approaches(request, plan, form, status=INVALID_FORM_STATUS)
@@ -182,7 +182,7 @@ def choose_approach(request: HttpRequest, slug: str) -> HttpResponse:
         messages.error(request, str(error))
         return redirect("plans:ways", plan.slug)
     if section is not None:
-        messages.success(request, _("The plan follows this way. Its steps are a section in draft."))
+        messages.success(request, _("The plan follows this method. Its steps are in a draft section."))
         return views.redirect_to_section(section)
-    messages.success(request, _("The plan follows this way."))
+    messages.success(request, _("The plan follows this method."))
     return redirect("plans:ways", plan.slug)

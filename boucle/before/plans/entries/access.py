@@ -37,7 +37,7 @@ def can_export(plan: Plan, user: accounts_queries.AnyUser) -> bool:
 
 def check_export(plan: Plan, user: accounts_queries.AnyUser) -> None:
     if not can_export(plan, user):
-        raise ForbiddenError(_("Taking the directory or the means out of here asks for the right to export."))
+        raise ForbiddenError(_("You need export permission to download the directory or resources."))
 
 
 def check_section_content(section: Section, model: type[Entry]) -> None:
@@ -52,9 +52,7 @@ def check_section_content(section: Section, model: type[Entry]) -> None:
 def check_version(entry: Entry, seen: int | None) -> None:
     """Raise StaleEntryError if the entry has changed since version `seen`. Passing None skips the check."""
     if seen is not None and entry.version != seen:
-        raise StaleEntryError(
-            _("Somebody wrote this line since you opened it. What you wrote is still here: look at theirs, then save.")
-        )
+        raise StaleEntryError(_("This row has changed since you opened it. Your input is kept: compare, then save."))
 
 
 @transaction.atomic

@@ -285,7 +285,7 @@ def _lock_for_edit(section: Section, user: User | None) -> None:
 def _reload_entry(entry: Entry) -> Entry:
     reloaded = type(entry)._default_manager.select_related("section__plan").filter(pk=entry.pk).first()
     if reloaded is None:
-        raise NotAllowedError(_("Somebody removed this line meanwhile: add it again if it is still true."))
+        raise NotAllowedError(_("This row has since been removed: add it again if it is still valid."))
     return reloaded
 
 
@@ -380,5 +380,5 @@ def add_contacts_verified_milestone(*, plan: Plan, user: User) -> Milestone:
     rules.check_manage(plan, user)
     day: date | None = queries.find_verification_date(plan)
     if day is None:
-        raise NotAllowedError(_("Some lines of the directory were not checked yet: look at them first."))
+        raise NotAllowedError(_("Some directory rows have not been checked yet: start with those."))
     return actions.add_milestone(plan=plan, user=user, type=MilestoneType.CONTACTS, on=day)

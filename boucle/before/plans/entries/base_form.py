@@ -80,7 +80,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
                     (value, label if value else _get_empty_label(field.required)) for value, label in choices
                 ]
         if "is_open" in self.fields:
-            self.fields["is_open"].label = _("The public may read this line")
+            self.fields["is_open"].label = _("Row visible to the public")
 
     def customize_fields(self) -> None:
         """Adjust the form's fields. Subclasses override this."""
@@ -97,7 +97,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         data = self.cleaned_data["point"]
         point = points.parse_point(data) if data else None
         if data and point is None:
-            raise forms.ValidationError(_("This is no point: paste a latitude and a longitude, or a map’s address."))
+            raise forms.ValidationError(_("Invalid location: paste a latitude and longitude, or a map link."))
         return point
 
     def clean(self) -> dict[str, Any]:
@@ -146,8 +146,8 @@ def _get_empty_label(is_required: bool) -> str:
 
 def _build_point_field() -> forms.CharField:
     return forms.CharField(
-        label=gettext_lazy("Where it is, as a point"),
-        help_text=gettext_lazy("Latitude and longitude, or the address of a map, pasted."),
+        label=gettext_lazy("Location on the map"),
+        help_text=gettext_lazy("Paste a latitude and longitude, or a map link."),
         max_length=300,
         required=False,
     )

@@ -19,20 +19,24 @@ MAX_STEPS, MAX_STEP_LENGTH, MAX_MESSAGE_LENGTH = 40, 300, 2000
 MESSAGE_PARTS: dict[str, tuple[Any, Any]] = {
     "danger": (gettext_lazy("The danger"), gettext_lazy("“FLOOD”: the word first, before any explanation.")),
     "authority": (
-        pgettext_lazy("message", "Who speaks"),
+        pgettext_lazy("message", "Sender"),
         gettext_lazy("“Town of Trooz”: people obey somebody they know."),
     ),
     "place": (gettext_lazy("Where"), gettext_lazy("Streets and villages by the names that people use.")),
-    "action": (gettext_lazy("What to do"), gettext_lazy("One or two orders, the most urgent first.")),
-    "link": (gettext_lazy("Where to read more"), gettext_lazy("A short address, a telephone number.")),
+    "action": (gettext_lazy("What to do"), gettext_lazy("One or two instructions, the most urgent first.")),
+    "link": (gettext_lazy("Where to read more"), gettext_lazy("A short URL, a telephone number.")),
 }
 
 
 class PersonForm(EntryForm):
-    required_errors = {"function": gettext_lazy("Say which function it is: “mayor”, “on duty at the waterworks”.")}
+    required_errors = {
+        "function": gettext_lazy("Enter the function: “chief executive”, “water services duty officer”.")
+    }
     help_texts = {
         "function": gettext_lazy("The function, not the name: people change, functions stay."),
-        "rank": gettext_lazy("1 is called first; whoever had this place is called next. Empty: not called first."),
+        "rank": gettext_lazy(
+            "Rank 1 is called first. If the rank is taken, its holder moves down one. Empty: not in the call order."
+        ),
         "public_phone": gettext_lazy("A switchboard or a duty number. A private number goes below."),
         "on_call": gettext_lazy(
             "One on each line: 04/01/2027 18:00 - 11/01/2027 08:00, or every week: Friday 18:00 - Monday 08:00. "
@@ -56,7 +60,7 @@ class PersonForm(EntryForm):
     def clean_rank(self) -> int | None:
         rank: int | None = self.cleaned_data["rank"]
         if rank == 0:
-            raise forms.ValidationError(_("The order of alert begins at 1."))
+            raise forms.ValidationError(_("The call order starts at 1."))
         return rank
 
     def clean_on_call(self) -> str:
@@ -82,7 +86,7 @@ class PersonForm(EntryForm):
 
 
 class ReserveForm(EntryForm):
-    required_errors = {"name": gettext_lazy("Give the group a name.")}
+    required_errors = {"name": gettext_lazy("Enter the group name.")}
     rows = {"skills": 2}
 
     class Meta:
@@ -91,9 +95,9 @@ class ReserveForm(EntryForm):
 
 
 class RiskForm(EntryForm):
-    required_errors = {"label": gettext_lazy("Say what the risk is.")}
+    required_errors = {"label": gettext_lazy("Enter the risk.")}
     help_texts = {
-        "label": gettext_lazy("As people say it: “the stream overflows into rue du Thier”."),
+        "label": gettext_lazy("For example: “the stream overflows into rue du Thier”."),
         "code": gettext_lazy("In France the GASPAR code; leave it empty if you do not know it."),
         "territory": gettext_lazy("Leave it empty for the whole plan."),
     }
@@ -111,11 +115,11 @@ class RiskForm(EntryForm):
 
 
 class StakeForm(EntryForm):
-    required_errors = {"name": gettext_lazy("Give it a name."), "variety": gettext_lazy("Choose a kind.")}
+    required_errors = {"name": gettext_lazy("Enter a name."), "variety": gettext_lazy("Select a type.")}
     help_texts = {
         "name": gettext_lazy(
-            "For vulnerable people, write no name here: “three homes with a device, rue du Thier”."
-            " The person goes below."
+            "For vulnerable people, do not enter names here: “three homes with a device, rue du Thier”. Enter their "
+            "contact details below."
         ),
         "need": gettext_lazy("Power, water, transport, somebody at the door, and within how long."),
     }
@@ -129,19 +133,19 @@ class StakeForm(EntryForm):
         data: dict[str, Any] = super().clean() or self.cleaned_data
         variety = data.get("variety")
         if data.get("is_open") and variety in NEVER_OPEN_STAKES:
-            message = _("“%(kind)s” is never shown to the public: the law closes it. Take the tick away.")
+            message = _("“%(kind)s” is never public: the law forbids it. Untick the box.")
             self.add_error("is_open", message % {"kind": StakeType(variety).label})
         return data
 
 
 class MeansForm(EntryForm):
     required_errors = {
-        "name": gettext_lazy("Say what it is: “15 kVA generator on a trailer”."),
-        "variety": gettext_lazy("Choose a kind."),
+        "name": gettext_lazy("Enter a description of the resource: “15 kVA generator on a trailer”."),
+        "variety": gettext_lazy("Select a type."),
     }
     help_texts = {
         "quantity": gettext_lazy("Empty: not known."),
-        "ownership": gettext_lazy("What is pooled is read by the crisis staff of the neighbouring plans too."),
+        "ownership": gettext_lazy("Shared items are also visible to the crisis teams of neighbouring plans."),
     }
 
     class Meta:
@@ -156,21 +160,19 @@ class MeansForm(EntryForm):
     def clean_quantity(self) -> int | None:
         quantity: int | None = self.cleaned_data["quantity"]
         if quantity == 0:
-            raise forms.ValidationError(_("There is at least one of it, or there is no line."))
+            raise forms.ValidationError(_("The quantity must be at least 1."))
         return quantity
 
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
         if data.get("is_open") and data.get("ownership") == Ownership.PRIVATE:
-            self.add_error("is_open", _("Private means are never shown to the public: take the tick away."))
+            self.add_error("is_open", _("Private resources are never shown to the public: untick the box."))
         return data
 
 
 class RefugeForm(EntryForm):
-    required_errors = {"name": gettext_lazy("Give the place a name.")}
-    help_texts = {
-        "hours_without_power": gettext_lazy("With its own generator or stove; 0 if it goes dark with the street.")
-    }
+    required_errors = {"name": gettext_lazy("Enter the name of the place.")}
+    help_texts = {"hours_without_power": gettext_lazy("With its own generator or stove; 0 if it depends on the grid.")}
     rows = {"access": 2}
 
     class Meta:
@@ -186,8 +188,8 @@ class RefugeForm(EntryForm):
 
 class CardForm(EntryForm):
     required_errors = {
-        "title": gettext_lazy("Give the card a title."),
-        "role": gettext_lazy("Say whose card it is."),
+        "title": gettext_lazy("Enter the action card title."),
+        "role": gettext_lazy("Enter the role this card is for."),
     }
     help_texts = {"trigger": gettext_lazy("“As soon as the power cut is announced.”")}
     steps = forms.CharField(
@@ -196,7 +198,7 @@ class CardForm(EntryForm):
             "Scenarios can use these steps as tasks. Begin with a verb,"
             " and end with the deadline if there is one: “Open the hall (30 min)”."
         ),
-        error_messages={"required": gettext_lazy("Write at least one step.")},
+        error_messages={"required": gettext_lazy("Enter at least one step.")},
     )
 
     class Meta:
@@ -224,8 +226,8 @@ class MessageForm(EntryForm):
     """Form for a preset public message. Its five helper fields guide the writing, and only the text is saved."""
 
     required_errors = {
-        "title": gettext_lazy("Give the message a title."),
-        "channel": gettext_lazy("Say how it goes out."),
+        "title": gettext_lazy("Enter the message title."),
+        "channel": gettext_lazy("Select the distribution channel."),
     }
     language = forms.ChoiceField(choices=settings.LANGUAGES)
 
@@ -259,8 +261,8 @@ class MessageForm(EntryForm):
 
 
 class ReturnForm(EntryForm):
-    required_errors = {"title": gettext_lazy("Say what is done.")}
-    help_texts = {"delay": gettext_lazy("As people say it: “within two days”.")}
+    required_errors = {"title": gettext_lazy("Enter the action to take.")}
+    help_texts = {"delay": gettext_lazy("For example: “within two days”.")}
     rows = {"detail": 3}
 
     class Meta:

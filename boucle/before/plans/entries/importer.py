@@ -138,14 +138,14 @@ def parse_file(file: BinaryIO, content: str) -> tuple[list[files.Row], list[str]
     except files.UnreadableFileError as error:
         raise NotAllowedError(_(error.message) % error.values) from error
     if len(rows) > MAX_ROWS:
-        raise NotAllowedError(_("This list has more than %(most)s rows: cut it in two.") % {"most": MAX_ROWS})
+        raise NotAllowedError(_("This list has more than %(most)s rows: split it.") % {"most": MAX_ROWS})
     if not rows:
-        raise NotAllowedError(_("The list has a first line and nothing under it."))
+        raise NotAllowedError(_("The list contains only the header row."))
     return rows, table.columns, [_(note.message) % note.values for note in table.notes]
 
 
 def _format_missing_column(type_: EntryType, mapping: Mapping[str, str]) -> str:
-    message = _("Say which column holds “%(field)s”: name it so in the first line, or choose it.")
+    message = _("Specify the column containing “%(field)s”: give it that name in the first row, or select it.")
     return "" if type_.key[0] in mapping.values() else message % {"field": type_.labels[type_.key[0]]}
 
 

@@ -25,7 +25,7 @@ VERIFICATION_WINDOW = timedelta(days=31)  # calling a whole directory takes days
 MAX_HISTORY_ITEMS = 300
 EXTRA_LABELS = {
     "is_open": _("shown to the public"),
-    "contact": _("whom to reach"),
+    "contact": _("contact"),
     "lat": _("latitude"),
     "lon": _("longitude"),
 }

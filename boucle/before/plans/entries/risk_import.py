@@ -61,7 +61,7 @@ def parse_gaspar_file(file: BinaryIO) -> list[RiskRow]:
     except files.UnreadableFileError as error:
         raise NotAllowedError(_(error.message) % error.values) from error
     raise NotAllowedError(
-        _("This is no GASPAR file: it needs the columns cod_commune and num_risque. Download it from Géorisques.")
+        _("This is not a GASPAR file: it needs the columns cod_commune and num_risque. Download it from Géorisques.")
     )
 
 
@@ -120,7 +120,7 @@ def import_risks(*, section: Section, user: User | None, file: BinaryIO, is_tria
         )
         raise NotAllowedError(message)
     if section.plan.territory.country != "FR":
-        raise NotAllowedError(_("Boucle knows no national list of risks for this country: write them one by one."))
+        raise NotAllowedError(_("No national list of risks is available for this country: enter them one by one."))
     rows = parse_gaspar_file(file)
     reader = RiskImporter(section, rows)
     report = ImportReport(is_trial)
@@ -171,11 +171,11 @@ class RiskImporter:
         if row.problem == "commune":
             return _("No commune is named.")
         if row.commune not in self.known:
-            return _("“%(code)s” is no commune that Boucle knows.") % {"code": row.commune[:20]}
+            return _("Unknown commune “%(code)s”.") % {"code": row.commune[:20]}
         if row.commune not in self.here:
             return _("This commune lies outside the territories of the plan.")
         if row.problem == "code":
-            return _("“%(code)s” is no code of the list of risks.") % {"code": row.code[:20]}
+            return _("“%(code)s” is not a code in the list of risks.") % {"code": row.code[:20]}
         return ""
 
     def build_draft(self, row: RiskRow) -> actions.EntryDraft:

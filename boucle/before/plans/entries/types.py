@@ -47,18 +47,18 @@ TYPES: tuple[EntryType, ...] = (
         f"{FORMS_MODULE}.RiskForm",
         {
             "hazard": _("Hazard"),
-            "label": _("What it is, in the words of the place"),
+            "label": _("Local description"),
             "code": _("Code of the national list"),
             "territory": _("Commune"),
-            "consequence": _("What it does here"),
-            "source": _("Where this comes from"),
+            "consequence": _("Local effects"),
+            "source": _("Origin"),
         },
         ("territory", "hazard", "consequence"),
         ("territory", "label"),
         _("Add a risk"),
         _(
-            "Here stand the risks of each commune and what they do there: which street floods, how long, how often."
-            " In France the national list can be imported in one go."
+            "List each commune’s risks and their effects: flooded streets, duration, frequency. In France, you can "
+            "import the national list."
         ),
     ),
     EntryType(
@@ -70,15 +70,15 @@ TYPES: tuple[EntryType, ...] = (
             "name": pgettext_lazy("entry", "Name"),
             "address": _("Address"),
             "people": _("People"),
-            "need": _("What it needs first"),
-            "source": _("Where this comes from"),
+            "need": _("Priority needs"),
+            "source": _("Origin"),
         },
         ("variety", "address", "people", "need"),
         ("name", "address"),
-        _("Add a stake"),
+        _("Add an asset at risk"),
         _(
-            "Here stands whoever and whatever must be looked after first: care homes, schools, people on a device at"
-            " home, milking, the pumping station. Each line says what it needs first."
+            "List priority assets at risk and their first needs: care homes, schools, people on a device at home, "
+            "dairy farms, the pumping station."
         ),
         has_contact=True,
         totals=("people",),
@@ -91,7 +91,7 @@ TYPES: tuple[EntryType, ...] = (
             "function": _("Function"),
             "organisation": _("Organisation"),
             "discipline": _("Role or discipline"),
-            "rank": _("Place in the order of alert"),
+            "rank": _("Rank in the call order"),
             "stands_in_for": _("Stands in for"),
             "public_phone": _("Telephone of the service"),
             "on_call": _("On-call periods"),
@@ -99,10 +99,7 @@ TYPES: tuple[EntryType, ...] = (
         ("organisation", "discipline", "public_phone"),
         ("function", "organisation", "contact_name"),
         _("Add a line"),
-        _(
-            "Here stands who is called, in which order, and who stands in for whom. Numbers that were not dialled for"
-            " six months are numbers that do not answer: check them twice a year."
-        ),
+        _("List who to call, the call order and deputies. Check the numbers twice a year."),
         is_public_by_default=False,
         is_never_public=True,
         has_contact=True,
@@ -113,21 +110,21 @@ TYPES: tuple[EntryType, ...] = (
         Means,
         f"{FORMS_MODULE}.MeansForm",
         {
-            "name": _("What it is"),
+            "name": _("Type"),
             "variety": pgettext_lazy("entry", "Kind"),
             "quantity": _("How many"),
-            "ownership": _("Whose it is"),
-            "holder": _("Who holds it"),
-            "place": pgettext_lazy("entry", "Where it stands"),
-            "minutes": _("Minutes until it is there"),
-            "source": _("Where this comes from"),
+            "ownership": _("Owner"),
+            "holder": _("Owner or supplier"),
+            "place": pgettext_lazy("entry", "Storage location"),
+            "minutes": _("Time to arrive (minutes)"),
+            "source": _("Origin"),
         },
         ("variety", "quantity", "holder", "place", "minutes"),
         ("name", "holder", "place"),
-        _("Add means"),
+        _("Add a resource"),
         _(
-            "Here stands what can be used, and how fast it is there: your own generators and barriers, what a farm or a"
-            " shop lends by agreement, what neighbours share."
+            "List available resources and how quickly they can be deployed: generators and barriers, equipment lent "
+            "by agreement, pooled resources."
         ),
         is_public_by_default=False,
         has_contact=True,
@@ -143,16 +140,13 @@ TYPES: tuple[EntryType, ...] = (
             "address": _("Address"),
             "seats": _("Seats"),
             "beds": _("Beds"),
-            "hours_without_power": _("Hours heated and lit without the grid"),
-            "access": _("Getting in: steps, doors, parking"),
+            "hours_without_power": _("Off-grid heating and lighting (hours)"),
+            "access": _("Accessibility: steps, doors, parking"),
         },
         ("address", "seats", "beds", "hours_without_power", "access"),
         ("name", "address"),
-        _("Add a refuge"),
-        _(
-            "Here stand the places that open when homes are no longer safe or warm: how many can sit and sleep there,"
-            " for how long without power, and who has the keys."
-        ),
+        _("Add a shelter"),
+        _("List the shelters to open when homes are no longer safe or heated: seats, beds, backup power, keyholder."),
         has_contact=True,
         totals=("seats", "beds"),
     ),
@@ -164,15 +158,15 @@ TYPES: tuple[EntryType, ...] = (
             "title": _("Title"),
             "role": _("Role"),
             "discipline": _("Discipline"),
-            "trigger": _("When it starts"),
+            "trigger": _("Trigger condition"),
             "steps": _("Steps, one per line"),
         },
         ("role", "discipline", "trigger"),
         ("title", "role"),
         _("Add an action card"),
         _(
-            "Here stand the action cards: what one role does, in order, on one page. Whoever reads it at three in the"
-            " morning for the first time must be able to do it."
+            "An action card lists one role’s actions in order, on one page. It must be usable on first reading, at "
+            "three in the morning."
         ),
         is_public_by_default=False,
         body="plans/entries/cards.html",
@@ -183,7 +177,7 @@ TYPES: tuple[EntryType, ...] = (
         f"{FORMS_MODULE}.MessageForm",
         {
             "title": _("Title"),
-            "channel": _("How it goes out"),
+            "channel": _("Distribution channel"),
             "hazard": _("Hazard"),
             "language": _("Language"),
             "text": _("The message"),
@@ -192,8 +186,8 @@ TYPES: tuple[EntryType, ...] = (
         ("title", "channel", "language"),
         _("Add a message"),
         _(
-            "Here stand the messages, written while there is time: the danger, who speaks, where, what to do, where to"
-            " read more. Boucle sends none of them: you paste them where alerts are sent."
+            "Prepare your alert messages here: danger, sender, area, instructions, information source. They are not "
+            "sent from here: paste them into your alert tool."
         ),
         is_public_by_default=False,
         body="plans/entries/messages.html",
@@ -205,16 +199,16 @@ TYPES: tuple[EntryType, ...] = (
         {
             "name": _("Name of the group"),
             "people": _("People"),
-            "skills": _("What they can do"),
-            "meeting_point": _("Where they meet"),
-            "minutes": _("Minutes until they are there"),
+            "skills": _("Skills"),
+            "meeting_point": _("Meeting point"),
+            "minutes": _("Time to arrive (minutes)"),
         },
         ("people", "skills", "meeting_point", "minutes"),
         ("name",),
         _("Add a group"),
         _(
-            "Here stands who comes to help: the communal reserve, associations, neighbours who offer themselves. A"
-            " meeting point and a task are worth more than a long list of names."
+            "List reinforcements: communal reserve, associations, volunteers. A meeting point and a task are worth "
+            "more than a long list of names."
         ),
         is_public_by_default=False,
         has_contact=True,
@@ -226,16 +220,16 @@ TYPES: tuple[EntryType, ...] = (
         f"{FORMS_MODULE}.ReturnForm",
         {
             "title": _("Title"),
-            "service": _("Which service"),
-            "delay": _("By when"),
-            "detail": _("How"),
+            "service": _("Service"),
+            "delay": _("Deadline"),
+            "detail": _("Instruction"),
         },
         ("service", "delay", "detail"),
         ("title",),
         _("Add a step"),
         _(
-            "Here stands what brings life back to normal, and by when: water tested, waste taken away, homes visited,"
-            " insurance files, what was lent given back."
+            "List the recovery steps and their deadlines: water testing, waste removal, home visits, insurance "
+            "claims, return of equipment."
         ),
     ),
 )

@@ -146,7 +146,7 @@ class TeamForm(StepForm):
                 if without_email:
                     choices = [("", _("Somebody else")), *without_email]
                     fields[f"{key}_same"] = forms.ChoiceField(
-                        label=_("Whose address it is"), choices=choices, required=False
+                        label=_("Owner of this address"), choices=choices, required=False
                     )
                 fields[f"{key}_name"] = _build_line(_("First name and surname"), 80)
             fields[f"{key}_phone"] = PhoneField(label=_("Mobile phone"), initial=person["phone"], required=False)
@@ -248,7 +248,7 @@ class EquipmentForm(StepForm):
                 "name": _build_line(_("Equipment or service")),
                 "holder": _build_line(_("Company or organisation"), 120),
                 "variety": _build_select(_("Category"), MeansType.choices, MeansType.MACHINE),
-                "ownership": _build_select(_("Whose it is"), Ownership.choices, ownership),
+                "ownership": _build_select(_("Owner"), Ownership.choices, ownership),
             }
             self.add_row(f"means{number}", legends[ownership] % {"number": number}, columns, is_open=number <= 2)
 

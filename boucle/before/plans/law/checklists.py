@@ -47,7 +47,7 @@ def get_checklist_error(code: str, since: date) -> str:
     regime = load_regimes().get(code)
     if regime is None:
         codes = ", ".join(each.upper() for each in load_regimes())
-        message = _("No legal list is called “%(code)s” here. Those known: %(known)s.")
+        message = _("Unknown legal list “%(code)s”. Available lists: %(known)s.")
         return message % {"code": code[:MAX_ECHO_LENGTH], "known": codes}
     if regime.version(since) is None:
         message = _("The list %(code)s has no version of %(day)s. Its versions: %(known)s.")

@@ -28,7 +28,7 @@ COVERAGE_CHOICES = (
 class ChecklistForm(forms.Form):
     chosen = forms.CharField(
         label=gettext_lazy("List and version"),
-        help_text=gettext_lazy("Each version is named by the day from which it holds."),
+        help_text=gettext_lazy("Each version is named by its effective date."),
         error_messages={"required": gettext_lazy("Choose a list.")},
         widget=forms.Select,
     )
@@ -65,10 +65,8 @@ class MilestoneForm(forms.Form):
     type = forms.ChoiceField(label=gettext_lazy("What happened"), choices=[("", ""), *MilestoneType.choices])
     on = DateField(label=gettext_lazy("When"))
     note = forms.CharField(
-        label=gettext_lazy("A word about it"),
-        help_text=gettext_lazy(
-            "Where the order is filed, which exercise it was. Everybody who reads the plan sees it."
-        ),
+        label=gettext_lazy("Comment"),
+        help_text=gettext_lazy("Order reference, exercise name… Visible to everyone who reads the plan."),
         max_length=300,
         required=False,
     )
@@ -77,8 +75,10 @@ class MilestoneForm(forms.Form):
         super().__init__(*args, **options)
         widget = self.fields["type"].widget
         widget.choices = [each for each in widget.choices if country == "BE" or each[0] not in BELGIAN_MILESTONES]
-        self.fields["type"].error_messages["required"] = _("Say what happened.")
-        self.fields["on"].error_messages.update(required=_("Write the day."), invalid=_("Write a day as 2027-01-21."))
+        self.fields["type"].error_messages["required"] = _("Describe what happened.")
+        self.fields["on"].error_messages.update(
+            required=_("Enter the date."), invalid=_("Enter a date in the format 2027-01-21.")
+        )
 
 
 class PointsForm(forms.Form):

@@ -108,7 +108,7 @@ def choose_checklists(request: HttpRequest, slug: str) -> HttpResponseBase:
         if form_actions.run_form_action(
             form, lambda: adoption.adopt_checklist(plan=plan, user=user, code=code, version=since)
         ):
-            messages.success(request, _("The plan answers to the list %(code)s.") % {"code": code.upper()})
+            messages.success(request, _("The plan follows the list %(code)s.") % {"code": code.upper()})
             return redirect("plans:law", plan.slug)
     context = {"form": form, "lists": coverage.list_coverage(plan)}
     return _render_law_page(request, plan, "lists", context, status=form_actions.get_form_status(form))
@@ -121,14 +121,12 @@ def compare_checklist_version(request: HttpRequest, slug: str, code: str, since:
     plan, user = _get_managed_plan(request, slug)
     chosen = next((regime for regime in plan.regimes.all() if regime.code == code), None)
     day = checklists.parse_iso_date(since)
-    problem = (
-        checklists.get_checklist_error(code, day) if day else _("This is not a day: %(day)s.") % {"day": since[:30]}
-    )
+    problem = checklists.get_checklist_error(code, day) if day else _("Invalid date: %(day)s.") % {"day": since[:30]}
     if problem or chosen is None or day is None:
-        messages.error(request, problem or _("This plan does not answer to this list: choose it first."))
+        messages.error(request, problem or _("This plan does not follow this list: select it first."))
         return redirect("plans:law_lists", plan.slug)
     if request.method == "POST":
-        message = _("The plan answers to the list %(code)s of %(day)s.") % {
+        message = _("The plan follows the list %(code)s of %(day)s.") % {
             "code": code.upper(),
             "day": checklists.format_date(day),
         }
@@ -148,7 +146,7 @@ def compare_checklist_version(request: HttpRequest, slug: str, code: str, since:
 def drop_checklist(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
     """Remove a checklist from a plan. Sections keep their points, in case it is adopted again."""
     plan, user = _get_managed_plan(request, slug)
-    message = _("The plan no longer answers to this list. What its sections answered is kept.")
+    message = _("The plan no longer follows this list. The points its sections cover are kept.")
     form_actions.run_with_message(request, message, lambda: adoption.drop_checklist(plan=plan, user=user, code=code))
     return redirect("plans:law_lists", plan.slug)
 
@@ -160,7 +158,7 @@ def edit_milestones(request: HttpRequest, slug: str) -> HttpResponseBase:
     plan, user = _get_managed_plan(request, slug)
     form = MilestoneForm(form_actions.get_post_data(request), country=plan.territory.country)
     if form_actions.run_form_action(form, lambda: actions.add_milestone(plan=plan, user=user, **form.cleaned_data)):
-        messages.success(request, _("The date is written: the clocks count from it."))
+        messages.success(request, _("Date saved and deadlines recalculated."))
         return redirect("plans:law_dates", plan.slug)
     context = {
         "form": form,
@@ -175,7 +173,7 @@ def edit_milestones(request: HttpRequest, slug: str) -> HttpResponseBase:
 def delete_milestone(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Delete a milestone recorded by mistake."""
     plan, user = _get_managed_plan(request, slug)
-    message = _("The date is taken back.")
+    message = _("Date removed.")
     form_actions.run_with_message(
         request, message, lambda: adoption.remove_milestone(plan=plan, user=user, number=number)
     )
@@ -189,7 +187,7 @@ def edit_section_points(request: HttpRequest, reference: str) -> HttpResponseBas
     section, user = _get_editable_section(request, reference)
     form = PointsForm(form_actions.get_post_data(request), section=section)
     if form_actions.run_form_action(form, lambda: _save_points(section, user, form)):
-        messages.success(request, _("It is saved: the list counts this section."))
+        messages.success(request, _("Saved: the list counts this section."))
         return redirect("plans:law", section.plan.slug)
     context = {"section": section, "form": form}
     return _render_law_page(request, section.plan, "points", context, status=form_actions.get_form_status(form))

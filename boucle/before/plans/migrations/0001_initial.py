@@ -59,7 +59,7 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('name', models.CharField(max_length=120)),
                 ('introduction', models.TextField(blank=True, max_length=4000)),
-                ('hazard', models.CharField(blank=True, choices=[('shedding', 'load shedding, power cut'), ('flood', 'flood'), ('storm', 'storm'), ('snow', 'snow and ice'), ('heat', 'heat wave'), ('drought', 'drought, lack of water'), ('fire', 'forest fire'), ('ground', 'ground movement'), ('quake', 'earthquake'), ('avalanche', 'avalanche'), ('industry', 'industrial accident'), ('transport', 'transport of dangerous goods'), ('nuclear', 'nuclear accident'), ('dam', 'dam failure'), ('health', 'health crisis'), ('cyber', 'cyberattack'), ('other', 'other')], max_length=10)),
+                ('hazard', models.CharField(blank=True, choices=[('shedding', 'load shedding, power cut'), ('flood', 'flood'), ('storm', 'storm'), ('snow', 'snow and ice'), ('heat', 'heat wave'), ('drought', "drought, water shortage"), ('fire', 'forest fire'), ('ground', 'ground movement'), ('quake', 'earthquake'), ('avalanche', 'avalanche'), ('industry', 'industrial accident'), ('transport', 'transport of dangerous goods'), ('nuclear', 'nuclear accident'), ('dam', 'dam failure'), ('health', 'health crisis'), ('cyber', 'cyberattack'), ('other', 'other')], max_length=10)),
                 ('version', models.PositiveIntegerField(default=1)),
                 ('form_key', models.UUIDField(blank=True, null=True, unique=True)),
                 ('measures', models.ManyToManyField(blank=True, related_name='scenarios', to='plans.measure')),
@@ -111,9 +111,9 @@ class Migration(migrations.Migration):
                 ('contribution', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, primary_key=True, related_name='section', serialize=False, to='lifecycle.contribution')),
                 ('position', models.PositiveSmallIntegerField(default=1)),
                 ('phase', models.CharField(blank=True, choices=[('before', 'before'), ('during', 'during'), ('after', 'after')], max_length=6)),
-                ('hazard', models.CharField(blank=True, choices=[('shedding', 'load shedding, power cut'), ('flood', 'flood'), ('storm', 'storm'), ('snow', 'snow and ice'), ('heat', 'heat wave'), ('drought', 'drought, lack of water'), ('fire', 'forest fire'), ('ground', 'ground movement'), ('quake', 'earthquake'), ('avalanche', 'avalanche'), ('industry', 'industrial accident'), ('transport', 'transport of dangerous goods'), ('nuclear', 'nuclear accident'), ('dam', 'dam failure'), ('health', 'health crisis'), ('cyber', 'cyberattack'), ('other', 'other')], max_length=10)),
+                ('hazard', models.CharField(blank=True, choices=[('shedding', 'load shedding, power cut'), ('flood', 'flood'), ('storm', 'storm'), ('snow', 'snow and ice'), ('heat', 'heat wave'), ('drought', "drought, water shortage"), ('fire', 'forest fire'), ('ground', 'ground movement'), ('quake', 'earthquake'), ('avalanche', 'avalanche'), ('industry', 'industrial accident'), ('transport', 'transport of dangerous goods'), ('nuclear', 'nuclear accident'), ('dam', 'dam failure'), ('health', 'health crisis'), ('cyber', 'cyberattack'), ('other', 'other')], max_length=10)),
                 ('discipline', models.CharField(blank=True, choices=[('d1', 'D1 rescue'), ('d2', 'D2 medical and psychosocial help'), ('d3', 'D3 police'), ('d4', 'D4 logistics'), ('d5', 'D5 information'), ('command', 'command and coordination')], max_length=7)),
-                ('content', models.CharField(choices=[('text', 'text only'), ('risks', 'risks'), ('stakes', 'stakes: sensitive sites, populations'), ('directory', 'directory, with the order of alert'), ('means', 'means'), ('refuges', 'refuges'), ('cards', 'action cards'), ('messages', 'messages ready to paste'), ('reserve', 'reserve and volunteers'), ('return', 'return to normal')], default='text', max_length=9)),
+                ('content', models.CharField(choices=[('text', 'text only'), ('risks', 'risks'), ('stakes', "assets at risk: sensitive sites, populations"), ('directory', "directory, with the call order"), ('means', "resources"), ('refuges', "shelters"), ('cards', 'action cards'), ('messages', "message templates"), ('reserve', 'reserve and volunteers'), ('return', 'return to normal')], default='text', max_length=9)),
                 ('holder', models.CharField(blank=True, max_length=120)),
                 ('review_months', models.PositiveSmallIntegerField(default=12)),
                 ('evidence', models.CharField(blank=True, max_length=500)),
@@ -124,7 +124,7 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['position', 'contribution'],
                 'indexes': [models.Index(fields=['plan', 'parent', 'position'], name='section_tree')],
-                'constraints': [models.CheckConstraint(condition=models.Q(('parent__isnull', True), models.Q(('parent', models.F('contribution')), _negated=True), _connector='OR'), name='section_not_below_itself', violation_error_message='A section cannot stand below itself.'), models.CheckConstraint(condition=models.Q(('content__in', ['text', 'risks', 'stakes', 'directory', 'means', 'refuges', 'cards', 'messages', 'reserve', 'return']), ('phase__in', ['', 'before', 'during', 'after']), ('hazard__in', ['', 'shedding', 'flood', 'storm', 'snow', 'heat', 'drought', 'fire', 'ground', 'quake', 'avalanche', 'industry', 'transport', 'nuclear', 'dam', 'health', 'cyber', 'other']), ('discipline__in', ['', 'd1', 'd2', 'd3', 'd4', 'd5', 'command'])), name='section_words_known', violation_error_message='A section uses the phases, hazards, roles and contents of the list.'), models.CheckConstraint(condition=models.Q(('review_months__gte', 1), ('review_months__lte', 60)), name='section_reviewed', violation_error_message='A section is looked at again after one month at least, five years at most.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('parent__isnull', True), models.Q(('parent', models.F('contribution')), _negated=True), _connector='OR'), name='section_not_below_itself', violation_error_message="A section cannot be placed under itself."), models.CheckConstraint(condition=models.Q(('content__in', ['text', 'risks', 'stakes', 'directory', 'means', 'refuges', 'cards', 'messages', 'reserve', 'return']), ('phase__in', ['', 'before', 'during', 'after']), ('hazard__in', ['', 'shedding', 'flood', 'storm', 'snow', 'heat', 'drought', 'fire', 'ground', 'quake', 'avalanche', 'industry', 'transport', 'nuclear', 'dam', 'health', 'cyber', 'other']), ('discipline__in', ['', 'd1', 'd2', 'd3', 'd4', 'd5', 'command'])), name='section_words_known', violation_error_message='A section uses the phases, hazards, roles and contents of the list.'), models.CheckConstraint(condition=models.Q(('review_months__gte', 1), ('review_months__lte', 60)), name='section_reviewed', violation_error_message="The review interval must be between one month and five years.")],
             },
         ),
         migrations.CreateModel(
@@ -137,7 +137,7 @@ class Migration(migrations.Migration):
                 ('checked_on', models.DateField(blank=True, null=True)),
                 ('version', models.PositiveIntegerField(default=1)),
                 ('form_key', models.UUIDField(blank=True, editable=False, null=True, unique=True)),
-                ('hazard', models.CharField(choices=[('shedding', 'load shedding, power cut'), ('flood', 'flood'), ('storm', 'storm'), ('snow', 'snow and ice'), ('heat', 'heat wave'), ('drought', 'drought, lack of water'), ('fire', 'forest fire'), ('ground', 'ground movement'), ('quake', 'earthquake'), ('avalanche', 'avalanche'), ('industry', 'industrial accident'), ('transport', 'transport of dangerous goods'), ('nuclear', 'nuclear accident'), ('dam', 'dam failure'), ('health', 'health crisis'), ('cyber', 'cyberattack'), ('other', 'other')], default='other', max_length=10)),
+                ('hazard', models.CharField(choices=[('shedding', 'load shedding, power cut'), ('flood', 'flood'), ('storm', 'storm'), ('snow', 'snow and ice'), ('heat', 'heat wave'), ('drought', "drought, water shortage"), ('fire', 'forest fire'), ('ground', 'ground movement'), ('quake', 'earthquake'), ('avalanche', 'avalanche'), ('industry', 'industrial accident'), ('transport', 'transport of dangerous goods'), ('nuclear', 'nuclear accident'), ('dam', 'dam failure'), ('health', 'health crisis'), ('cyber', 'cyberattack'), ('other', 'other')], default='other', max_length=10)),
                 ('code', models.CharField(blank=True, max_length=20)),
                 ('label', models.CharField(max_length=160)),
                 ('consequence', models.CharField(blank=True, max_length=500)),
@@ -147,7 +147,7 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['position', 'id'],
                 'abstract': False,
-                'constraints': [models.UniqueConstraint(condition=models.Q(('code', ''), _negated=True), fields=('section', 'territory', 'code'), name='risk_once', violation_error_message='This risk of this commune is already there.'), models.CheckConstraint(condition=models.Q(('hazard__in', ['shedding', 'flood', 'storm', 'snow', 'heat', 'drought', 'fire', 'ground', 'quake', 'avalanche', 'industry', 'transport', 'nuclear', 'dam', 'health', 'cyber', 'other'])), name='risk_hazard_known', violation_error_message='Choose a hazard of the list.')],
+                'constraints': [models.UniqueConstraint(condition=models.Q(('code', ''), _negated=True), fields=('section', 'territory', 'code'), name='risk_once', violation_error_message="This risk is already recorded for this commune."), models.CheckConstraint(condition=models.Q(('hazard__in', ['shedding', 'flood', 'storm', 'snow', 'heat', 'drought', 'fire', 'ground', 'quake', 'avalanche', 'industry', 'transport', 'nuclear', 'dam', 'health', 'cyber', 'other'])), name='risk_hazard_known', violation_error_message="Select a hazard from the list.")],
             },
         ),
         migrations.CreateModel(
@@ -265,11 +265,11 @@ class Migration(migrations.Migration):
             fields=[
                 ('contribution', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, primary_key=True, related_name='note', serialize=False, to='lifecycle.contribution')),
                 ('revision', models.PositiveIntegerField(default=1)),
-                ('variety', models.CharField(choices=[('remark', 'remark'), ('change', 'change of the text')], default='remark', max_length=6)),
+                ('variety', models.CharField(choices=[('remark', 'remark'), ('change', "text change")], default='remark', max_length=6)),
                 ('passage', models.CharField(blank=True, max_length=300)),
                 ('proposed', models.TextField(blank=True, max_length=8000)),
                 ('speaker', models.CharField(choices=[('resident', 'resident'), ('field', 'field staff'), ('service', 'service or association'), ('business', 'business, farm, shop'), ('other', 'other')], default='resident', max_length=8)),
-                ('fate', models.CharField(choices=[('waiting', 'not answered yet'), ('answered', 'answered'), ('taken', 'taken up'), ('declined', 'not taken up')], default='waiting', max_length=8)),
+                ('fate', models.CharField(choices=[('waiting', 'not answered yet'), ('answered', 'answered'), ('taken', "incorporated"), ('declined', 'not taken up')], default='waiting', max_length=8)),
                 ('answer', models.CharField(blank=True, max_length=1000)),
                 ('answered_at', models.DateTimeField(blank=True, null=True)),
                 ('answered_by', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to=settings.AUTH_USER_MODEL)),
@@ -278,7 +278,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['-contribution'],
-                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('answered_at__isnull', True), ('fate__in', ('waiting',))), models.Q(models.Q(('fate__in', ('waiting',)), _negated=True), ('answered_at__isnull', False)), _connector='OR'), name='note_answered_dated', violation_error_message='An answer has a date.'), models.CheckConstraint(condition=models.Q(('fate__in', ['waiting', 'taken']), models.Q(('answer', ''), _negated=True), _connector='OR'), name='note_answer_said', violation_error_message='Say why, to whoever wrote it.'), models.CheckConstraint(condition=models.Q(models.Q(('variety', 'change'), _negated=True), models.Q(('proposed', ''), _negated=True), _connector='OR'), name='note_change_written', violation_error_message='A change comes with its text.'), models.CheckConstraint(condition=models.Q(('fate__in', ['waiting', 'answered', 'taken', 'declined']), ('speaker__in', ['resident', 'field', 'service', 'business', 'other']), ('variety__in', ['remark', 'change'])), name='note_words_known', violation_error_message='A note is a remark or a change.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('answered_at__isnull', True), ('fate__in', ('waiting',))), models.Q(models.Q(('fate__in', ('waiting',)), _negated=True), ('answered_at__isnull', False)), _connector='OR'), name='note_answered_dated', violation_error_message='An answer has a date.'), models.CheckConstraint(condition=models.Q(('fate__in', ['waiting', 'taken']), models.Q(('answer', ''), _negated=True), _connector='OR'), name='note_answer_said', violation_error_message="Give the author a reason."), models.CheckConstraint(condition=models.Q(models.Q(('variety', 'change'), _negated=True), models.Q(('proposed', ''), _negated=True), _connector='OR'), name='note_change_written', violation_error_message="A proposed change must include a text."), models.CheckConstraint(condition=models.Q(('fate__in', ['waiting', 'answered', 'taken', 'declined']), ('speaker__in', ['resident', 'field', 'service', 'business', 'other']), ('variety__in', ['remark', 'change'])), name='note_words_known', violation_error_message='A note is a remark or a change.')],
             },
         ),
         migrations.CreateModel(
@@ -293,7 +293,7 @@ class Migration(migrations.Migration):
                 ('form_key', models.UUIDField(blank=True, editable=False, null=True, unique=True)),
                 ('title', models.CharField(max_length=160)),
                 ('channel', models.CharField(choices=[('sms', 'text message'), ('voice', 'loudspeaker'), ('siren', 'siren'), ('poster', 'poster, leaflet'), ('web', 'website'), ('social', 'social media'), ('door', 'door to door'), ('press', 'press, radio')], max_length=6)),
-                ('hazard', models.CharField(blank=True, choices=[('shedding', 'load shedding, power cut'), ('flood', 'flood'), ('storm', 'storm'), ('snow', 'snow and ice'), ('heat', 'heat wave'), ('drought', 'drought, lack of water'), ('fire', 'forest fire'), ('ground', 'ground movement'), ('quake', 'earthquake'), ('avalanche', 'avalanche'), ('industry', 'industrial accident'), ('transport', 'transport of dangerous goods'), ('nuclear', 'nuclear accident'), ('dam', 'dam failure'), ('health', 'health crisis'), ('cyber', 'cyberattack'), ('other', 'other')], max_length=10)),
+                ('hazard', models.CharField(blank=True, choices=[('shedding', 'load shedding, power cut'), ('flood', 'flood'), ('storm', 'storm'), ('snow', 'snow and ice'), ('heat', 'heat wave'), ('drought', "drought, water shortage"), ('fire', 'forest fire'), ('ground', 'ground movement'), ('quake', 'earthquake'), ('avalanche', 'avalanche'), ('industry', 'industrial accident'), ('transport', 'transport of dangerous goods'), ('nuclear', 'nuclear accident'), ('dam', 'dam failure'), ('health', 'health crisis'), ('cyber', 'cyberattack'), ('other', 'other')], max_length=10)),
                 ('language', models.CharField(default='fr', max_length=5)),
                 ('text', models.TextField(max_length=2000)),
                 ('section', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='%(class)ss', to='plans.section')),
@@ -301,7 +301,7 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['position', 'id'],
                 'abstract': False,
-                'constraints': [models.CheckConstraint(condition=models.Q(('channel__in', ['sms', 'voice', 'siren', 'poster', 'web', 'social', 'door', 'press']), models.Q(('text', ''), _negated=True)), name='message_said_how', violation_error_message='A message has its words, and the way by which it goes.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('channel__in', ['sms', 'voice', 'siren', 'poster', 'web', 'social', 'door', 'press']), models.Q(('text', ''), _negated=True)), name='message_said_how', violation_error_message="A message must have a text and a distribution channel.")],
             },
         ),
         migrations.AddField(
@@ -322,7 +322,7 @@ class Migration(migrations.Migration):
                 ('variety', models.CharField(choices=[('transport', 'transport'), ('lodging', 'lodging'), ('supply', 'food and supply'), ('energy', 'electricity, heat'), ('water', 'water'), ('machine', 'machines and tools'), ('sign', 'signs and barriers'), ('radio', 'communication'), ('care', 'first aid'), ('people', 'people')], max_length=9)),
                 ('name', models.CharField(max_length=160)),
                 ('quantity', models.PositiveIntegerField(default=1)),
-                ('ownership', models.CharField(choices=[('own', 'own'), ('private', 'private, by agreement'), ('pooled', 'pooled with neighbours')], default='own', max_length=7)),
+                ('ownership', models.CharField(choices=[('own', "municipal resources"), ('private', 'private, by agreement'), ('pooled', 'pooled with neighbours')], default='own', max_length=7)),
                 ('holder', models.CharField(blank=True, max_length=120)),
                 ('place', models.CharField(blank=True, max_length=200)),
                 ('lat', models.FloatField(blank=True, null=True)),
@@ -334,14 +334,14 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['position', 'id'],
                 'abstract': False,
-                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('ownership', 'private'), _negated=True), ('is_open', False), _connector='OR'), name='means_private_closed', violation_error_message='Private means are never shown to the public.'), models.CheckConstraint(condition=models.Q(('ownership__in', ['own', 'private', 'pooled']), ('variety__in', ['transport', 'lodging', 'supply', 'energy', 'water', 'machine', 'sign', 'radio', 'care', 'people'])), name='means_words_known', violation_error_message='Choose a kind of means, and whose they are, in the lists.'), models.CheckConstraint(condition=models.Q(('quantity__gte', 1)), name='means_at_least_one', violation_error_message='There is at least one of it, or there is no line.'), models.CheckConstraint(condition=models.Q(models.Q(('lat__isnull', True), ('lon__isnull', True)), models.Q(('lat__isnull', False), ('lat__range', (-90, 90)), ('lon__isnull', False), ('lon__range', (-180, 180))), _connector='OR'), name='means_point_whole', violation_error_message='A point needs a latitude and a longitude, in degrees.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('ownership', 'private'), _negated=True), ('is_open', False), _connector='OR'), name='means_private_closed', violation_error_message="Private resources are never shown to the public."), models.CheckConstraint(condition=models.Q(('ownership__in', ['own', 'private', 'pooled']), ('variety__in', ['transport', 'lodging', 'supply', 'energy', 'water', 'machine', 'sign', 'radio', 'care', 'people'])), name='means_words_known', violation_error_message="Select a resource type and its owner from the lists."), models.CheckConstraint(condition=models.Q(('quantity__gte', 1)), name='means_at_least_one', violation_error_message="The quantity must be at least 1."), models.CheckConstraint(condition=models.Q(models.Q(('lat__isnull', True), ('lon__isnull', True)), models.Q(('lat__isnull', False), ('lat__range', (-90, 90)), ('lon__isnull', False), ('lon__range', (-180, 180))), _connector='OR'), name='means_point_whole', violation_error_message='A point needs a latitude and a longitude, in degrees.')],
             },
         ),
         migrations.CreateModel(
             name='EntryChange',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('content', models.CharField(choices=[('text', 'text only'), ('risks', 'risks'), ('stakes', 'stakes: sensitive sites, populations'), ('directory', 'directory, with the order of alert'), ('means', 'means'), ('refuges', 'refuges'), ('cards', 'action cards'), ('messages', 'messages ready to paste'), ('reserve', 'reserve and volunteers'), ('return', 'return to normal')], max_length=9)),
+                ('content', models.CharField(choices=[('text', 'text only'), ('risks', 'risks'), ('stakes', "assets at risk: sensitive sites, populations"), ('directory', "directory, with the call order"), ('means', "resources"), ('refuges', "shelters"), ('cards', 'action cards'), ('messages', "message templates"), ('reserve', 'reserve and volunteers'), ('return', 'return to normal')], max_length=9)),
                 ('entry', models.BigIntegerField()),
                 ('name', models.CharField(blank=True, max_length=160)),
                 ('verb', models.CharField(choices=[('added', 'added'), ('changed', 'changed'), ('checked', 'checked'), ('moved', 'moved'), ('removed', 'removed')], max_length=8)),
@@ -403,7 +403,7 @@ class Migration(migrations.Migration):
                 ('checked_on', models.DateField(blank=True, null=True)),
                 ('version', models.PositiveIntegerField(default=1)),
                 ('form_key', models.UUIDField(blank=True, editable=False, null=True, unique=True)),
-                ('variety', models.CharField(choices=[('hospital', 'hospital, clinic'), ('care', 'care home'), ('school', 'school, nursery'), ('crowd', 'place that receives the public'), ('network', 'network site'), ('industry', 'industrial site'), ('farm', 'farm, milking'), ('heritage', 'heritage'), ('camp', 'campsite, travellers’ site'), ('priority', 'priority site for electricity'), ('vulnerable', 'vulnerable people at home')], max_length=10)),
+                ('variety', models.CharField(choices=[('hospital', 'hospital, clinic'), ('care', 'care home'), ('school', 'school, nursery'), ('crowd', "public-access building"), ('network', 'network site'), ('industry', 'industrial site'), ('farm', 'farm, milking'), ('heritage', 'heritage'), ('camp', 'campsite, travellers’ site'), ('priority', 'priority site for electricity'), ('vulnerable', 'vulnerable people at home')], max_length=10)),
                 ('name', models.CharField(max_length=160)),
                 ('address', models.CharField(blank=True, max_length=200)),
                 ('lat', models.FloatField(blank=True, null=True)),
@@ -416,7 +416,7 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['position', 'id'],
                 'abstract': False,
-                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('variety__in', ('priority', 'vulnerable')), _negated=True), ('is_open', False), _connector='OR'), name='stake_closed_by_law', violation_error_message='Priority sites and vulnerable people are never shown to the public.'), models.CheckConstraint(condition=models.Q(('variety__in', ['hospital', 'care', 'school', 'crowd', 'network', 'industry', 'farm', 'heritage', 'camp', 'priority', 'vulnerable'])), name='stake_variety_known', violation_error_message='Choose a kind of stake of the list.'), models.CheckConstraint(condition=models.Q(models.Q(('lat__isnull', True), ('lon__isnull', True)), models.Q(('lat__isnull', False), ('lat__range', (-90, 90)), ('lon__isnull', False), ('lon__range', (-180, 180))), _connector='OR'), name='stake_point_whole', violation_error_message='A point needs a latitude and a longitude, in degrees.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('variety__in', ('priority', 'vulnerable')), _negated=True), ('is_open', False), _connector='OR'), name='stake_closed_by_law', violation_error_message='Priority sites and vulnerable people are never shown to the public.'), models.CheckConstraint(condition=models.Q(('variety__in', ['hospital', 'care', 'school', 'crowd', 'network', 'industry', 'farm', 'heritage', 'camp', 'priority', 'vulnerable'])), name='stake_variety_known', violation_error_message="Select an asset type from the list."), models.CheckConstraint(condition=models.Q(models.Q(('lat__isnull', True), ('lon__isnull', True)), models.Q(('lat__isnull', False), ('lat__range', (-90, 90)), ('lon__isnull', False), ('lon__range', (-180, 180))), _connector='OR'), name='stake_point_whole', violation_error_message='A point needs a latitude and a longitude, in degrees.')],
             },
         ),
         migrations.CreateModel(
@@ -437,7 +437,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['-held_on', '-id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('expected', ''), _negated=True), models.Q(('happened', ''), _negated=True)), name='debrief_said', violation_error_message='Say what was expected, and what happened.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('expected', ''), _negated=True), models.Q(('happened', ''), _negated=True)), name='debrief_said', violation_error_message="Describe what was expected and what happened.")],
             },
         ),
         migrations.CreateModel(
@@ -453,14 +453,14 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['plan', 'model', 'voice_hash'],
-                'constraints': [models.UniqueConstraint(fields=('plan', 'model', 'voice_hash'), name='placement_once'), models.CheckConstraint(condition=models.Q(('x__range', (-100, 100)), ('y__range', (-100, 100))), name='placement_on_axes', violation_error_message='A place on the axes goes from -100 to 100.')],
+                'constraints': [models.UniqueConstraint(fields=('plan', 'model', 'voice_hash'), name='placement_once'), models.CheckConstraint(condition=models.Q(('x__range', (-100, 100)), ('y__range', (-100, 100))), name='placement_on_axes', violation_error_message="A position on the axes ranges from -100 to 100.")],
             },
         ),
         migrations.CreateModel(
             name='Milestone',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('type', models.CharField(choices=[('notice', 'notice of the prefect or of the governor'), ('adopted', 'adopted'), ('revised', 'revised as a whole'), ('contacts', 'contacts verified'), ('exercised', 'exercise, or real activation'), ('debriefed', 'debrief carried into the plan'), ('posted', 'public information posted'), ('approved', 'approved by the governor')], max_length=9)),
+                ('type', models.CharField(choices=[('notice', "notice of the duty to draw up the plan"), ('adopted', 'adopted'), ('revised', 'revised as a whole'), ('contacts', 'contacts verified'), ('exercised', 'exercise, or real activation'), ('debriefed', 'debrief carried into the plan'), ('posted', 'public information posted'), ('approved', 'approved by the governor')], max_length=9)),
                 ('on', models.DateField()),
                 ('note', models.CharField(blank=True, max_length=300)),
                 ('written_at', models.DateTimeField()),
@@ -469,7 +469,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['-on', '-id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('type__in', ['notice', 'adopted', 'revised', 'contacts', 'exercised', 'debriefed', 'posted', 'approved'])), name='milestone_type_known', violation_error_message='This kind of date is not known.'), models.UniqueConstraint(fields=('plan', 'type', 'on'), name='milestone_once', violation_error_message='This date is already there.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('type__in', ['notice', 'adopted', 'revised', 'contacts', 'exercised', 'debriefed', 'posted', 'approved'])), name='milestone_type_known', violation_error_message="Unknown date type."), models.UniqueConstraint(fields=('plan', 'type', 'on'), name='milestone_once', violation_error_message="This date is already recorded.")],
             },
         ),
         migrations.CreateModel(
@@ -519,6 +519,6 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='measure',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('title', ''), _negated=True), models.Q(('role', ''), _negated=True)), name='measure_said_whose', violation_error_message='A measure says what is done, and which role does it.'),
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('title', ''), _negated=True), models.Q(('role', ''), _negated=True)), name='measure_said_whose', violation_error_message="A measure must specify the action and the responsible role."),
         ),
     ]

@@ -57,7 +57,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='reminder',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('clock', ''), ('exercise__isnull', True), ('regime', ''), ('section__isnull', False)), models.Q(('clock', ''), ('exercise__isnull', False), ('regime', ''), ('section__isnull', True)), models.Q(('exercise__isnull', True), ('section__isnull', True), models.Q(('regime', ''), _negated=True), models.Q(('clock', ''), _negated=True)), _connector='OR'), name='plan_reminder_one_subject', violation_error_message='A reminder is about a clock, a section or an exercise.'),
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('clock', ''), ('exercise__isnull', True), ('regime', ''), ('section__isnull', False)), models.Q(('clock', ''), ('exercise__isnull', False), ('regime', ''), ('section__isnull', True)), models.Q(('exercise__isnull', True), ('section__isnull', True), models.Q(('regime', ''), _negated=True), models.Q(('clock', ''), _negated=True)), _connector='OR'), name='plan_reminder_one_subject', violation_error_message="A reminder is about a legal deadline, a section or an exercise."),
         ),
         migrations.AddConstraint(
             model_name='reminder',
@@ -73,6 +73,6 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='exercise',
-            constraint=models.CheckConstraint(condition=models.Q(('title', ''), _negated=True), name='exercise_titled', violation_error_message='Give the exercise a title.'),
+            constraint=models.CheckConstraint(condition=models.Q(('title', ''), _negated=True), name='exercise_titled', violation_error_message="Enter the exercise title."),
         ),
     ]

@@ -68,11 +68,11 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='milestone',
             name='type',
-            field=models.CharField(choices=[('notice', 'notice of the prefect or of the governor'), ('adopted', 'adopted'), ('revised', 'revised as a whole'), ('contacts', 'contacts verified'), ('exercised', 'exercise, or real activation'), ('debriefed', 'debrief carried into the plan'), ('posted', 'public information posted'), ('approved', 'approved by the governor'), ('met', 'meeting of the safety unit')], max_length=9),
+            field=models.CharField(choices=[('notice', "notice of the duty to draw up the plan"), ('adopted', 'adopted'), ('revised', 'revised as a whole'), ('contacts', 'contacts verified'), ('exercised', 'exercise, or real activation'), ('debriefed', 'debrief carried into the plan'), ('posted', 'public information posted'), ('approved', 'approved by the governor'), ('met', 'meeting of the safety unit')], max_length=9),
         ),
         migrations.AddConstraint(
             model_name='milestone',
-            constraint=models.CheckConstraint(condition=models.Q(('type__in', ['notice', 'adopted', 'revised', 'contacts', 'exercised', 'debriefed', 'posted', 'approved', 'met'])), name='milestone_type_known', violation_error_message='This kind of date is not known.'),
+            constraint=models.CheckConstraint(condition=models.Q(('type__in', ['notice', 'adopted', 'revised', 'contacts', 'exercised', 'debriefed', 'posted', 'approved', 'met'])), name='milestone_type_known', violation_error_message="Unknown date type."),
         ),
         migrations.AddField(
             model_name='interview',

@@ -54,12 +54,12 @@ class Risk(Entry):
                 fields=["section", "territory", "code"],
                 condition=~Q(code=""),
                 name="risk_once",
-                violation_error_message=_("This risk of this commune is already there."),
+                violation_error_message=_("This risk is already recorded for this commune."),
             ),
             models.CheckConstraint(
                 condition=Q(hazard__in=Hazard.values),
                 name="risk_hazard_known",
-                violation_error_message=_("Choose a hazard of the list."),
+                violation_error_message=_("Select a hazard from the list."),
             ),
         ]
 
@@ -87,7 +87,7 @@ class Stake(Entry):
             models.CheckConstraint(
                 condition=Q(variety__in=StakeType.values),
                 name="stake_variety_known",
-                violation_error_message=_("Choose a kind of stake of the list."),
+                violation_error_message=_("Select an asset type from the list."),
             ),
             _build_point_constraint("stake_point_whole"),
         ]
@@ -158,17 +158,17 @@ class Means(Entry):
             models.CheckConstraint(
                 condition=~Q(ownership=Ownership.PRIVATE) | Q(is_open=False),
                 name="means_private_closed",
-                violation_error_message=_("Private means are never shown to the public."),
+                violation_error_message=_("Private resources are never shown to the public."),
             ),
             models.CheckConstraint(
                 condition=Q(variety__in=MeansType.values, ownership__in=Ownership.values),
                 name="means_words_known",
-                violation_error_message=_("Choose a kind of means, and whose they are, in the lists."),
+                violation_error_message=_("Select a resource type and its owner from the lists."),
             ),
             models.CheckConstraint(
                 condition=Q(quantity__gte=1),
                 name="means_at_least_one",
-                violation_error_message=_("There is at least one of it, or there is no line."),
+                violation_error_message=_("The quantity must be at least 1."),
             ),
             _build_point_constraint("means_point_whole"),
         ]
@@ -222,7 +222,7 @@ class Message(Entry):
             models.CheckConstraint(
                 condition=Q(channel__in=Channel.values) & ~Q(text=""),
                 name="message_said_how",
-                violation_error_message=_("A message has its words, and the way by which it goes."),
+                violation_error_message=_("A message must have a text and a distribution channel."),
             )
         ]
 

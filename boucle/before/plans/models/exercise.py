@@ -34,7 +34,7 @@ class Exercise(models.Model):
             models.CheckConstraint(
                 condition=~Q(title=""),
                 name="exercise_titled",
-                violation_error_message=_("Give the exercise a title."),
+                violation_error_message=_("Enter the exercise title."),
             ),
         ]
 

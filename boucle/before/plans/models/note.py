@@ -45,12 +45,12 @@ class Note(models.Model):
             models.CheckConstraint(
                 condition=Q(fate__in=[NoteFate.WAITING, NoteFate.TAKEN]) | ~Q(answer=""),
                 name="note_answer_said",
-                violation_error_message=_("Say why, to whoever wrote it."),
+                violation_error_message=_("Give the author a reason."),
             ),
             models.CheckConstraint(
                 condition=~Q(variety=NoteType.CHANGE) | ~Q(proposed=""),
                 name="note_change_written",
-                violation_error_message=_("A change comes with its text."),
+                violation_error_message=_("A proposed change must include a text."),
             ),
             models.CheckConstraint(
                 condition=Q(variety__in=NoteType.values, fate__in=NoteFate.values, speaker__in=Speaker.values),

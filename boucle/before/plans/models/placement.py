@@ -30,7 +30,7 @@ class Placement(models.Model):
             models.CheckConstraint(
                 condition=Q(x__range=(-AXIS_LIMIT, AXIS_LIMIT), y__range=(-AXIS_LIMIT, AXIS_LIMIT)),
                 name="placement_on_axes",
-                violation_error_message=_("A place on the axes goes from -100 to 100."),
+                violation_error_message=_("A position on the axes ranges from -100 to 100."),
             ),
         ]
 

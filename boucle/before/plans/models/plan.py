@@ -71,12 +71,12 @@ class Milestone(models.Model):
             models.CheckConstraint(
                 condition=models.Q(type__in=MilestoneType.values),
                 name="milestone_type_known",
-                violation_error_message=_("This kind of date is not known."),
+                violation_error_message=_("Unknown date type."),
             ),
             models.UniqueConstraint(
                 fields=["plan", "type", "on"],
                 name="milestone_once",
-                violation_error_message=_("This date is already there."),
+                violation_error_message=_("This date is already recorded."),
             ),
         ]
 
@@ -110,7 +110,7 @@ class Reminder(models.Model):
                 | models.Q(section__isnull=True, exercise__isnull=False, regime="", clock="")
                 | models.Q(section__isnull=True, exercise__isnull=True) & ~models.Q(regime="") & ~models.Q(clock=""),
                 name="plan_reminder_one_subject",
-                violation_error_message=_("A reminder is about a clock, a section or an exercise."),
+                violation_error_message=_("A reminder is about a legal deadline, a section or an exercise."),
             ),
             models.UniqueConstraint(
                 fields=["plan", "regime", "clock", "due_on", "stage"],

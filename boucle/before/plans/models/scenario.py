@@ -121,7 +121,7 @@ class Debrief(models.Model):
             models.CheckConstraint(
                 condition=~Q(expected="") & ~Q(happened=""),
                 name="debrief_said",
-                violation_error_message=_("Say what was expected, and what happened."),
+                violation_error_message=_("Describe what was expected and what happened."),
             )
         ]
 

@@ -45,7 +45,7 @@ class Section(models.Model):
             models.CheckConstraint(
                 condition=Q(parent__isnull=True) | ~Q(parent=F("contribution")),
                 name="section_not_below_itself",
-                violation_error_message=_("A section cannot stand below itself."),
+                violation_error_message=_("A section cannot be placed under itself."),
             ),
             models.CheckConstraint(
                 condition=Q(content__in=Content.values)
@@ -58,7 +58,7 @@ class Section(models.Model):
             models.CheckConstraint(
                 condition=Q(review_months__gte=1, review_months__lte=60),
                 name="section_reviewed",
-                violation_error_message=_("A section is looked at again after one month at least, five years at most."),
+                violation_error_message=_("The review interval must be between one month and five years."),
             ),
         ]
         indexes = [models.Index(fields=["plan", "parent", "position"], name="section_tree")]
@@ -138,7 +138,7 @@ class Measure(models.Model):
             models.CheckConstraint(
                 condition=~Q(title="") & ~Q(role=""),
                 name="measure_said_whose",
-                violation_error_message=_("A measure says what is done, and which role does it."),
+                violation_error_message=_("A measure must specify the action and the responsible role."),
             )
         ]
 

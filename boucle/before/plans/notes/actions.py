@@ -55,9 +55,7 @@ def submit_note(
     address was given. Raises if the section is not public or the proposed text is unchanged.
     """
     if not (section.plan.is_public and section.contribution.is_public):
-        raise NotAllowedError(
-            _("This section is no longer in the plan that everybody reads: nothing can be said of it.")
-        )
+        raise NotAllowedError(_("This section is no longer in the public plan: it cannot be annotated."))
     _validate_proposed_text(section, variety, fields.get("proposed", ""))
     proposal = lifecycle_actions.propose(
         kind="note",
@@ -94,7 +92,7 @@ def revise_note(
 def _build_note_content(text: str, fields: dict[str, Any]) -> dict[str, Any]:
     text = core_text.clean(text)
     if not text:
-        raise NotAllowedError(_("Say in a few words what should be known, or changed."))
+        raise NotAllowedError(_("Briefly enter your remark or the change you want."))
     return {"title": documents_engine.summarize(text, TITLE_LENGTH), "text": text, **fields}
 
 
@@ -103,7 +101,7 @@ def _validate_proposed_text(section: Section, variety: NoteType, proposed: str) 
         return
     proposed = core_text.clean(proposed)
     if not proposed or proposed == section.contribution.text:
-        raise NotAllowedError(_("The text is still the same: change it where it should say something else."))
+        raise NotAllowedError(_("The text is unchanged: make your change in it."))
 
 
 @transaction.atomic
@@ -114,12 +112,12 @@ def answer_note(*, note: Note, user: User, fate: NoteFate, words: str) -> Note:
     """
     words = core_text.clean(words)
     if NoteFate(fate) not in (NoteFate.ANSWERED, NoteFate.DECLINED):
-        raise NotAllowedError(_("Say what becomes of it: answered, taken up, or not taken up."))
+        raise NotAllowedError(_("Select the outcome: answered, incorporated or declined."))
     if not words:
-        raise NotAllowedError(_("Say why, to whoever wrote it."))
+        raise NotAllowedError(_("Give the author a reason."))
     locked = _lock_note(note, user)
     if locked.fate == NoteFate.TAKEN:
-        raise NotAllowedError(_("This note was taken up already."))
+        raise NotAllowedError(_("This note has already been incorporated."))
     return (
         locked
         if (locked.fate, locked.answer) == (fate, words[:MAX_ANSWER_LENGTH])
@@ -148,7 +146,7 @@ def accept_note(
         return locked
     target = into or locked.section
     if target.plan_id != locked.section.plan_id:
-        raise NotAllowedError(_("This section is of another plan."))
+        raise NotAllowedError(_("This section belongs to another plan."))
     section = sections_actions.revise_section(section=target, user=user, content=content, note=why, seen=seen)
     by = lifecycle_rules.Principal(user=user)
     lifecycle_actions.create_link(source=locked.contribution, target=section.contribution, type=LinkType.CHANGES, by=by)

@@ -15,27 +15,27 @@ from boucle.foundation.lifecycle.forms import VersionedForm
 
 class NoteForm(forms.Form):
     passage = LineField(
-        label=gettext_lazy("About which words"),
-        help_text=gettext_lazy("Copy the words of the section that you speak of; leave it empty for the whole of it."),
+        label=gettext_lazy("Relevant passage"),
+        help_text=gettext_lazy("Copy the relevant passage, or leave empty if your note is about the whole section."),
         max_length=300,
         required=False,
     )
     proposed = TextField(
-        label=gettext_lazy("The text, as it should be"),
-        help_text=gettext_lazy("Change what is wrong, add what is missing. Everybody sees the difference."),
+        label=gettext_lazy("Your proposed text"),
+        help_text=gettext_lazy("Correct or add to the text. Your changes will be visible to everyone."),
         max_length=8000,
         widget=textarea(14),
-        error_messages={"required": gettext_lazy("Write the text as it should be.")},
+        error_messages={"required": gettext_lazy("Enter your proposed text.")},
     )
     text = TextField(
-        label=gettext_lazy("What should be known"),
-        help_text=gettext_lazy("What you have seen, where, when. No name of a person, no private address."),
+        label=gettext_lazy("Your remark"),
+        help_text=gettext_lazy("What you saw, where and when. No names or private addresses."),
         max_length=2000,
         widget=textarea(5),
-        error_messages={"required": gettext_lazy("Say in a few words what should be known, or changed.")},
+        error_messages={"required": gettext_lazy("Briefly enter your remark or the change you want.")},
     )
     speaker = forms.ChoiceField(
-        label=gettext_lazy("You speak as"),
+        label=gettext_lazy("You are taking part as"),
         choices=Speaker.choices,
         initial=Speaker.RESIDENT,
         widget=forms.RadioSelect,
@@ -56,13 +56,15 @@ class NoteForm(forms.Form):
 class SubmitNoteForm(NoteForm, GuardedForm):
     email = EmailField(
         label=gettext_lazy("Email, kept private"),
-        help_text=gettext_lazy("To be told what becomes of it. Never shown."),
+        help_text=gettext_lazy("To hear the outcome. Never shown."),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
     consent = forms.BooleanField(
-        label=gettext_lazy("I agree that my note is published under Licence Ouverte. I can take it back at any time."),
-        error_messages={"required": gettext_lazy("Tick this box: without your agreement nothing is sent.")},
+        label=gettext_lazy(
+            "I agree to my note being published under the Licence Ouverte. I can withdraw it at any time."
+        ),
+        error_messages={"required": gettext_lazy("Tick this box: nothing is sent without your consent.")},
     )
 
     def contact(self) -> lifecycle_actions.ContactDetails:
@@ -71,8 +73,11 @@ class SubmitNoteForm(NoteForm, GuardedForm):
 
 class ReviseNoteForm(VersionedForm, NoteForm):
     word = LineField(
-        label=gettext_lazy("A word to the referents"),
-        help_text=gettext_lazy("Your answer to their question, or why you correct. It stays in the history: no name."),
+        label=gettext_lazy("Message to the referents"),
+        help_text=gettext_lazy(
+            "Your answer to their question, or the reason for the correction. It stays in the history: do not "
+            "name anyone."
+        ),
         max_length=1000,
         required=False,
     )
@@ -80,18 +85,18 @@ class ReviseNoteForm(VersionedForm, NoteForm):
 
 class AnswerForm(forms.Form):
     fate = forms.ChoiceField(
-        label=gettext_lazy("What becomes of it"),
+        label=gettext_lazy("Follow-up"),
         choices=[
             (NoteFate.ANSWERED, gettext_lazy("Answered: the section stays as it is")),
-            (NoteFate.DECLINED, gettext_lazy("Not taken up, for a reason")),
+            (NoteFate.DECLINED, gettext_lazy("Declined, with a reason")),
         ],
         widget=forms.RadioSelect,
-        error_messages={"required": gettext_lazy("Say what becomes of it: answered, taken up, or not taken up.")},
+        error_messages={"required": gettext_lazy("Select the outcome: answered, incorporated or declined.")},
     )
     answer = TextField(
         label=gettext_lazy("Your answer"),
         help_text=gettext_lazy("Shown beside the note, and sent to its author if they left an address."),
         max_length=1000,
         widget=textarea(5),
-        error_messages={"required": gettext_lazy("Say why, to whoever wrote it.")},
+        error_messages={"required": gettext_lazy("Give the author a reason.")},
     )

@@ -103,7 +103,7 @@ def _list_note_blocks(note: Note) -> Iterator[str]:
     """Yield the note as Markdown blocks, with its diff only if the section is public."""
     pieces = _diff_note(note) if note.section.plan.is_public and note.section.contribution.is_public else []
     if pieces:
-        yield f"#### {_('What it would change')}"
+        yield f"#### {_('Proposed changes')}"
         yield moderation_engine.render_markdown(pieces)
-    yield f"#### {_('What became of it')}"
+    yield f"#### {_('Outcome')}"
     yield f"**{capfirst(note.get_fate_display())}.** {documents_engine.escape_markdown(note.answer)}"

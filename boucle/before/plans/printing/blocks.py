@@ -201,16 +201,16 @@ def _add_french_spaces(nodes: list[dict[str, Any]]) -> list[dict[str, Any]]:
 def _get_static_labels() -> dict[str, str]:
     return {
         "language": (translation.get_language() or "fr")[:2],
-        "printed": _("Set on %(moment)s") % {"moment": _format_datetime(clock.now())},
+        "printed": _("Generated on %(moment)s") % {"moment": _format_datetime(clock.now())},
         "contents": _("Contents"),
         "scan": _("The live page, always up to date:"),
         "draft": _("Draft"),
         "staff_text": _("For the crisis staff only"),
         "unanswered": _("If nobody answers:"),
         "first": _("To call first, in this order"),
-        "others": _("Not called first"),
-        "begins": pgettext("action card", "Begins:"),
-        "nothing": _("Nothing is written here yet."),
+        "others": _("Other numbers"),
+        "begins": pgettext("action card", "Trigger:"),
+        "nothing": _("No content yet."),
         "signature": _("Done by, at:"),
     }
 

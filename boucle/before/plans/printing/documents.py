@@ -26,7 +26,7 @@ EMPTY_ROWS = 5
 
 
 def build_plan_document(whole_plan: PlanContent) -> Paper:
-    introduction = Part(_("What it is for"), blocks=(blocks.Prose(Markdown(whole_plan.plan.introduction)),))
+    introduction = Part(_("Purpose"), blocks=(blocks.Prose(Markdown(whole_plan.plan.introduction)),))
     sections = [printing_parts.build_section_part(placed) for placed in whole_plan.sections]
     if whole_plan.revised_at is None:  # the cover and every footer already say that the whole plan is a draft
         sections = [replace(part, is_draft=False) for part in sections]
@@ -92,34 +92,32 @@ def _list_pack_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
         yield Part(_("Action cards"), blocks=tuple(printing_parts.build_card_block(card) for card in pack.cards))
     yield Part(_("What to do, in order"), blocks=tuple(_list_task_tables(pack)))
     if pack.messages:
-        yield Part(_("Messages ready to paste"), blocks=tuple(printing_parts.list_message_blocks(pack.messages)))
+        yield Part(_("Message templates"), blocks=tuple(printing_parts.list_message_blocks(pack.messages)))
     yield from _list_contact_parts(whole_plan, pack)
     if pack.lists:
-        yield Part(_("What it works with"), blocks=tuple(printing_parts.list_all_entry_blocks(pack.lists)))
+        yield Part(_("Available resources"), blocks=tuple(printing_parts.list_all_entry_blocks(pack.lists)))
     entries = [row.entry for placed in pack.lists if placed.entry_list for row in placed.entry_list.rows]
     yield from _list_map_parts(whole_plan, entries)
     if pack.sections:
-        yield Part(_("Where it stands in the plan"), blocks=(_build_sources_table(pack),))
+        yield Part(_("Location in the plan"), blocks=(_build_sources_table(pack),))
 
 
 def _list_contact_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
     if pack.people:
         yield Part(_("Whom to call"), blocks=(printing_parts.build_people_block(pack.people),))
     if pack.chain:
-        yield Part(
-            _("If nobody answers: the order of alert"), blocks=(printing_parts.build_call_chain_block(pack.chain),)
-        )
+        yield Part(_("If nobody answers: the call order"), blocks=(printing_parts.build_call_chain_block(pack.chain),))
     if pack.other_people:
         yield Part(_("Other useful numbers"), blocks=(printing_parts.build_people_block(pack.other_people),))
     if not whole_plan.is_staff:
-        notice = _("Telephone numbers are not public: they stand in the same pack for the crisis staff.")
+        notice = _("Telephone numbers are not public: they are in the crisis team’s version of this pack.")
         yield Part(_("Whom to call"), blocks=(blocks.Prose(Markdown(notice)),))
 
 
 def _list_task_tables(pack: RolePack) -> Iterator[blocks.Prose | Table]:
     """Yield a table per hazard, since only one of them applies in a given crisis."""
     if not pack.tasks:
-        yield blocks.Prose(Markdown(_("No measure is written for this role: its action cards say what it does.")))
+        yield blocks.Prose(Markdown(_("No measures are defined for this role: see its action cards.")))
     head = (_("When"), _("Measure"), _("Section"))
     for hazard, grouped in groupby(pack.tasks, lambda task: task.placed.section.get_hazard_display()):
         tasks = list(grouped)
@@ -156,7 +154,7 @@ def build_directory_document(whole_plan: PlanContent) -> Paper:
         for placed in lists
         if placed.entry_list
     )
-    lede = _("Try the numbers twice a year: those that were not dialled for six months do not answer.")
+    lede = _("Test the numbers twice a year: they change often.")
     return Paper("pages", title=_("Directory"), parts=parts, lede=lede, **_get_plan_metadata(whole_plan))
 
 
@@ -166,36 +164,44 @@ def build_blank_debrief(plan: Plan, activation: Activation, figures: ActivationS
     )
     metadata["state"] = blocks.format_date(activation.started_at)
     title = _("Debrief of “%(name)s”") % {"name": activation.situation.name}
-    lede = _("Half a day: three hours and a half, fewer than twenty people, those who were there.")
+    lede = _("Half a day: three and a half hours, with fewer than twenty of the people involved.")
     return Paper("form", title=title, parts=tuple(_list_debrief_parts(figures)), lede=lede, **metadata)
 
 
 def _list_debrief_parts(figures: ActivationStats) -> Iterator[Part]:
-    yield Part(_("Who does what, and for how long"), blocks=(_build_agenda_table(),))
+    yield Part(_("Agenda, speakers and timings"), blocks=(_build_agenda_table(),))
     yield Part(_("1. What was expected to happen?"), blocks=(*_build_role_tables(figures), Lines(6)), begins_page=True)
     yield Part(_("2. What happened?"), blocks=(Lines(11),))
     yield Part(_("3. Why was it different?"), blocks=(Lines(11),), begins_page=True)
-    head = (_("What"), _("Who"), _("By when"))
+    head = (_("What"), _("Who"), _("Deadline"))
     yield Part(_("4. What next?"), blocks=(Table("", head, (("\n\n", "", ""),) * EMPTY_ROWS),))
 
 
 def _build_agenda_table() -> Table:
     rows = (
-        ("15 min", _("Welcome: nobody is judged here, the plan is"), _("facilitator, who had no part in it")),
-        ("30 min", _("1. What was expected: the plan, the scenario, each role"), _("whoever keeps the plan")),
+        (
+            "15 min",
+            _("Welcome: we are reviewing the plan, not judging people"),
+            _("facilitator, with no role in the crisis"),
+        ),
+        ("30 min", _("1. What was expected: the plan, the scenario, each role"), _("plan owner")),
         (
             "45 min",
-            _("2. What happened: one line of time on the wall, each adds their hours"),
+            _("2. What happened: a timeline on the wall that everyone adds to"),
             _("everybody; one person writes"),
         ),
-        ("15 min", _("Break: the line of time stays visible"), ""),
+        ("15 min", _("Break: the timeline stays on display"), ""),
         (
             "60 min",
-            _("3. Why: in pairs, then together; ask why until a cause is found that can be changed"),
+            _("3. Root cause analysis: in pairs, then together, until you find a cause you can act on"),
             _("facilitator"),
         ),
-        ("30 min", _("4. What next: what is kept, what changes; for each, who and by when"), _("whoever decides")),
-        ("15 min", _("Read again aloud; say who writes it down, and when it comes back"), _("the person who writes")),
+        (
+            "30 min",
+            _("4. Action plan: what to keep and what to change, with an owner and a deadline"),
+            _("decision-maker"),
+        ),
+        ("15 min", _("Read back aloud; choose who writes the report and set a follow-up date"), _("note-taker")),
     )
     source = _("The four questions are those of an after action review (World Health Organization, 2019).")
     return Table(source, (pgettext("duration", "Time"), _("What"), _("Who")), rows)
@@ -203,7 +209,7 @@ def _build_agenda_table() -> Table:
 
 def _build_role_tables(figures: ActivationStats) -> Iterator[Table]:
     rows = tuple(
-        (role or _("people by name"), f"{tally.done} / {tally.total}", str(tally.late), "")
+        (role or _("named people"), f"{tally.done} / {tally.total}", str(tally.late), "")
         for role, tally in figures.by_role
     )
     if rows:

@@ -43,7 +43,7 @@ def _list_tags(placed: NumberedSection) -> Iterator[str]:
 def _list_metadata(placed: NumberedSection) -> Iterator[str]:
     contribution = placed.section.contribution
     if placed.section.holder:
-        yield _("Kept by: %(name)s") % {"name": placed.section.holder}
+        yield _("Owner: %(name)s") % {"name": placed.section.holder}
     if contribution.review_on and not placed.is_draft:
         yield _("To review before %(day)s") % {"day": blocks.format_date(contribution.review_on)}
     if contribution.number > 1 or not placed.is_draft:
@@ -54,7 +54,7 @@ def _list_blocks(placed: NumberedSection) -> Iterator[Block]:
     if text := placed.section.contribution.text:
         yield blocks.Prose(Markdown(text))
     if evidence := placed.section.evidence:
-        yield blocks.Prose(Markdown(_("It rests on: %(evidence)s") % {"evidence": evidence}))
+        yield blocks.Prose(Markdown(_("Based on: %(evidence)s") % {"evidence": evidence}))
     if placed.measures:
         yield _build_measures_table(placed.measures)
     if placed.entry_list:
@@ -101,7 +101,7 @@ def _build_entries_table(entry_list: EntryList, rows: Sequence[EntryRow], captio
     head = (
         pgettext("entry", "Name"),
         *(labels[index] for index in used_columns),
-        *((_("Who to reach"),) if has_contact else ()),
+        *((_("Contact person"),) if has_contact else ()),
     )
     body = tuple(
         (
@@ -186,7 +186,7 @@ def list_coverage_parts(covered_lists: Iterable[ChecklistCoverage]) -> Iterator[
     shown = [covered_list for covered_list in covered_lists if covered_list.figure is not None]
     body = tuple(block for covered_list in shown for block in _list_coverage_blocks(covered_list))
     if body:
-        yield Part(_("What the law asks"), blocks=body, begins_page=True)
+        yield Part(_("Legal requirements"), blocks=body, begins_page=True)
 
 
 def _list_coverage_blocks(covered_list: ChecklistCoverage) -> Iterator[Block]:

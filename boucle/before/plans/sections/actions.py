@@ -51,9 +51,9 @@ def add_section(
     """
     rules.check_manage(plan, user)
     if not core_text.clean_line(title):
-        raise NotAllowedError(_("Give the section a title."))
+        raise NotAllowedError(_("Enter the section title."))
     if parent is not None and parent.plan_id != plan.pk:
-        raise NotAllowedError(_("The section above belongs to another plan."))
+        raise NotAllowedError(_("The parent section belongs to another plan."))
     proposal = lifecycle_actions.propose(
         kind="section",
         territory=plan.territory,
@@ -189,10 +189,10 @@ def _validate_parent(section: Section, parent: Section | None) -> None:
     ancestor = parent
     while ancestor is not None:
         if ancestor.pk == section.pk:
-            raise NotAllowedError(_("A section cannot stand below itself."))
+            raise NotAllowedError(_("A section cannot be placed under itself."))
         ancestor = ancestor.parent
     if parent is not None and parent.plan_id != section.plan_id:
-        raise NotAllowedError(_("The section above belongs to another plan."))
+        raise NotAllowedError(_("The parent section belongs to another plan."))
 
 
 @transaction.atomic
@@ -221,9 +221,7 @@ def save_staff_text(*, section: Section, user: User, text: str, seen: int | None
     last = section.staff_texts.first()
     number = last.number if last else 0
     if seen is not None and seen != number:
-        raise NotAllowedError(
-            _("Somebody wrote another version meanwhile: it stands below. Nothing of what you wrote is lost.")
-        )
+        raise NotAllowedError(_("Another version has since been saved: it is shown below. Your input is kept."))
     text = core_text.clean(text)
     if last is not None and last.text == text:
         return last
@@ -268,7 +266,7 @@ def _save_measure(measure: Measure, fields: dict[str, Any]) -> Measure:
             core_text.clean_line(value)[: MEASURE_MAX_LENGTHS[name]] if name in MEASURE_MAX_LENGTHS else value,
         )
     if not measure.title or not measure.role:
-        raise NotAllowedError(_("A measure says what is done, and which role does it."))
+        raise NotAllowedError(_("A measure must specify the action and the responsible role."))
     measure.save()
     actions.invalidate_pages(measure.section.plan)
     return measure

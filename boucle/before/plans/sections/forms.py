@@ -27,10 +27,10 @@ class SectionForm(VersionedForm):
     title = LineField(
         label=gettext_lazy("Title"),
         max_length=120,
-        error_messages={"required": gettext_lazy("Give the section a title.")},
+        error_messages={"required": gettext_lazy("Enter the section title.")},
     )
     text = TextField(
-        label=gettext_lazy("What everybody reads"),
+        label=gettext_lazy("Public text"),
         help_text=gettext_lazy("Short sentences: who does what, when, with what. No person’s name, no private number."),
         max_length=8000,
         required=False,
@@ -42,7 +42,7 @@ class SectionForm(VersionedForm):
     hazard = forms.ChoiceField(
         label=gettext_lazy("Hazard"),
         required=False,
-        choices=[("", pgettext_lazy("hazard", "every hazard")), *Hazard.choices],
+        choices=[("", pgettext_lazy("hazard", "all hazards")), *Hazard.choices],
     )
     discipline = forms.ChoiceField(
         label=gettext_lazy("Role or discipline"),
@@ -50,29 +50,29 @@ class SectionForm(VersionedForm):
         choices=[("", pgettext_lazy("discipline", "everybody")), *Discipline.choices],
     )
     content = forms.ChoiceField(
-        label=gettext_lazy("What it lists beside its text"), choices=Content.choices, initial=Content.TEXT
+        label=gettext_lazy("List attached to the text"), choices=Content.choices, initial=Content.TEXT
     )
     holder = LineField(
-        label=gettext_lazy("Service that keeps it"),
-        help_text=gettext_lazy("A service, not a name: people change."),
+        label=gettext_lazy("Responsible service"),
+        help_text=gettext_lazy("Enter a service rather than a person."),
         max_length=120,
         required=False,
     )
     evidence = LineField(
-        label=gettext_lazy("What it rests on"),
+        label=gettext_lazy("Sources"),
         help_text=gettext_lazy("A visit, an exercise, a study, a text; with its date."),
         max_length=500,
         required=False,
     )
     review_months = forms.IntegerField(
-        label=gettext_lazy("Months until somebody looks at it again"),
+        label=gettext_lazy("Months before the next review"),
         min_value=1,
         max_value=MAX_REVIEW_MONTHS,
         initial=12,
     )
     why = LineField(
-        label=gettext_lazy("Why it changes"),
-        help_text=gettext_lazy("One sentence, shown to everybody beside the change. No name."),
+        label=gettext_lazy("Reason for the change"),
+        help_text=gettext_lazy("One sentence, published with the change. Do not name anyone."),
         max_length=1000,
         required=False,
     )
@@ -84,7 +84,7 @@ class SectionForm(VersionedForm):
 
 class AcceptNoteForm(SectionForm):
     answer = TextField(
-        label=gettext_lazy("A word to whoever brought it"),
+        label=gettext_lazy("Message to the author"),
         help_text=gettext_lazy("Shown beside the note, and sent to them if they left an address."),
         max_length=1000,
         required=False,
@@ -99,10 +99,12 @@ def get_section_initial(contribution: Contribution, section: Section) -> dict[st
 
 class MoveSectionForm(forms.Form):
     parent = forms.ChoiceField(label=gettext_lazy("Below"), required=False)
-    position = forms.IntegerField(label=gettext_lazy("Place among its sisters"), min_value=1, max_value=999, initial=1)
+    position = forms.IntegerField(
+        label=gettext_lazy("Position among sections at the same level"), min_value=1, max_value=999, initial=1
+    )
     keeper = MemberField(
-        label=gettext_lazy("Who is written to when it is late"),
-        help_text=gettext_lazy("The address of their account. They may revise the section; you publish."),
+        label=gettext_lazy("Person to remind when overdue"),
+        help_text=gettext_lazy("Their account’s email address. They can edit the section; you publish it."),
         required=False,
     )
 
@@ -127,8 +129,8 @@ class NewSectionForm(MoveSectionForm, SectionForm):
 
 class StaffTextForm(VersionedForm):
     text = TextField(
-        label=gettext_lazy("What only the crisis staff reads"),
-        help_text=gettext_lazy("Never shown to the public, never exported. Private numbers go to the directory."),
+        label=gettext_lazy("Text for the crisis team only"),
+        help_text=gettext_lazy("Never published or exported. Enter private numbers in the directory."),
         max_length=8000,
         required=False,
         widget=textarea(12),
@@ -153,10 +155,10 @@ class MeasureForm(ModelForm):
         model = Measure
         fields = ("title", "role", "discipline", "moment", "minutes", "detail")
         labels = {
-            "title": gettext_lazy("What is done"),
-            "role": gettext_lazy("Role that does it"),
-            "moment": gettext_lazy("When, as people say it"),
-            "detail": gettext_lazy("How"),
+            "title": gettext_lazy("Action to take"),
+            "role": gettext_lazy("Responsible role"),
+            "moment": gettext_lazy("Deadline, in words"),
+            "detail": gettext_lazy("Instruction"),
         }
         help_texts = {
             "title": gettext_lazy("Begin with a verb: “Bring the generator to the pumping station”."),
@@ -165,8 +167,8 @@ class MeasureForm(ModelForm):
         }
         widgets = {"detail": textarea(3)}
         error_messages = {
-            "title": {"required": gettext_lazy("Say what is done.")},
-            "role": {"required": gettext_lazy("Say which role does it.")},
+            "title": {"required": gettext_lazy("Enter the action to take.")},
+            "role": {"required": gettext_lazy("Enter the responsible role.")},
         }
 
 

@@ -16,7 +16,7 @@ HOUR, DAY = 60, 24 * 60  # minutes
 def after_start(minutes: int) -> str:
     """Format a time relative to an activation's start, such as "30 min after the beginning"."""
     if minutes == 0:
-        return _("at once")
+        return _("without delay")
     duration = _format_duration(abs(minutes))
     if minutes < 0:
         return _("%(span)s before the beginning") % {"span": duration}

@@ -38,9 +38,9 @@ def _list_short_documents(plan: Plan, section: Section | None, *, is_staff: bool
         yield DocumentLink(_format_pack_title(role), _get_pack_url(plan, role, is_staff=is_staff), "PDF")
     is_in_plan = section is not None and section.contribution.state in presets.ACTIVE_STATES
     if section is not None and is_in_plan and (is_staff or section.contribution.is_public):
-        yield DocumentLink(_("This section as a reflex sheet"), _get_section_pdf_url(section, is_staff=is_staff), "PDF")
+        yield DocumentLink(_("Action card for this section"), _get_section_pdf_url(section, is_staff=is_staff), "PDF")
     url = reverse("plans:papers", args=[plan.slug]) if is_staff else ""
-    yield DocumentLink(_("Directory of alert"), url, _("staff only"))
+    yield DocumentLink(_("Alert directory"), url, _("staff only"))
 
 
 @register.simple_tag
@@ -50,7 +50,7 @@ def all_documents(seen: PlanContent) -> list[DocumentLink]:
 
 def _list_plan_documents(whole_plan: PlanContent) -> Iterator[DocumentLink]:
     plan, is_staff = whole_plan.plan, whole_plan.is_staff
-    yield _build_plan_link(plan, is_staff=is_staff, note=_("cover, contents, every section, what the law asks"))
+    yield _build_plan_link(plan, is_staff=is_staff, note=_("cover, contents, all sections, legal requirements"))
     for extension, title in (
         ("docx", _("Whole plan for Word (.docx)")),
         ("odt", _("Whole plan for LibreOffice (.odt)")),
@@ -62,7 +62,7 @@ def _list_plan_documents(whole_plan: PlanContent) -> Iterator[DocumentLink]:
         yield DocumentLink(_format_pack_title(role), _get_pack_url(plan, role, is_staff=is_staff), note)
     if is_staff and whole_plan.has_directory:
         url = reverse("plans:directory_pdf", args=[plan.slug])
-        yield DocumentLink(_("Directory of alert"), url, _("who is called, in which order, who stands in"))
+        yield DocumentLink(_("Alert directory"), url, _("who to call, call order, deputies"))
     route = "plans:staff_card_pdf" if is_staff else "plans:card_pdf"
     for card in whole_plan.cards:
         url = reverse(route, args=[card.section.contribution.reference, card.pk])

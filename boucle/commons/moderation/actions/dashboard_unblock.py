@@ -31,7 +31,7 @@ def assign(*, contribution: Contribution, by: User, to: User) -> Contribution:
     accounts_rules.check_coordinate(by, contribution.territory_id)
     locked = record.lock(contribution)
     if locked.due_at is None:
-        raise rules.NotAllowedError(_("This fiche no longer waits for a decision."))
+        raise rules.NotAllowedError(_("This fiche is no longer awaiting a decision."))
     if not accounts_rules.can(to, Right.DECIDE, territory_id=locked.territory_id, theme_id=locked.theme_id):
         raise rules.NotAllowedError(_("This person may not decide on this fiche: choose another one."))
     locked.held_by, locked.held_until = to, clock.now() + ASSIGNMENT_DURATION
@@ -52,7 +52,7 @@ def remind(*, contribution: Contribution, by: User) -> int:
     locked = record.lock(contribution)
     sent = _remind_author(locked) if locked.state == State.RETURNED else _remind_assignees(locked)
     if not sent:
-        raise rules.NotAllowedError(_("Nobody can be written to: no address was left, or nobody is in charge."))
+        raise rules.NotAllowedError(_("No recipient: no address was left, or nobody is in charge."))
     return sent
 
 

@@ -89,7 +89,7 @@ def archive_unconfirmed() -> int:
     ]
     for contribution in unconfirmed:
         with translation.override(contribution.language):
-            note = _("Nobody said that it is still true: archived by itself, one click brings it back.")
+            note = _("Archived automatically because it was not confirmed. One click restores it.")
         lifecycle_actions.archive(contribution=contribution, by=rules.SYSTEM, reason=Reason.OUTDATED, note=note)
     return len(unconfirmed)
 

@@ -24,7 +24,7 @@ def _remind(*, situation: Situation) -> bool:
         return False
     path = reverse("moderation:situation", args=[situation.territory.slug, situation.slug])
     body = render_to_string("moderation/mail/end_review.txt", {"situation": situation, "link": settings.ORIGIN + path})
-    subject = _("Does “%(name)s” go on?") % {"name": situation.name}
+    subject = _("Is “%(name)s” still ongoing?") % {"name": situation.name}
     mail_connection = get_connection(settings.WAITING_MAIL)
     for person in situation_people.list_coordinators(situation.territory):
         send_mail(f"[Boucle] {subject}", body, None, [person.email], connection=mail_connection)

@@ -23,7 +23,7 @@ class DecisionForm(forms.Form):
         required=False,
         max_length=1000,
         widget=forms.Textarea(attrs={"rows": 4}),
-        error_messages={"max_length": _("A question has at most 1,000 characters: shorten it.")},
+        error_messages={"max_length": _("The question must be 1,000 characters or fewer.")},
     )
     reason = forms.ChoiceField(
         label=_("Reason, shown to the author"),
@@ -32,19 +32,19 @@ class DecisionForm(forms.Form):
         error_messages={"invalid_choice": _("Choose one of the reasons of the charter.")},
     )
     note = forms.CharField(
-        label=_("A word of explanation"),
+        label=_("Explanation"),
         required=False,
         max_length=1000,
         widget=forms.Textarea(attrs={"rows": 2}),
-        error_messages={"max_length": _("An explanation has at most 1,000 characters: shorten it.")},
+        error_messages={"max_length": _("The explanation must be 1,000 characters or fewer.")},
     )
 
     def clean(self) -> dict[str, Any]:
         cleaned: dict[str, Any] = super().clean() or self.cleaned_data
         if cleaned.get("verb") == Verb.RETURN and not cleaned.get("question") and "question" not in self.errors:
-            self.add_error("question", _("Write the question that you ask the author."))
+            self.add_error("question", _("Enter your question to the author."))
         if cleaned.get("verb") == Verb.REJECT and not cleaned.get("reason") and "reason" not in self.errors:
-            self.add_error("reason", _("Choose a reason of the charter: the author will read it."))
+            self.add_error("reason", _("Select a reason from the charter: the author will read it."))
         return cleaned
 
 
@@ -62,5 +62,5 @@ class BulkForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         cleaned: dict[str, Any] = super().clean() or self.cleaned_data
         if cleaned.get("verb") == Verb.REJECT and not cleaned.get("reason"):
-            self.add_error("reason", _("Choose a reason of the charter: the authors will read it."))
+            self.add_error("reason", _("Select a reason from the charter: the authors will read it."))
         return cleaned

@@ -19,7 +19,7 @@ from boucle.foundation.situations.models import Situation, Theme
 MAX_DELAY_HOURS, MAX_REVIEW_DAYS, MAX_LINES, MAX_LINE_LENGTH = 720, 730, 12, 300
 OPTIONAL_FIELD_LABELS = {
     "hours": gettext_lazy("Opening hours"),
-    "access": gettext_lazy("Coming in: steps, width of the door, parking"),
+    "access": gettext_lazy("Access: steps, door width, parking"),
     "audiences": gettext_lazy("For whom"),
     "ends_on": gettext_lazy("Last day"),
     "organisation": gettext_lazy("Organisation"),
@@ -72,21 +72,21 @@ class TextsForm(forms.Form):
         widget=textarea(6),
     )
     common_searches = LinesField(
-        label=gettext_lazy("Often searched"),
+        label=gettext_lazy("Frequent searches"),
         help_text=gettext_lazy("One search per line."),
         required=False,
         widget=textarea(4),
     )
-    themes = ThemesField(label=gettext_lazy("Themes"), help_text=gettext_lazy("Those of the form and the home page."))
+    themes = ThemesField(label=gettext_lazy("Themes"), help_text=gettext_lazy("Used on the form and the home page."))
     asked_fields = forms.MultipleChoiceField(
-        label=gettext_lazy("What the form also asks for"),
+        label=gettext_lazy("Additional form fields"),
         choices=list(OPTIONAL_FIELD_LABELS.items()),
         required=False,
         widget=forms.CheckboxSelectMultiple,
     )
     decision_hours = forms.IntegerField(
         label=gettext_lazy("Hours to decide"),
-        help_text=gettext_lazy("After that, a fiche goes up one level."),
+        help_text=gettext_lazy("After this time, a fiche is escalated one level."),
         min_value=1,
         max_value=MAX_DELAY_HOURS,
     )
@@ -162,7 +162,7 @@ class TranslatedTextsForm(TextsForm):
 class ActivateForm(TextsForm):
     nature = forms.ChoiceField(
         label=gettext_lazy("Nature"),
-        help_text=gettext_lazy("It never changes afterwards. What belongs to an exercise never mixes with the rest."),
+        help_text=gettext_lazy("This choice is final. Exercise data stays separate from real data."),
         choices=Nature.choices,
         widget=forms.RadioSelect,
     )

@@ -81,22 +81,22 @@ def _list_decision_figures(counts: SituationCounts) -> list[tuple[object, float 
     by_verb, delay, waiting = counts.decisions, counts.delay, counts.waiting
     refused = by_verb.get(Verb.REJECT, 0) + by_verb.get(Verb.MERGE, 0)
     return [
-        (_("Fiches brought"), counts.proposed, ""),
+        (_("Fiches submitted"), counts.proposed, ""),
         (_("Decisions taken on them"), sum(by_verb.values()), ""),
         (_("Decisions: published"), by_verb.get(Verb.PUBLISH, 0), ""),
         (_("Decisions: refused with a reason, or merged"), refused, ""),
         (_("Decisions: returned with a question"), by_verb.get(Verb.RETURN, 0), ""),
-        (_("From the deposit to the first decision, median"), _to_hours(delay.median), HOURS_LABEL),
-        (_("From the deposit to the first decision, nine times out of ten below"), _to_hours(delay.p90), HOURS_LABEL),
+        (_("From submission to first decision, median"), _to_hours(delay.median), HOURS_LABEL),
+        (_("From submission to first decision, 9th decile"), _to_hours(delay.p90), HOURS_LABEL),
         (_("Still waiting for a decision"), waiting.waiting, ""),
-        (_("Waiting beyond the delay, or asked of nobody"), waiting.late, ""),
+        (_("Overdue or unassigned"), waiting.late, ""),
     ]
 
 
 def _list_inactive_commune_figures(counts: SituationCounts) -> list[tuple[object, float | None, object]]:
     if counts.communes < 2:
         return []
-    return [(_("Communes from which nothing came"), counts.silent, _("out of %(all)s") % {"all": counts.communes})]
+    return [(_("Communes with no contributions"), counts.silent, _("out of %(all)s") % {"all": counts.communes})]
 
 
 def _to_hours(seconds: int | None) -> float | None:

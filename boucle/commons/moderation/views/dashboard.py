@@ -106,9 +106,9 @@ def assign_fiche(request: HttpRequest, slug: str, reference: str) -> HttpRespons
         return render(request, "moderation/dashboard_assign.html", context)
     to = next((scope.user for scope in deciders if str(scope.user_id) == request.POST.get("to")), None)
     if to is None:
-        context = {"row": contribution, "deciders": deciders, "error": _("Choose somebody in the list.")}
+        context = {"row": contribution, "deciders": deciders, "error": _("Select someone from the list.")}
         return render(request, "moderation/dashboard_assign.html", context, status=422)
-    success_message = _("“%(title)s” is in the hands of %(name)s until tomorrow.") % {
+    success_message = _("“%(title)s” is assigned to %(name)s until tomorrow.") % {
         "title": contribution.title,
         "name": to,
     }

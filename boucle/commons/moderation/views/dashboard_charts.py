@@ -75,7 +75,7 @@ def _build_delays_chart(board: Dashboard) -> Figure:
     return Figure(
         key="delai",
         headline=_format_delays_title(slowest, limit),
-        reading=_("Time between the deposit and the first decision, by theme, over seven days."),
+        reading=_("Time from submission to first decision, by theme, over seven days."),
         title=_("Median and ninth decile of the time to decide, by theme"),
         description=_("The slowest theme: %(theme)s, median %(time)s.")
         % {"theme": slowest.theme, "time": dashboard_labels.format_duration(slowest.median)},
@@ -85,10 +85,10 @@ def _build_delays_chart(board: Dashboard) -> Figure:
             extreme=_("nine out of ten are"),
             unit="h",
             limit=float(limit),
-            limit_label=_("%(hours)d h: goes up") % {"hours": limit},
+            limit_label=_("%(hours)d h: escalation") % {"hours": limit},
         ),
         table=Table(
-            _("Ninth decile by nearest rank, said from ten decisions on."),
+            _("Ninth decile by nearest rank, given from ten decisions upwards."),
             [_("Theme"), _("Median"), _("9 out of 10"), _("Decisions")],
             [
                 [

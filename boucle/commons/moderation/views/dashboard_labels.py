@@ -99,7 +99,7 @@ def _format_p90_note(board: Dashboard) -> str:
 
 def format_silent_title(communes: list[CommuneStats], total: int) -> str:
     if not communes:
-        return _("Every commune has spoken")
+        return _("Every commune has contributed")
     names = [commune.name for commune in communes[:MAX_NAMED_COMMUNES]]
     more = total - len(names)
     if more > 0:
@@ -134,8 +134,8 @@ def _format_visits(board: Dashboard) -> str:
 def build_appeal(searched: str, territory: Territory) -> dict[str, str]:
     title = _("Wanted: %(words)s") % {"words": searched}
     text = _(
-        "In %(place)s, people look for “%(words)s” and find nothing. Do you have it, or do you know who does? "
-        "Say so in five minutes, without an account."
+        "In %(place)s, people are searching for “%(words)s” and finding nothing. Can you provide it, or do you know "
+        "who can? Tell us in five minutes, without an account."
     ) % {"place": territory.name, "words": searched}
     query = urlencode({"q": title})
     url = reverse("initiatives:propose", args=[territory.slug])

@@ -89,7 +89,7 @@ def _build_visits_table(board: Dashboard) -> TableData:
 
 
 def _build_stuck_table(board: Dashboard) -> TableData:
-    header = [_("Fiche"), _("Reference"), _("Commune"), _("Waits since"), _("Why")]
+    header = [_("Fiche"), _("Reference"), _("Commune"), _("Waiting since"), _("Why")]
     return header, [
         [
             item.contribution.title,

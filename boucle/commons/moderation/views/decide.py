@@ -24,9 +24,9 @@ SUCCESS_MESSAGES = {
     Verb.PUBLISH: gettext_lazy("Published: “%(title)s”."),
     Verb.RETURN: gettext_lazy("Your question is on its way to the author of “%(title)s”."),
     Verb.REJECT: gettext_lazy("Rejected: “%(title)s”. Its author will read the reason."),
-    Verb.VERIFY: gettext_lazy("Said to be still true: “%(title)s”."),
+    Verb.VERIFY: gettext_lazy("Confirmed up to date: “%(title)s”."),
     Verb.ARCHIVE: gettext_lazy("Archived: “%(title)s”."),
-    Verb.RESTORE: gettext_lazy("Brought back: “%(title)s”."),
+    Verb.RESTORE: gettext_lazy("Restored: “%(title)s”."),
 }
 # An empty fragment opens the next page at the top, where the flash message is. Without a fragment, browsers would keep
 # the fragment of the form's URL.
@@ -79,8 +79,10 @@ def _flash_result(request: HttpRequest, contribution: Contribution, verb: Verb) 
     if verb != Verb.RETURN or messages_actions.can_notify_author(contribution):
         messages.success(request, SUCCESS_MESSAGES[verb] % {"title": contribution.title})
     elif item.has_phone(contribution):
-        message = _("No letter left: “%(title)s” has no email, only a telephone number. Call its author.")
+        message = _("No message was sent: “%(title)s” has no email address, only a phone number. Call its author.")
         messages.warning(request, message % {"title": contribution.title})
     else:
-        message = _("No letter left: “%(title)s” has no email. The question waits on its author’s private page.")
+        message = _(
+            "No message was sent: “%(title)s” has no email address. The question is on its author’s private page."
+        )
         messages.warning(request, message % {"title": contribution.title})

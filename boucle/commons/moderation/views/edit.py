@@ -42,7 +42,7 @@ def edit_item(request: HttpRequest, reference: str) -> HttpResponse:
         lifecycle_actions.revise(contribution=contribution, content=form.content(), by=by, seen=get_seen(request))
     except rules.NotAllowedError as error:
         return _render_edit_form(request, contribution, form, error=str(error), status=409)
-    messages.success(request, _("Corrected. The correction waits for a decision, like any other."))
+    messages.success(request, _("The correction has been saved and submitted for moderation."))
     return redirect(workspace.build_item_url(contribution, workspace.get_tab(request)))
 
 

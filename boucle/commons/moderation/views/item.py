@@ -42,7 +42,7 @@ def claim_item(request: HttpRequest, reference: str) -> HttpResponse:
     contribution, user = workspace.get_item_or_404(request, reference), current_user.get_member(request)
     if request.POST.get("do") == "release":
         lifecycle_actions.release_claim(contribution=contribution, user=user)
-        messages.success(request, _("Given back to the queue: “%(title)s”.") % {"title": contribution.title})
+        messages.success(request, _("Returned to the queue: “%(title)s”.") % {"title": contribution.title})
         return redirect(workspace.build_item_url(contribution, workspace.get_tab(request)))
     try:
         lifecycle_actions.claim(contribution=contribution, user=user)

@@ -29,7 +29,7 @@ def merge_items(request: HttpRequest, reference: str, other: str) -> HttpRespons
         return _render_merge(request, contribution, near)
     survivor = {each.reference: each for each in (contribution, near)}.get(request.POST.get("survivor", ""))
     if survivor is None:
-        return _render_merge(request, contribution, near, error=_("Choose which of the two stays."), status=422)
+        return _render_merge(request, contribution, near, error=_("Select the fiche to keep."), status=422)
     duplicate = near if survivor.pk == contribution.pk else contribution
     try:
         lifecycle_actions.merge(

@@ -84,7 +84,7 @@ def edit_situation(request: HttpRequest, slug: str, name: str) -> HttpResponse:
         initial=build_initial_texts(situation) | {"seen": rules.get_version(situation)},
     )
     if form.is_valid() and _save_texts(request, form, situation, user):
-        messages.success(request, _("The texts are written. The public pages show them now."))
+        messages.success(request, _("Texts saved. They now appear on the public pages."))
         return redirect("moderation:situation", territory.slug, situation.slug)
     return _render_edit_page(request, situation, form)
 
@@ -147,7 +147,7 @@ def postpone_end_review(request: HttpRequest, slug: str, name: str) -> HttpRespo
             request, lambda: moderation_situation.postpone_end_review(situation=situation, by=user, day=day)
         )
     else:
-        messages.error(request, _("Write the day of the end review, for example 31/01/2027."))
+        messages.error(request, _("Enter the end review date, for example 31/01/2027."))
     return redirect("moderation:situation", territory.slug, situation.slug)
 
 

@@ -19,7 +19,7 @@ def confirm_still_true(request: HttpRequest, token: str) -> HttpResponse:
     contribution = _find_by_token(token)
     if contribution is None:
         return _render_confirmation(
-            request, None, error=_("This link is too old or incomplete: take the one of your last letter.")
+            request, None, error=_("This link has expired or is incomplete: use the one in your latest message.")
         )
     layout.set_page_context(request, contribution.territory, None)
     if request.method != "POST":

@@ -83,7 +83,7 @@ def _try_import_row(importer: RowImporter, row: ImportRow) -> RowResult:
     except (lifecycle_rules.NotAllowedError, lifecycle_rules.ForbiddenError) as error:
         return RowResult(Outcome.SKIPPED, str(error))
     except IntegrityError:
-        return RowResult(Outcome.SKIPPED, _("Another import takes this row at this very moment: run it again."))
+        return RowResult(Outcome.SKIPPED, _("Another import is processing this row: run it again."))
 
 
 def _set_row_result(row: ImportRow, result: RowResult) -> None:

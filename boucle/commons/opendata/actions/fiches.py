@@ -92,7 +92,7 @@ class FicheWriter:
         """Revise an already imported fiche if its row has changed."""
         title = content["title"]
         if fiche.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED) or fiche.merged_into_id:
-            message = _("Already there, and now: %(state)s.") % {"state": fiche.get_state_display().lower()}
+            message = _("Already imported; status: %(state)s.") % {"state": fiche.get_state_display().lower()}
             return RowResult(Outcome.KNOWN, message, title, fiche)
         if _is_unchanged(fiche, content, digest):
             is_released = publishes and self.run.publishes_personal_data and not self.is_dry_run

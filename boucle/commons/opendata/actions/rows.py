@@ -214,7 +214,7 @@ def _get_resolver(_run_uid: UUID, territory: Territory, corrections: tuple[tuple
 
 def format_parse_error(problem: str) -> str:
     return {
-        "quote": _("A quotation mark opens on this row and never closes. Close it, or take it away."),
+        "quote": _("A quotation mark on this row is not closed. Close it or remove it."),
         "cells": _("This row has more cells than there are columns: a quotation mark is probably missing."),
         "table": _(files.OTHER_TABLE_ERROR),
         "json": _("This line is cut short."),

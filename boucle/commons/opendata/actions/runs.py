@@ -101,9 +101,7 @@ def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
     while batch := list(islice(rest, BATCH_SIZE)):
         count += len(batch)
         if count > MAX_ROWS:
-            raise rules.ImportRefusedError(
-                _("The file has more than %(most)s rows: cut it in several.") % {"most": MAX_ROWS}
-            )
+            raise rules.ImportRefusedError(_("The file has more than %(most)s rows: split it.") % {"most": MAX_ROWS})
         for row in batch:
             if row.heading:
                 row.cells[_(HEADING_COLUMN)] = row.heading
@@ -120,7 +118,7 @@ def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
             ]
         )
     if not count:
-        raise rules.ImportRefusedError(_("The file holds the names of columns, and no row under them."))
+        raise rules.ImportRefusedError(_("The file contains only the header row."))
     return count
 
 

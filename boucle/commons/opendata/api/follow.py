@@ -18,7 +18,7 @@ router = Router(tags=["follow"], auth=inputs.SecretBearer())
 
 @router.get(
     "/follow",
-    summary=gettext_noop("Where my fiche is"),
+    summary=gettext_noop("Status of my fiche"),
     description=gettext_noop("Its state, the question that a referent asks if there is one, its content, its history."),
     operation_id="follow",
 )
@@ -54,7 +54,7 @@ def revise(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> dict[str, 
     return _serialize_status(revised)
 
 
-@router.post("/follow/verify", summary=gettext_noop("Say that it is still true"), operation_id="verify")
+@router.post("/follow/verify", summary=gettext_noop("Confirm it is up to date"), operation_id="verify")
 def verify(request: HttpRequest) -> dict[str, Any]:
     contribution, secret = request.auth  # type: ignore[attr-defined]  # set by the bearer
     return _serialize_status(lifecycle_actions.verify(contribution=contribution, by=rules.Principal(secret=secret)))
@@ -62,7 +62,7 @@ def verify(request: HttpRequest) -> dict[str, Any]:
 
 @router.delete(
     "/follow",
-    summary=gettext_noop("Take my fiche back"),
+    summary=gettext_noop("Withdraw my fiche"),
     description=gettext_noop(
         "Withdraws it; with `erase=true` its content and contacts are deleted too, and the secret stops working."
     ),

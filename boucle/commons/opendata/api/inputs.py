@@ -90,7 +90,7 @@ def parse_contact(payload: Any) -> ContactDetails:
             validate_email(details.email)
         except ValidationError:
             raise InvalidInputError(
-                {"contact.email": [_("This is no email address: it looks like name@example.org.")]}
+                {"contact.email": [_("Invalid email address. Example: name@example.org.")]}
             ) from None
     if len(details.name) > 80 or len(details.phone) > 30:
         raise InvalidInputError({"contact": [_("A name has at most 80 characters, a phone 30.")]})

@@ -145,7 +145,7 @@ def _build_proposal_schema(kind: registry.Kind) -> dict[str, Any]:
         "situation": {"type": "string", "description": _("slug of a situation; left out: the current one")},
         "contact": {
             "type": "object",
-            "description": _("who to reach; never public"),
+            "description": _("contact; never public"),
             "properties": dict.fromkeys(("name", "email", "phone"), TEXT),
             "additionalProperties": False,
         },

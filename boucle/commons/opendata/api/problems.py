@@ -37,11 +37,11 @@ def register_handlers(api: NinjaAPI) -> None:
 
     on(InvalidInputError, handle_invalid_input)
     on(ValidationError, _handle_validation_error)
-    on(Http404, lambda error: _build_problem(404, str(error) or _("There is nothing here.")))
+    on(Http404, lambda error: _build_problem(404, str(error) or _("Resource not found.")))
     on(HttpError, lambda error: _build_problem(error.status_code, str(error)))
     on(BadRequest, lambda error: _build_problem(400, str(error)))
     on(AuthenticationError, lambda error: _handle_unauthenticated())
-    on(PermissionDenied, lambda error: _build_problem(403, str(error) or _("This is not for you.")))
+    on(PermissionDenied, lambda error: _build_problem(403, str(error) or _("Access denied.")))
     on(lifecycle_rules.NotAllowedError, lambda error: _build_problem(409, str(error)))
     on(rules.RateLimitError, _handle_rate_limit)
 
@@ -69,4 +69,4 @@ def _handle_unauthenticated() -> HttpResponse:
 
 def not_found(request: HttpRequest, path: str) -> HttpResponse:
     """Return a 404 problem for any other URL under `/api/v1/`."""
-    return _build_problem(404, _("There is nothing here. /api/ describes the addresses."))
+    return _build_problem(404, _("Resource not found. /api/ describes the endpoints."))

@@ -56,7 +56,7 @@ def _add_entry(root: Xml.Element, record: Record) -> None:
     add_element(entry, "summary", record.text)
     if record.licence != OPEN_LICENCE:
         is_known = record.licence != UNKNOWN_LICENCE
-        add_element(entry, "rights", record.licence if is_known else _("Licence not said: ask its authors"))
+        add_element(entry, "rights", record.licence if is_known else _("Licence not specified: ask the authors"))
     if record.lat is not None:
         Xml.SubElement(entry, f"{{{GEORSS_NS}}}point").text = f"{record.lat} {record.lon}"
 

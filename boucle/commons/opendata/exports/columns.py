@@ -32,11 +32,11 @@ SHARED_COLUMNS = (
     Column("url", _("its page"), build_record_url),
     Column("state", _("state: always published in open data"), attrgetter("state")),
     Column("published_at", _("first published, UTC"), attrgetter("published_at"), type="datetime"),
-    Column("verified_at", _("last said to be true, UTC"), attrgetter("verified_at"), type="datetime"),
+    Column("verified_at", _("last checked, UTC"), attrgetter("verified_at"), type="datetime"),
     Column("review_on", _("day of its next check"), attrgetter("review_on"), type="date"),
     Column("licence", _("licence, SPDX identifier"), attrgetter("licence")),
-    Column("source", _("where it comes from"), attrgetter("source")),
-    Column("nature", _("real or planned; exercises never leave"), attrgetter("nature")),
+    Column("source", _("provenance"), attrgetter("source")),
+    Column("nature", _("real or planned; exercises are never exported"), attrgetter("nature")),
     Column("language", _("language of the text"), attrgetter("language")),
 )
 

@@ -62,7 +62,7 @@ def export_response(request: HttpRequest, search_filter: BaseFilter, format_name
     CSV and GeoJSON stream every row, JSON holds one page, Atom the newest 50. Raises PermissionDenied for an exercise.
     """
     if search_filter.situation is not None and search_filter.situation.nature not in PUBLIC_NATURES:
-        raise PermissionDenied(_("This is an exercise: its data never leaves."))
+        raise PermissionDenied(_("This is an exercise: its data is never exported."))
     search_filter = records.restrict_to_shareable(search_filter)
     etag = _compute_etag(request, search_filter)
     response: HttpResponseBase | None = get_conditional_response(request, etag=etag)
@@ -140,7 +140,7 @@ def _format_feed_title(search_filter: BaseFilter) -> str:
     named = {"territory": search_filter.territory.name, "words": search_filter.q}
     if isinstance(search_filter, filters.Filter):
         return _("%(territory)s: newest fiches") % named
-    return (_("%(territory)s: “%(words)s”") if search_filter.q else _("%(territory)s: all that is new")) % named
+    return (_("%(territory)s: “%(words)s”") if search_filter.q else _("%(territory)s: everything new")) % named
 
 
 def _attachment_response(content: Iterator[bytes], search_filter: BaseFilter, suffix: str) -> StreamingHttpResponse:

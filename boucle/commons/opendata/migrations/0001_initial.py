@@ -63,7 +63,7 @@ class Migration(migrations.Migration):
                 ('source', models.CharField(max_length=200)),
                 ('licence', models.CharField(max_length=40)),
                 ('publishes', models.BooleanField(default=False)),
-                ('stage', models.CharField(choices=[('read', 'read, its columns wait for you'), ('trying', 'tried, nothing is written'), ('tried', 'tried: nothing was written'), ('waiting', 'waits for the worker'), ('done', 'done'), ('stopped', 'stopped')], default='read', max_length=7)),
+                ('stage', models.CharField(choices=[('read', "read, columns to check"), ('trying', "test running, nothing saved"), ('tried', "test complete, nothing saved"), ('waiting', "importing"), ('done', 'done'), ('stopped', 'stopped')], default='read', max_length=7)),
                 ('total', models.PositiveIntegerField(default=0)),
                 ('created_at', models.DateTimeField()),
                 ('finished_at', models.DateTimeField(blank=True, null=True)),
@@ -84,7 +84,7 @@ class Migration(migrations.Migration):
                 ('cells', models.JSONField(default=dict)),
                 ('problem', models.CharField(blank=True, max_length=10)),
                 ('key', models.CharField(blank=True, max_length=200)),
-                ('outcome', models.CharField(blank=True, choices=[('taken', 'taken'), ('revised', 'changed since: corrected'), ('known', 'already there'), ('aside', 'set aside')], max_length=7)),
+                ('outcome', models.CharField(blank=True, choices=[('taken', 'taken'), ('revised', 'changed since: corrected'), ('known', "already imported"), ('aside', "rejected")], max_length=7)),
                 ('sentence', models.CharField(blank=True, max_length=500)),
                 ('title', models.CharField(blank=True, max_length=120)),
                 ('contribution', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='lifecycle.contribution')),
@@ -93,7 +93,7 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['run', 'number'],
                 'indexes': [models.Index(fields=['run', 'outcome', 'number'], name='import_row_next'), models.Index(fields=['run', 'key'], name='import_row_key')],
-                'constraints': [models.UniqueConstraint(fields=('run', 'number'), name='import_row_once'), models.CheckConstraint(condition=models.Q(('outcome__in', ['', 'taken', 'revised', 'known', 'aside'])), name='import_row_outcome_known', violation_error_message='A row is taken, already there, or set aside.')],
+                'constraints': [models.UniqueConstraint(fields=('run', 'number'), name='import_row_once'), models.CheckConstraint(condition=models.Q(('outcome__in', ['', 'taken', 'revised', 'known', 'aside'])), name='import_row_outcome_known', violation_error_message="A row is imported, already present or rejected.")],
             },
         ),
     ]

@@ -28,7 +28,7 @@ IMPORT_ONLY_TARGETS = {
     synonyms.KEYWORDS: _("keywords, used to guess the theme"),
     synonyms.DETAILS: _("details, listed in the description"),
     synonyms.DATES: _("date or period"),
-    "contact_name": _("who to reach, never shown"),
+    "contact_name": _("contact, never shown"),
     "contact_email": _("private email, never shown"),
     "contact_phone": _("private telephone, never shown"),
     "contact_street": _("home address, never shown"),

@@ -123,8 +123,13 @@ def list_search_facts(situation: Situation) -> list[Fact]:
         return []
     page = reverse("moderation:dashboard", args=[situation.territory.slug])
     return [
-        Fact(_("People who looked in vain, where five or more looked for the same"), counts["all"], "", page),
-        Fact(_("Different things that five people or more looked for in vain"), counts["often"], "", page),
+        Fact(
+            _("People whose search found nothing, where at least five searched for the same thing"),
+            counts["all"],
+            "",
+            page,
+        ),
+        Fact(_("Distinct searches with no results, made by five or more people"), counts["often"], "", page),
     ]
 
 

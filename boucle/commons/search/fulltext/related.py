@@ -187,8 +187,8 @@ def _explain_missing_model(folder: str) -> str:
 def describe_similarity_backend() -> str:
     folder = get_model_folder()
     if not folder:
-        return _("Closeness is by stems. No model is given: BOUCLE_EMBEDDINGS may name the folder of one.")
+        return _("Similarity is calculated by stemming. No model is configured: set its folder in BOUCLE_EMBEDDINGS.")
     if get_model() is not None:
-        return _("Closeness is by stems and by the model of %(folder)s.") % {"folder": folder}
+        return _("Similarity is calculated by stemming and with the model in %(folder)s.") % {"folder": folder}
     why = _explain_missing_model(folder) or _("the model of %(folder)s cannot be read") % {"folder": folder}
-    return _("Closeness is by stems: %(why)s.") % {"why": why}
+    return _("Similarity is calculated by stemming: %(why)s.") % {"why": why}

@@ -131,8 +131,8 @@ def _compare_draft(draft: DraftStems, row: Any, contribution: Contribution, *, i
     reasons = (
         (title >= SAME_TITLE_SCORE, _("Nearly the same title")),
         (is_here and (title >= SIMILAR_TITLE_SCORE / 2 or same_theme), _("At the same place, about the same thing")),
-        (title >= SIMILAR_TITLE_SCORE, _("A title that looks like it")),
-        (text >= SIMILAR_TEXT_SCORE, _("A text that looks like it")),
+        (title >= SIMILAR_TITLE_SCORE, _("Similar title")),
+        (text >= SIMILAR_TEXT_SCORE, _("Similar text")),
     )
     why = next((reason for applies, reason in reasons if applies), None)
     if why is None:

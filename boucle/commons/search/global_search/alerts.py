@@ -47,7 +47,7 @@ def describe_search(search_filter: GlobalFilter) -> str:
     parts += [str(Phase(search_filter.phase).label)] if search_filter.phase else []
     parts += [search_filter.situation.name] if search_filter.situation else []
     parts += [_describe_place(search_filter)] if search_filter.ou and search_filter.place else []
-    return ", ".join(parts) or _("all that is new")
+    return ", ".join(parts) or _("everything new")
 
 
 def _describe_place(search_filter: GlobalFilter) -> str:

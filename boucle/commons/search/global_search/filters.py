@@ -107,7 +107,7 @@ class GlobalFilterParser(parser.FilterParser):
     def parse_kind(self) -> str:
         raw = self.get_text("quoi")
         if raw and raw not in {kind.code for kind in list_searchable_kinds()}:
-            self.warn(_("Nothing is called “%(kind)s” here: everything is searched.") % {"kind": raw[:40]})
+            self.warn(_("Unknown type “%(kind)s”: searching all content.") % {"kind": raw[:40]})
             return ""
         return raw
 
@@ -122,7 +122,7 @@ class GlobalFilterParser(parser.FilterParser):
     def parse_date_range(self) -> dict[str, date | None]:
         first, last = self.parse_date("du"), self.parse_date("au")
         if first and last and first > last:
-            self.warn(_("The first day comes after the last one: they were exchanged."))
+            self.warn(_("The first day was after the last: we have swapped them."))
             first, last = last, first
         return {"first": first, "last": last}
 

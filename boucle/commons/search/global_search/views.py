@@ -77,7 +77,7 @@ def _build_search_context(search_filter: GlobalFilter, warnings: list[str]) -> d
         "page": page,
         "shares": facets,
         "total": _count_total(search_filter, facets, page.batch),
-        "order": _("what answers best first") if search_filter.sort == Sort.RELEVANCE else _("the last checked first"),
+        "order": _("most relevant first") if search_filter.sort == Sort.RELEVANCE else _("most recently checked first"),
         "heading": _format_heading(search_filter),
         "fields": _build_filter_choices(search_filter),
         "hidden_fields": {name: value for name, value in search_filter.parameters().items() if name in {"quoi", "vue"}},
@@ -165,13 +165,13 @@ def _build_months_chart(search_filter: GlobalFilter, months: MonthHistogram) -> 
     return Figure(
         key="mois",
         headline=_format_busiest_month(names, counts),
-        reading=_("What was checked last in each month, the last one of %(month)s. A bar leads to its month.")
+        reading=_("Results by month of last check, up to %(month)s. Each bar links to its month.")
         % {"month": names[-1]},
-        title=_("What fits, month by month"),
+        title=_("Results by month"),
         description=_describe_months(names, counts),
         picture=BarChart(short, [Series(_("found"), counts)], max_labels=5, links=links),
         table=Table(
-            caption=_("What fits, month by month"),
+            caption=_("Results by month"),
             head=[_("Month"), _("How many")],
             rows=[
                 (name, _("%(n)s and more") % {"n": month.count} if month.is_more else month.count)

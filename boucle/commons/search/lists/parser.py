@@ -113,7 +113,7 @@ class FilterParser:
             return None
         labels = "; ".join(address.label for address in lookup.addresses[:3])
         self.warn(
-            _("Several addresses look like “%(typed)s”: %(addresses)s. Write the whole of yours.")
+            _("Several addresses match “%(typed)s”: %(addresses)s. Enter yours in full.")
             % {"typed": raw, "addresses": labels}
         )
         return {}
@@ -150,7 +150,7 @@ class FilterParser:
         raw, point, place = self.get_text("distance"), fields.get("point"), fields.get("place")
         if raw and point is None:
             if raw != "0":
-                self.warn(_("Say from where the distance counts: a commune, a postal code or a point."))
+                self.warn(_("Enter a starting point: a commune, a postcode or coordinates."))
             return {}
         if raw == "0":
             return {"is_distance_chosen": True}

@@ -29,7 +29,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['subscription'],
-                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('kilometres__isnull', True), ('lat__isnull', True), ('lon__isnull', True)), models.Q(('kilometres__isnull', False), ('lat__isnull', False), ('lon__isnull', False)), _connector='OR'), name='alert_circle_whole', violation_error_message='A circle has a middle and a size.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(models.Q(('kilometres__isnull', True), ('lat__isnull', True), ('lon__isnull', True)), models.Q(('kilometres__isnull', False), ('lat__isnull', False), ('lon__isnull', False)), _connector='OR'), name='alert_circle_whole', violation_error_message="A circle must have a centre and a radius.")],
             },
         ),
         migrations.CreateModel(

@@ -113,7 +113,7 @@ def _record_call(data: QueryDict, need: Need, user: User, *, is_reached: bool) -
 def _change_deadline(data: QueryDict, need: Need, user: User) -> None:
     form = DeadlineForm(data)
     if not form.is_valid():
-        raise NotAllowedError(_("Write a day, such as 28/11/2026."))
+        raise NotAllowedError(_("Enter a date, such as 28/11/2026."))
     needs_actions.change_deadline(need=need, day=form.cleaned_data["due_on"], time_of_day=form.cleaned_data["due_time"])
 
 

@@ -27,7 +27,7 @@ def list_facts(situation: Situation) -> list[Fact]:
     median_wait = round(median(waits), 1) if waits else None
     total_label = _("out of %(number)d") % {"number": len(stages)}
     return [
-        Fact(_("needs of neighbours that were met"), stages.count(Stage.MET), total_label, url),
-        Fact(_("needs of neighbours that stayed unmet"), stages.count(Stage.UNMET), total_label, url),
-        Fact(_("from a need to a neighbour who says yes"), median_wait, _("hours"), url),
+        Fact(_("mutual aid requests met"), stages.count(Stage.MET), total_label, url),
+        Fact(_("requests closed without being met"), stages.count(Stage.UNMET), total_label, url),
+        Fact(_("from a request to a volunteer’s agreement"), median_wait, _("hours"), url),
     ]

@@ -238,7 +238,7 @@ def run_need_command(request: HttpRequest, reference: str) -> HttpResponseBase:
     except NotAllowedError as error:
         messages.error(request, str(error))
     else:
-        messages.success(request, _("It is saved."))
+        messages.success(request, _("Your changes are saved."))
         if name == "propose" and need.is_past_due:
             messages.warning(request, _format_past_due_warning(need))
     territory = territories_queries.find_by_slug(request.POST.get("callbacks", ""))

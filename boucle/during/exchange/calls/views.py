@@ -41,7 +41,7 @@ class CampaignForm(forms.Form):
     name = LineField(
         label=gettext_lazy("Name of the campaign"),
         max_length=120,
-        error_messages={"required": gettext_lazy("Give it a name: “Heat wave of July”.")},
+        error_messages={"required": gettext_lazy("Enter a name, for example “July heatwave”.")},
     )
     list = RegisterFileField(
         label=gettext_lazy("File to import"),
@@ -51,7 +51,7 @@ class CampaignForm(forms.Form):
         required=False,
     )
     script = TextField(
-        label=gettext_lazy("What to say and to ask"),
+        label=gettext_lazy("Call script"),
         required=False,
         max_length=2000,
         widget=textarea(5),
@@ -126,7 +126,7 @@ def campaign_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     missing = _select_register(campaign.territory).exclude(contact__in=campaign.callees.values("contact"))
     if request.method == "POST":
         form_actions.run_with_message(
-            request, _("It is noted."), lambda: actions.add_callees(campaign=campaign, people=missing)
+            request, _("Your changes are saved."), lambda: actions.add_callees(campaign=campaign, people=missing)
         )
         return redirect("exchange:campaign", campaign.pk)
     counts = campaign.counts or actions.count_outcomes(campaign)
@@ -203,7 +203,7 @@ def _record_call(request: HttpRequest, callee: Callee, user: User) -> HttpRespon
         )
         return redirect("exchange:one_call", unseen.pk)
     if saved.outcome != Outcome.EMERGENCY:
-        messages.success(request, _("It is noted."))
+        messages.success(request, _("Your changes are saved."))
         return redirect("exchange:campaign", callee.campaign_id)
     warning = _("Recorded as a possible emergency. Call 112 if needed; if the person is safe, say so below.")
     messages.warning(request, warning)

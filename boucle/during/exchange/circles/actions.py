@@ -22,7 +22,7 @@ def create_circle(*, territory: Territory, name: str, nickname: str) -> tuple[Ci
     """Create a circle whose moderator is its creator. Return the circle and the creator's member secret."""
     clean_name = core_text.clean_line(name)[:80]
     if not clean_name:
-        raise NotAllowedError(_("Say which building, street or village it is for."))
+        raise NotAllowedError(_("Enter the building, street or village."))
     code = "".join(secrets.choice(ids.ALPHABET) for _each in range(CODE_LENGTH))
     circle = Circle.objects.create(territory=territory, name=clean_name, code=code, opened_at=clock.now())
     return circle, join_circle(circle=circle, nickname=nickname, is_moderator=True)
@@ -78,7 +78,7 @@ def resolve_or_delete_note(*, note: CircleNote, member: Member) -> None:
     elif member.keeps:
         note.delete()
     else:
-        raise NotAllowedError(_("Only whoever wrote it, or opened the circle, can do that."))
+        raise NotAllowedError(_("Only the message’s author or the person in charge of the circle can do that."))
 
 
 @transaction.atomic

@@ -33,7 +33,7 @@ POSTER_TEMPLATE = Path(__file__).parents[1] / "templates" / "exchange" / "poster
 
 class JoinForm(GuardedForm):
     nickname = LineField(
-        label=gettext_lazy("What your neighbours call you"),
+        label=gettext_lazy("Your first name or nickname"),
         max_length=40,
         widget=forms.TextInput(attrs={"autocomplete": "nickname"}),
         error_messages={"required": gettext_lazy("Choose a name that your neighbours know.")},
@@ -45,7 +45,7 @@ class CreateCircleForm(JoinForm):
         label=gettext_lazy("Which building, street or village?"),
         help_text=gettext_lazy("As on the letter boxes: “12 rue du Lavoir”."),
         max_length=80,
-        error_messages={"required": gettext_lazy("Say which building, street or village it is for.")},
+        error_messages={"required": gettext_lazy("Enter the building, street or village.")},
     )
     field_order = ("name", "nickname")
 
@@ -86,7 +86,7 @@ def create_circle(request: HttpRequest, slug: str) -> HttpResponseBase:
 
     if form_actions.run_form_action(form, create):
         return _redirect_with_member_cookie(*created[0])
-    context = {"place": territory, "form": form, "title": _("Open a circle"), "button": _("Open the circle")}
+    context = {"place": territory, "form": form, "title": _("Create a circle"), "button": _("Create the circle")}
     context["must_prove"] = form.visitor.is_busy
     return page_cache.mark_private(
         layout.render_page(request, "exchange/circles/join.html", context, status=form_actions.get_form_status(form))
@@ -100,7 +100,7 @@ def enter_code(request: HttpRequest) -> HttpResponseBase:
     submitted = ids.normalize_code(request.POST.get("code", ""))
     if submitted and Circle.objects.filter(code=submitted).exists():
         return redirect("exchange:circle", submitted)
-    error = _("No circle has this code: look at the poster once more.") if request.method == "POST" else ""
+    error = _("No circle has this code: check it on the poster.") if request.method == "POST" else ""
     context = {"typed": request.POST.get("code", "")[:20], "sentence": error}
     return render(request, "exchange/circles/code.html", context, status=422 if error else 200)
 
@@ -176,7 +176,7 @@ def resolve_or_delete_note(request: HttpRequest, code: str, number: int) -> Http
     note = CircleNote.objects.filter(circle=member.circle, pk=number).first()
     if note is not None:
         form_actions.run_with_message(
-            request, _("It is saved."), lambda: actions.resolve_or_delete_note(note=note, member=member)
+            request, _("Your changes are saved."), lambda: actions.resolve_or_delete_note(note=note, member=member)
         )
     return redirect("exchange:circle", member.circle.code)
 
@@ -188,7 +188,7 @@ def manage_member(request: HttpRequest, code: str, number: int) -> HttpResponseB
     moderator = _get_member_or_404(request, code)
     member = get_object_or_404(moderator.circle.members, pk=number)
     action = actions.approve_member if request.POST.get("do") == "approve" else actions.remove_member
-    form_actions.run_with_message(request, _("It is saved."), lambda: action(member=member, by=moderator))
+    form_actions.run_with_message(request, _("Your changes are saved."), lambda: action(member=member, by=moderator))
     return redirect("exchange:circle", moderator.circle.code)
 
 
@@ -212,7 +212,7 @@ def download_poster(request: HttpRequest, code: str) -> HttpResponse:
         "code": circle.code,
         "address": build_shared_url(request, reverse("exchange:circle_code")).partition("://")[2],
         "words": {
-            "title": _("Neighbours, let us help one another"),
+            "title": _("Neighbours, let’s help each other"),
             "how": _("Scan, or type the code. A nickname is enough."),
             "what": _("Ask for a hand, lend a tool, look after one another during the cuts."),
         },

@@ -36,10 +36,10 @@ def create_call(
     *, territory: Territory, user: User, title: str, text: str, criteria: Sequence[str], closes_on: date
 ) -> InterestCall:
     if closes_on < clock.today():
-        raise NotAllowedError(_("This day is past: choose one to come."))
+        raise NotAllowedError(_("This date is in the past: select a future date."))
     cleaned = [core_text.clean_line(each)[:200] for each in criteria if core_text.clean_line(each)]
     if not cleaned:
-        raise NotAllowedError(_("Say by what you choose: one criterion a line."))
+        raise NotAllowedError(_("Enter your selection criteria, one per line."))
     return InterestCall.objects.create(
         territory=territory,
         title=core_text.clean_line(title),
@@ -60,7 +60,7 @@ def submit_application(
     if existing is not None:
         return existing
     if call.decided_at is not None or call.closes_on < clock.today():
-        raise NotAllowedError(_("This call is closed: thank you all the same."))
+        raise NotAllowedError(_("This call is closed. Thank you for your interest."))
     contact = Contact.objects.create(
         purpose=Purpose.SENDER,
         name=details.name,
@@ -101,12 +101,12 @@ def decide_call(*, call: InterestCall) -> None:
     """
     locked = InterestCall.objects.select_for_update().get(pk=call.pk)
     if locked.decided_at is not None:
-        raise NotAllowedError(_("This call is decided already."))
+        raise NotAllowedError(_("A decision has already been made on this call."))
     applications = list(locked.applications.select_related("contact"))
     missing_reason = [application.organisation for application in applications if not application.reason]
     if missing_reason:
         raise NotAllowedError(
-            _("Write a reason for each answer. Still without one: %(names)s.") % {"names": ", ".join(missing_reason)}
+            _("Enter a reason for each response. Still missing for: %(names)s.") % {"names": ", ".join(missing_reason)}
         )
     for application in applications:
         application.is_chosen = application.is_picked

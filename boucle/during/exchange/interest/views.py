@@ -37,36 +37,36 @@ from boucle.foundation.situations.views import layout
 
 class CallForm(forms.Form):
     title = LineField(
-        label=gettext_lazy("What you look for"),
+        label=gettext_lazy("Subject of the call"),
         help_text=gettext_lazy("“Five places where two hundred people can eat”"),
         max_length=120,
-        error_messages={"required": gettext_lazy("Say in a few words what you look for.")},
+        error_messages={"required": gettext_lazy("Enter the subject of the call.")},
     )
     text = TextField(
-        label=gettext_lazy("For whom, when, and what you give in return"),
+        label=gettext_lazy("Audience, dates and what you offer in return"),
         max_length=4000,
         widget=textarea(5),
-        error_messages={"required": gettext_lazy("Say for whom and when: people decide by it.")},
+        error_messages={"required": gettext_lazy("Specify the audience and the dates.")},
     )
     criteria = forms.CharField(
-        label=gettext_lazy("By what you choose, one criterion a line"),
+        label=gettext_lazy("Selection criteria, one per line"),
         widget=textarea(4),
-        error_messages={"required": gettext_lazy("Say by what you choose: one criterion a line.")},
+        error_messages={"required": gettext_lazy("Enter your selection criteria, one per line.")},
     )
     closes_on = DateField(
-        label=gettext_lazy("Last day to answer"), error_messages={"required": gettext_lazy("Choose the last day.")}
+        label=gettext_lazy("Response deadline"), error_messages={"required": gettext_lazy("Select the deadline.")}
     )
 
 
 class ApplicationForm(GuardedForm):
     organisation = LineField(
-        label=gettext_lazy("Your organisation, or you"),
+        label=gettext_lazy("Your name or organisation"),
         max_length=120,
-        error_messages={"required": gettext_lazy("Say who answers.")},
+        error_messages={"required": gettext_lazy("Enter your name or your organisation’s name.")},
     )
     email = EmailField(
         label=gettext_lazy("Your email address"),
-        error_messages={"required": gettext_lazy("Leave an address: the decision and its reason go there.")},
+        error_messages={"required": gettext_lazy("Enter an email address to receive the decision and its reason.")},
     )
     phone = PhoneField(label=gettext_lazy("Your telephone"), required=False)
 
@@ -96,7 +96,7 @@ def call_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         created.append(actions.create_call(territory=place, user=user, criteria=criteria, **submitted))
 
     if form_actions.run_form_action(form, create):
-        messages.success(request, _("It is open: it stands on the page “Between neighbours”."))
+        messages.success(request, _("The call is published on the “Between neighbours” page."))
         return redirect("exchange:interest_grid", created[0].pk)
     context = {"place": place, "form": form, "calls": InterestCall.objects.filter(territory=place)[:50]}
     return render(request, "exchange/interest/calls.html", context, status=form_actions.get_form_status(form))
@@ -163,10 +163,10 @@ def score_applications(request: HttpRequest, number: int) -> HttpResponseBase:
         accounts_rules.check_right(request.user, Right.DECIDE, territory_id=call.territory_id, theme_id=None)
         actions.save_scores(call=call, marks=marks, reasons=reasons, picked=picked)
         if "decide" in submitted:
-            success_message = _("It is decided. Everybody hears of it, each with their reason.")
+            success_message = _("Decision saved. Each applicant is informed, with the reason.")
             form_actions.run_with_message(request, success_message, lambda: actions.decide_call(call=call))
         else:
-            messages.success(request, _("It is saved."))
+            messages.success(request, _("Your changes are saved."))
         return redirect(request.path)
     assert isinstance(request.user, User)
     contacts = [each.contact for each in applications if each.contact is not None]

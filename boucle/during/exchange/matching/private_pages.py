@@ -34,7 +34,7 @@ class HelpPages(ContributionPages):
         actions.revise(contribution=own.contribution, content=form.content(), by=by, seen=form.cleaned_data["seen"])
 
     def get_revised_message(self, contribution: Contribution) -> str:
-        return _("It is corrected.")
+        return _("Change saved.")
 
     def handle_confirmation(
         self,

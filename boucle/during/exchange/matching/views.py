@@ -69,7 +69,7 @@ def _run_match_command(request: HttpRequest, secret: str, kind: str) -> HttpResp
     except NotAllowedError as error:
         messages.error(request, str(error))
     else:
-        messages.success(request, _("Thank you: it is noted."))
+        messages.success(request, _("Thank you, this has been recorded."))
     return redirect(path)
 
 

@@ -20,7 +20,7 @@ class Migration(migrations.Migration):
             name='Need',
             fields=[
                 ('contribution', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, primary_key=True, related_name='need', serialize=False, to='lifecycle.contribution')),
-                ('stage', models.CharField(choices=[('waiting', 'waits for somebody'), ('proposed', 'somebody was asked'), ('going', 'somebody helps'), ('met', 'met'), ('referred', 'handed over'), ('unmet', 'unmet')], default='waiting', max_length=8)),
+                ('stage', models.CharField(choices=[('waiting', "pending"), ('proposed', "volunteer asked"), ('going', "volunteer found"), ('met', 'met'), ('referred', 'handed over'), ('unmet', 'unmet')], default='waiting', max_length=8)),
                 ('due_on', models.DateField(blank=True, null=True)),
                 ('is_weekly', models.BooleanField(default=False)),
                 ('moments', models.PositiveSmallIntegerField(default=15)),
@@ -32,14 +32,14 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['-pk'],
                 'indexes': [models.Index(fields=['stage', 'due_on'], name='need_stage_due')],
-                'constraints': [models.CheckConstraint(condition=models.Q(('stage__in', ['waiting', 'proposed', 'going', 'met', 'referred', 'unmet'])), name='need_stage_known', violation_error_message='This stage of a need is not known.'), models.CheckConstraint(condition=models.Q(models.Q(('ended_at__isnull', True), ('stage__in', ('waiting', 'proposed', 'going'))), models.Q(models.Q(('stage__in', ('waiting', 'proposed', 'going')), _negated=True), ('ended_at__isnull', False)), _connector='OR'), name='need_end_dated', violation_error_message='A need that is over says when it ended.'), models.CheckConstraint(condition=models.Q(models.Q(('stage', 'unmet'), _negated=True), models.Q(('outcome', ''), _negated=True), _connector='OR'), name='need_unmet_reasoned', violation_error_message='Say why nobody could help.'), models.CheckConstraint(condition=models.Q(models.Q(('stage', 'referred'), _negated=True), models.Q(('service', ''), _negated=True), _connector='OR'), name='need_referred_named', violation_error_message='Say to which service it was handed over.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('stage__in', ['waiting', 'proposed', 'going', 'met', 'referred', 'unmet'])), name='need_stage_known', violation_error_message="Unknown request status."), models.CheckConstraint(condition=models.Q(models.Q(('ended_at__isnull', True), ('stage__in', ('waiting', 'proposed', 'going'))), models.Q(models.Q(('stage__in', ('waiting', 'proposed', 'going')), _negated=True), ('ended_at__isnull', False)), _connector='OR'), name='need_end_dated', violation_error_message="A closed request must have a closing date."), models.CheckConstraint(condition=models.Q(models.Q(('stage', 'unmet'), _negated=True), models.Q(('outcome', ''), _negated=True), _connector='OR'), name='need_unmet_reasoned', violation_error_message="Enter why the request could not be met."), models.CheckConstraint(condition=models.Q(models.Q(('stage', 'referred'), _negated=True), models.Q(('service', ''), _negated=True), _connector='OR'), name='need_referred_named', violation_error_message="Enter the service the request is handed over to.")],
             },
         ),
         migrations.CreateModel(
             name='Match',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('standing', models.CharField(choices=[('asked', 'both are asked'), ('agreed', 'both said yes'), ('done', 'it happened'), ('ended', 'it did not happen')], default='asked', max_length=6)),
+                ('standing', models.CharField(choices=[('asked', "awaiting both agreements"), ('agreed', "match accepted"), ('done', "help given"), ('ended', "help not given")], default='asked', max_length=6)),
                 ('proposed_at', models.DateTimeField()),
                 ('needy_agrees', models.BooleanField(null=True)),
                 ('helper_agrees', models.BooleanField(null=True)),
@@ -80,7 +80,7 @@ class Migration(migrations.Migration):
                 ('reach', models.PositiveSmallIntegerField(default=1)),
                 ('people', models.PositiveSmallIntegerField(default=1)),
                 ('languages', models.CharField(blank=True, max_length=120)),
-                ('trust', models.PositiveSmallIntegerField(choices=[(0, 'nothing yet'), (1, 'their address or number was confirmed'), (2, 'somebody known vouches for them'), (3, 'a service checked who they are')], default=0)),
+                ('trust', models.PositiveSmallIntegerField(choices=[(0, 'nothing yet'), (1, "contact details confirmed"), (2, "recommended by a known person"), (3, "identity checked by a service")], default=0)),
                 ('trusted_at', models.DateTimeField(blank=True, null=True)),
                 ('is_enough', models.BooleanField(default=False)),
                 ('rests_until', models.DateField(blank=True, null=True)),
@@ -100,22 +100,22 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='offer',
-            constraint=models.CheckConstraint(condition=models.Q(('people__gte', 1), ('reach__gte', 1)), name='offer_reaches_somebody', violation_error_message='Say how far you go, and how many people you can help at once.'),
+            constraint=models.CheckConstraint(condition=models.Q(('people__gte', 1), ('reach__gte', 1)), name='offer_reaches_somebody', violation_error_message="Enter the maximum distance and how many people you can help at once."),
         ),
         migrations.AddConstraint(
             model_name='offer',
-            constraint=models.CheckConstraint(condition=models.Q(('trust', 0), ('trusted_at__isnull', False), _connector='OR'), name='offer_trust_dated', violation_error_message='Trust has a date.'),
+            constraint=models.CheckConstraint(condition=models.Q(('trust', 0), ('trusted_at__isnull', False), _connector='OR'), name='offer_trust_dated', violation_error_message="A verification level must be dated."),
         ),
         migrations.AddConstraint(
             model_name='match',
-            constraint=models.CheckConstraint(condition=models.Q(('standing__in', ['asked', 'agreed', 'done', 'ended'])), name='match_standing_known', violation_error_message='This standing of a match is not known.'),
+            constraint=models.CheckConstraint(condition=models.Q(('standing__in', ['asked', 'agreed', 'done', 'ended'])), name='match_standing_known', violation_error_message="Unknown match status."),
         ),
         migrations.AddConstraint(
             model_name='match',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('standing', 'agreed'), _negated=True), models.Q(('agreed_at__isnull', False), ('helper_agrees', True), ('needy_agrees', True)), _connector='OR'), name='match_agreed_by_both', violation_error_message='Both must have said yes.'),
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('standing', 'agreed'), _negated=True), models.Q(('agreed_at__isnull', False), ('helper_agrees', True), ('needy_agrees', True)), _connector='OR'), name='match_agreed_by_both', violation_error_message="Both people must have accepted."),
         ),
         migrations.AddConstraint(
             model_name='match',
-            constraint=models.UniqueConstraint(condition=models.Q(('standing__in', ('asked', 'agreed'))), fields=('need',), name='match_one_for_a_need', violation_error_message='Somebody else has just asked a neighbour for this need.'),
+            constraint=models.UniqueConstraint(condition=models.Q(('standing__in', ('asked', 'agreed'))), fields=('need',), name='match_one_for_a_need', violation_error_message="A volunteer has just been asked for this request."),
         ),
     ]

@@ -50,7 +50,7 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['due_at', 'id'],
                 'indexes': [models.Index(fields=['campaign', 'outcome', 'due_at'], name='callee_due')],
-                'constraints': [models.CheckConstraint(condition=models.Q(('outcome__in', ['waiting', 'again', 'visit', 'emergency', 'fine'])), name='callee_outcome_known', violation_error_message='This outcome of a call is not known.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('outcome__in', ['waiting', 'again', 'visit', 'emergency', 'fine'])), name='callee_outcome_known', violation_error_message="Unknown call outcome.")],
             },
         ),
     ]

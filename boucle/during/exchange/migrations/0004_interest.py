@@ -48,7 +48,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['pk'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('is_chosen__isnull', True), models.Q(('reason', ''), _negated=True), _connector='OR'), name='application_decided_reasoned', violation_error_message='Each answer gets its reason.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('is_chosen__isnull', True), models.Q(('reason', ''), _negated=True), _connector='OR'), name='application_decided_reasoned', violation_error_message="Each response must be given a reason.")],
             },
         ),
     ]

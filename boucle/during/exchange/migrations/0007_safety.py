@@ -227,31 +227,31 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='helprules',
             name='children',
-            field=models.PositiveSmallIntegerField(choices=[(0, 'not verified'), (1, 'their address or number was confirmed'), (2, 'somebody known vouches for them'), (3, 'a service checked who they are')], default=3),
+            field=models.PositiveSmallIntegerField(choices=[(0, 'not verified'), (1, "contact details confirmed"), (2, "recommended by a known person"), (3, "identity checked by a service")], default=3),
         ),
         migrations.AlterField(
             model_name='helprules',
             name='home',
-            field=models.PositiveSmallIntegerField(choices=[(0, 'not verified'), (1, 'their address or number was confirmed'), (2, 'somebody known vouches for them'), (3, 'a service checked who they are')], default=1),
+            field=models.PositiveSmallIntegerField(choices=[(0, 'not verified'), (1, "contact details confirmed"), (2, "recommended by a known person"), (3, "identity checked by a service")], default=1),
         ),
         migrations.AlterField(
             model_name='helprules',
             name='medicine',
-            field=models.PositiveSmallIntegerField(choices=[(0, 'not verified'), (1, 'their address or number was confirmed'), (2, 'somebody known vouches for them'), (3, 'a service checked who they are')], default=2),
+            field=models.PositiveSmallIntegerField(choices=[(0, 'not verified'), (1, "contact details confirmed"), (2, "recommended by a known person"), (3, "identity checked by a service")], default=2),
         ),
         migrations.AlterField(
             model_name='helprules',
             name='money',
-            field=models.PositiveSmallIntegerField(choices=[(0, 'not verified'), (1, 'their address or number was confirmed'), (2, 'somebody known vouches for them'), (3, 'a service checked who they are')], default=2),
+            field=models.PositiveSmallIntegerField(choices=[(0, 'not verified'), (1, "contact details confirmed"), (2, "recommended by a known person"), (3, "identity checked by a service")], default=2),
         ),
         migrations.AlterField(
             model_name='offer',
             name='trust',
-            field=models.PositiveSmallIntegerField(choices=[(0, 'not verified'), (1, 'their address or number was confirmed'), (2, 'somebody known vouches for them'), (3, 'a service checked who they are')], default=0),
+            field=models.PositiveSmallIntegerField(choices=[(0, 'not verified'), (1, "contact details confirmed"), (2, "recommended by a known person"), (3, "identity checked by a service")], default=0),
         ),
         migrations.AddConstraint(
             model_name='callee',
-            constraint=models.CheckConstraint(condition=models.Q(('outcome__in', ['waiting', 'again', 'visit', 'emergency', 'fine', 'referred'])), name='callee_outcome_known', violation_error_message='This outcome of a call is not known.'),
+            constraint=models.CheckConstraint(condition=models.Q(('outcome__in', ['waiting', 'again', 'visit', 'emergency', 'fine', 'referred'])), name='callee_outcome_known', violation_error_message="Unknown call outcome."),
         ),
         migrations.AddField(
             model_name='callattempt',

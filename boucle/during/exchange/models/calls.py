@@ -119,7 +119,7 @@ class Callee(models.Model):
             models.CheckConstraint(
                 condition=Q(outcome__in=Outcome.values),
                 name="callee_outcome_known",
-                violation_error_message=_("This outcome of a call is not known."),
+                violation_error_message=_("Unknown call outcome."),
             )
         ]
         indexes = [models.Index(fields=["campaign", "outcome", "due_at"], name="callee_due")]

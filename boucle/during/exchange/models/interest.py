@@ -48,7 +48,7 @@ class Application(models.Model):
             models.CheckConstraint(
                 condition=Q(is_chosen__isnull=True) | ~Q(reason=""),
                 name="application_decided_reasoned",
-                violation_error_message=_("Each answer gets its reason."),
+                violation_error_message=_("Each response must be given a reason."),
             )
         ]
 

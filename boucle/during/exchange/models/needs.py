@@ -73,23 +73,23 @@ class Need(models.Model):
             models.CheckConstraint(
                 condition=Q(stage__in=Stage.values),
                 name="need_stage_known",
-                violation_error_message=_("This stage of a need is not known."),
+                violation_error_message=_("Unknown request status."),
             ),
             models.CheckConstraint(
                 condition=Q(stage__in=OPEN_STAGES, ended_at__isnull=True)
                 | (~Q(stage__in=OPEN_STAGES) & Q(ended_at__isnull=False)),
                 name="need_end_dated",
-                violation_error_message=_("A need that is over says when it ended."),
+                violation_error_message=_("A closed request must have a closing date."),
             ),
             models.CheckConstraint(
                 condition=~Q(stage=Stage.UNMET) | ~Q(outcome=""),
                 name="need_unmet_reasoned",
-                violation_error_message=_("Say why nobody could help."),
+                violation_error_message=_("Enter why the request could not be met."),
             ),
             models.CheckConstraint(
                 condition=~Q(stage=Stage.REFERRED) | ~Q(service=""),
                 name="need_referred_named",
-                violation_error_message=_("Say to which service it was handed over."),
+                violation_error_message=_("Enter the service the request is handed over to."),
             ),
         ]
         indexes = [models.Index(fields=["stage", "due_on"], name="need_stage_due")]
@@ -187,12 +187,12 @@ class Offer(models.Model):
             models.CheckConstraint(
                 condition=Q(people__gte=1, reach__gte=1),
                 name="offer_reaches_somebody",
-                violation_error_message=_("Say how far you go, and how many people you can help at once."),
+                violation_error_message=_("Enter the maximum distance and how many people you can help at once."),
             ),
             models.CheckConstraint(
                 condition=Q(trust=TrustLevel.NEW) | Q(trusted_at__isnull=False),
                 name="offer_trust_dated",
-                violation_error_message=_("Trust has a date."),
+                violation_error_message=_("A verification level must be dated."),
             ),
         ]
 
@@ -252,19 +252,19 @@ class Match(models.Model):
             models.CheckConstraint(
                 condition=Q(standing__in=MatchStatus.values),
                 name="match_standing_known",
-                violation_error_message=_("This standing of a match is not known."),
+                violation_error_message=_("Unknown match status."),
             ),
             models.CheckConstraint(
                 condition=~Q(standing=MatchStatus.AGREED)
                 | Q(needy_agrees=True, helper_agrees=True, agreed_at__isnull=False),
                 name="match_agreed_by_both",
-                violation_error_message=_("Both must have said yes."),
+                violation_error_message=_("Both people must have accepted."),
             ),
             models.UniqueConstraint(
                 fields=["need"],
                 condition=Q(standing__in=ACTIVE_STATUSES),
                 name="match_one_for_a_need",
-                violation_error_message=_("Somebody else has just asked a neighbour for this need."),
+                violation_error_message=_("A volunteer has just been asked for this request."),
             ),
         ]
 

@@ -32,7 +32,7 @@ BLUR_STEPS_PER_DEGREE = 200  # a home is stored to about half a kilometre
 class HelpForm(PlaceForm):
     name = LineField(
         label=gettext_lazy("Your first name"),
-        help_text=gettext_lazy("The one who helps, or whom you help, sees it once you have both said yes."),
+        help_text=gettext_lazy("The person who helps you, or whom you help, only sees it once you have both agreed."),
         max_length=80,
         required=False,
         widget=forms.TextInput(attrs={"autocomplete": "given-name"}),
@@ -66,7 +66,7 @@ class HelpForm(PlaceForm):
         return form_data
 
     def handle_no_phone_or_email(self) -> None:
-        self.add_error("phone", _("Leave a telephone number or an email address: we answer you there."))
+        self.add_error("phone", _("Enter a phone number or an email address so we can reply."))
 
     def get_blurred_point(self) -> dict[str, float | None]:
         """Return a position precise enough to find a neighbour but not a home."""
@@ -89,7 +89,7 @@ def _blur_coordinate(degrees: float | None) -> float | None:
 
 class TimeSlotsForm(forms.Form):
     moments = forms.MultipleChoiceField(
-        label=gettext_lazy("When does it suit you?"),
+        label=gettext_lazy("Your availability"),
         choices=TimeSlot.choices,
         widget=forms.CheckboxSelectMultiple,
         required=False,
@@ -134,19 +134,19 @@ class NeedDetailsForm(SensitivitiesForm, TimeSlotsForm):
         help_text=gettext_lazy("In your own words: “Somebody to carry my shopping to the third floor”."),
         max_length=1000,
         widget=textarea(3),
-        error_messages={"required": gettext_lazy("Say in a few words what you need.")},
+        error_messages={"required": gettext_lazy("Briefly describe what you need.")},
     )
     theme = forms.ChoiceField(
         label=gettext_lazy("Type of help"),
         error_messages={"required": gettext_lazy("Choose what is closest.")},
     )
     due_on = DateField(
-        label=gettext_lazy("Before which day?"),
+        label=gettext_lazy("By what date?"),
         help_text=gettext_lazy(
             "Without a date here, the deadline is in 24 hours, or today if your text says “today” or “tonight”."
         ),
         required=False,
-        error_messages={"invalid": gettext_lazy("Write a day, such as 28/11/2026.")},
+        error_messages={"invalid": gettext_lazy("Enter a date, such as 28/11/2026.")},
     )
     due_time = forms.TimeField(
         label=gettext_lazy("Before what time?"),
@@ -166,7 +166,7 @@ class NeedDetailsForm(SensitivitiesForm, TimeSlotsForm):
     def clean_due_on(self) -> Any:
         day = self.cleaned_data["due_on"]
         if day is not None and day < clock.today() and day != self.initial.get("due_on"):
-            raise forms.ValidationError(_("This day is past. Choose one to come, or leave it empty."))
+            raise forms.ValidationError(_("This date is in the past. Select a future date, or leave it empty."))
         return day
 
     def format_title(self, place: Territory) -> str:
@@ -214,7 +214,7 @@ class RequestHelpForm(EmergencyForm, AddressChoiceForm, NeedForm, HelpRequestFor
 class PhoneRequestForm(EmergencyForm, AddressChoiceForm, NeedForm):
     phone = UncheckedPhoneField(required=False)  # type: ignore[assignment]  # a form may replace an inherited field
     has_agreed = forms.BooleanField(
-        label=gettext_lazy("The person agrees that we keep this, to find somebody who helps"),
+        label=gettext_lazy("The person agrees to their contact details being kept to find them help"),
         error_messages={"required": gettext_lazy("Ask the person, then tick this box.")},
     )
 

@@ -40,7 +40,7 @@ class NeedPages(HelpPages):
         "revise": "exchange/asking/revise.html",
     }
     mine, yours = gettext_lazy("my request"), gettext_lazy("your request")
-    arrived = gettext_lazy("Your request has arrived")
+    arrived = gettext_lazy("Your request has been recorded")
     what_follows = gettext_lazy("We will write to you or call you when a volunteer is found.")
 
     def get_extra_context(self, own: Need) -> dict[str, Any]:

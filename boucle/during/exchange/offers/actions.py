@@ -59,13 +59,13 @@ def pause_offer(*, offer: Offer) -> str:
 def stop_new_matches(*, offer: Offer) -> str:
     offer.is_enough = True
     offer.save(update_fields=["is_enough"])
-    return _("Thank you for what you do. Nobody else is proposed to you.")
+    return _("Thank you for your help. We will not send you any new requests.")
 
 
 def resume_offer(*, offer: Offer) -> str:
     offer.is_enough, offer.rests_until = False, None
     offer.save(update_fields=["is_enough", "rests_until"])
-    return _("Welcome back: neighbours may be proposed to you again.")
+    return _("Welcome back: we may ask you to help again.")
 
 
 def save_offer_content(contribution: Contribution, content: dict[str, Any]) -> None:

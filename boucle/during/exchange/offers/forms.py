@@ -20,17 +20,17 @@ class OfferFields(TimeSlotsForm):
     themes = forms.MultipleChoiceField(
         label=gettext_lazy("I can help with"),
         widget=forms.CheckboxSelectMultiple,
-        error_messages={"required": gettext_lazy("Tick at least one thing.")},
+        error_messages={"required": gettext_lazy("Tick at least one box.")},
     )
     text = TextField(
-        label=gettext_lazy("Anything to add?"),
+        label=gettext_lazy("Additional information"),
         help_text=gettext_lazy("A car with a large boot, a first-aid certificate, a dog that is afraid of lifts."),
         max_length=1000,
         required=False,
         widget=textarea(2),
     )
     means = forms.ChoiceField(
-        label=gettext_lazy("I come"), choices=TravelMode.choices, initial=TravelMode.FOOT, widget=forms.RadioSelect
+        label=gettext_lazy("I travel"), choices=TravelMode.choices, initial=TravelMode.FOOT, widget=forms.RadioSelect
     )
     people = forms.IntegerField(
         label=gettext_lazy("How many people can you help at once?"), min_value=1, max_value=20, initial=1

@@ -39,10 +39,8 @@ class OfferPages(HelpPages):
         "follow": "exchange/offering/follow.html",
     }
     mine, yours = gettext_lazy("my offer"), gettext_lazy("your offer")
-    arrived = gettext_lazy("Thank you, your offer has arrived")
-    what_follows = gettext_lazy(
-        "When a neighbour near you needs just that, you are asked. You say yes or no each time; no is fine."
-    )
+    arrived = gettext_lazy("Thank you, your offer has been recorded")
+    what_follows = gettext_lazy("We will ask you when a neighbour needs you. You can always decline.")
 
     def get_extra_context(self, own: Offer) -> dict[str, Any]:
         is_paused = own.rests_until is not None and own.rests_until > clock.today()

@@ -12,9 +12,9 @@ from boucle.foundation.core.fields import PhoneField
 
 CARE_LABELS = {
     Sensitivity.HOME: gettext_lazy("Somebody comes into a home"),
-    Sensitivity.CHILDREN: gettext_lazy("It is about children"),
+    Sensitivity.CHILDREN: gettext_lazy("It involves children"),
     Sensitivity.MONEY: gettext_lazy("Money or a payment card changes hands"),
-    Sensitivity.MEDICINE: gettext_lazy("It is about medicines"),
+    Sensitivity.MEDICINE: gettext_lazy("It involves medicines"),
 }
 
 

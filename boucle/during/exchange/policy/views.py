@@ -23,7 +23,7 @@ def edit_rules(request: HttpRequest, slug: str) -> HttpResponseBase:
     accounts_rules.check_right(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
     form = RulesForm(form_actions.get_post_data(request), rules=find_rules(territory), country=territory.country)
     if form_actions.run_form_action(form, lambda: save_rules(territory=territory, form_data=form.cleaned_data)):
-        messages.success(request, _("It is saved."))
+        messages.success(request, _("Your changes are saved."))
         return redirect("exchange:board", territory.slug)
     context = {"place": territory, "form": form}
     return render(request, "exchange/deciding/rules.html", context, status=form_actions.get_form_status(form))

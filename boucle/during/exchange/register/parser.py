@@ -159,7 +159,7 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
             parsed.phone_warnings += _list_phone_warnings(section[-1], own_roles, country)
         if len(parsed.people) + len(parsed.skipped) + len(people) + len(former) > MAX_PEOPLE:
             raise NotAllowedError(
-                _("The list has more than %(most)d people: cut it by district.") % {"most": MAX_PEOPLE}
+                _("The list has more than %(most)d people: split it by district.") % {"most": MAX_PEOPLE}
             )
     if not columns.NAME_ROLES & set(by_header.values()) and not any(each.phones for each in people):
         parsed.warnings.append(_format_skipped_worksheet(sheet))

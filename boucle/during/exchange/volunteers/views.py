@@ -57,7 +57,7 @@ def volunteer_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     accounts_rules.check_right(user, right, territory_id=row.territory_id, theme_id=row.theme_id)
     layout.set_nearest_page_context(request, row.territory)
     if request.method == "POST":
-        form_actions.run_with_message(request, _("It is saved."), lambda: _run_command(request, offer))
+        form_actions.run_with_message(request, _("Your changes are saved."), lambda: _run_command(request, offer))
         return redirect("exchange:volunteer", reference)
     contacts: list[Contact] = lifecycle_actions.access_contacts(contribution=row, reader=user)
     in_scope = accounts_queries.build_permission_filter(

@@ -42,7 +42,7 @@ class HoursForm(forms.Form):
     always = forms.BooleanField(label=gettext_lazy("Open day and night"), required=False)
     monday, tuesday, wednesday, thursday, friday, saturday, sunday = (_build_day_field(number) for number in range(7))
     hours = LineField(
-        label=gettext_lazy("Hours, as OpenStreetMap writes them"),
+        label=gettext_lazy("Hours in OpenStreetMap format"),
         help_text=gettext_lazy("For seasons and holidays: Mo-Fr 08:00-12:00; PH off"),
         required=False,
         max_length=normalisation.MAX_EXPRESSION_LENGTH,
@@ -84,7 +84,7 @@ class HoursForm(forms.Form):
         if opens is None or closes is None:
             missing = "opens" if opens is None else "closes"
             if missing not in self.errors:
-                self.add_error(missing, _("Give both hours: from when, until when."))
+                self.add_error(missing, _("Enter a start time and an end time."))
             return ""
         try:
             span = weekly_hours.build_span(_to_minutes(opens), _to_minutes(closes) or weekly_hours.MINUTES_PER_DAY)
@@ -106,8 +106,8 @@ def _format_hours_error(error: weekly_hours.HoursError) -> str:
         }
         return _("The end (%(closes)s) comes before the beginning (%(opens)s). Correct one of the two.") % times
     if error.code == "overlap":
-        return _("Two stretches overlap: write each once, such as 8:00-12:00, 14:00-19:00.")
-    return _("“%(typed)s” cannot be read as hours. Write 8:00-12:00, 14:00-19:00, or “closed”.") % {"typed": error.text}
+        return _("Two time ranges overlap. Example: 8:00-12:00, 14:00-19:00.")
+    return _("Hours not recognised: “%(typed)s”. Enter 8:00-12:00, 14:00-19:00, or “closed”.") % {"typed": error.text}
 
 
 def build_hours_initial(hours: str) -> dict[str, Any]:

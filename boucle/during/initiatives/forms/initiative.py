@@ -47,17 +47,20 @@ class InitiativeForm(PlaceForm, HoursForm):
         max_length=120,
     )
     text = TextField(
-        label=gettext_lazy("What people will find"),
-        help_text=gettext_lazy("Keep it simple. Write no name and no telephone here: this text is public."),
+        label=gettext_lazy("Description of the help"),
+        help_text=gettext_lazy("Keep it simple. Do not include names or phone numbers: this text is public."),
         max_length=8000,
         widget=textarea(5),
     )
     theme = ThemeField(label=gettext_lazy("Theme"))
     variety = forms.ChoiceField(
-        label=gettext_lazy("Kind"), choices=enums.InitiativeType.choices, required=False, widget=forms.RadioSelect
+        label=gettext_lazy("Article type"),
+        choices=enums.InitiativeType.choices,
+        required=False,
+        widget=forms.RadioSelect,
     )
     side = forms.ChoiceField(
-        label=gettext_lazy("This fiche speaks to somebody who says"),
+        label=gettext_lazy("This fiche is for someone who says"),
         choices=enums.Side.choices,
         required=False,
         widget=forms.RadioSelect,
@@ -72,7 +75,7 @@ class InitiativeForm(PlaceForm, HoursForm):
     starts_on = DateField(label=gettext_lazy("First day"), required=False)
     ends_on = DateField(label=gettext_lazy("Last day"), required=False)
     access = LineField(
-        label=gettext_lazy("Coming in"),
+        label=gettext_lazy("Access"),
         help_text=gettext_lazy("Steps, width of the door, toilets, parking."),
         required=False,
         max_length=500,
@@ -85,9 +88,9 @@ class InitiativeForm(PlaceForm, HoursForm):
         max_length=120,
         widget=forms.TextInput(attrs={"autocomplete": "organization"}),
     )
-    public_phone = PhoneField(label=gettext_lazy("Telephone, shown"), required=False, allows_short=True)
-    public_email = EmailField(label=gettext_lazy("Email, shown"), required=False)
-    public_url = URLField(label=gettext_lazy("Web page, shown"), required=False, max_length=300)
+    public_phone = PhoneField(label=gettext_lazy("Public phone number"), required=False, allows_short=True)
+    public_email = EmailField(label=gettext_lazy("Public email address"), required=False)
+    public_url = URLField(label=gettext_lazy("Public web page"), required=False, max_length=300)
     is_full = forms.BooleanField(label=gettext_lazy("Enough helpers for now, thank you"), required=False)
     language = forms.CharField(required=False, max_length=5, widget=forms.HiddenInput)
     field_order = ("title", "theme", "text", "variety", "side", "audiences", "address", "commune", "point")
@@ -104,11 +107,11 @@ class InitiativeForm(PlaceForm, HoursForm):
         )
         theme.choices = [("", "—"), *choices]
         theme.error_messages.update(
-            invalid_choice=_("This theme is unknown here: choose one of the list."),
-            required=_("Choose the theme under which people will look for it."),
+            invalid_choice=_("This theme does not exist here: select one from the list."),
+            required=_("Select a theme."),
         )
-        self.fields["title"].error_messages["required"] = _("Give it a short title.")
-        self.fields["text"].error_messages["required"] = _("Say in a few words what people will find.")
+        self.fields["title"].error_messages["required"] = _("Enter a short title.")
+        self.fields["text"].error_messages["required"] = _("Briefly describe the help offered.")
 
     @property
     def is_more_expanded(self) -> bool:

@@ -16,8 +16,8 @@ class PhotoForm(forms.Form):
         required=False,
     )
     photo_description = LineField(
-        label=gettext_lazy("What the photo shows"),
-        help_text=gettext_lazy("For those who do not see it: a green door, three steps."),
+        label=gettext_lazy("Photo description"),
+        help_text=gettext_lazy("For people who cannot see it: a green door, three steps."),
         required=False,
         max_length=200,
     )
@@ -25,5 +25,5 @@ class PhotoForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
         if data.get("photo") and not data.get("photo_description") and "photo_description" not in self.errors:
-            self.add_error("photo_description", _("Say in a few words what the photo shows."))
+            self.add_error("photo_description", _("Briefly describe the photo."))
         return data

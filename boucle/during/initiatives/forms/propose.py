@@ -24,8 +24,8 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
     phone = PhoneField(label=gettext_lazy("Telephone, kept private"), required=False)
     consent = forms.BooleanField(
         label=gettext_lazy(
-            "I agree that my fiche is published under Licence Ouverte and that referents contact me. I can take it"
-            " back at any time."
+            "I agree to my fiche being published under the Licence Ouverte and to referents contacting me. I can "
+            "withdraw it at any time."
         )
     )
     # The user has already seen the similar fiches.
@@ -34,7 +34,7 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
         self.fields["phone"].widget.attrs["autocomplete"] = "tel"
-        self.fields["consent"].error_messages["required"] = _("Tick this box: without your agreement nothing is sent.")
+        self.fields["consent"].error_messages["required"] = _("Tick this box: nothing is sent without your consent.")
 
     def clean(self) -> dict[str, Any]:
         data = super().clean()
@@ -52,7 +52,10 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
         if not self.cleaned_data.get("email"):
             self.add_error(
                 "email",
-                _("Many forms come from your network at this hour. Give an email: we send a link to confirm."),
+                _(
+                    "Many forms are coming from your network right now. Enter an email address: we will send a "
+                    "confirmation link."
+                ),
             )
 
     def contact(self) -> lifecycle_actions.ContactDetails:
@@ -61,10 +64,13 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
 
 class ReviseForm(AddressChoiceForm, VersionedForm, PhotoForm, InitiativeForm):
     note = TextField(
-        label=gettext_lazy("A word to the referents"),
-        help_text=gettext_lazy("Your answer to their question, or why you correct. It stays in the history: no name."),
+        label=gettext_lazy("Message to the referents"),
+        help_text=gettext_lazy(
+            "Your answer to their question, or the reason for the correction. It stays in the history: do not "
+            "name anyone."
+        ),
         required=False,
         max_length=1000,
         widget=textarea(3),
     )
-    without_photo = forms.BooleanField(label=gettext_lazy("Take the photo away"), required=False)
+    without_photo = forms.BooleanField(label=gettext_lazy("Remove the photo"), required=False)

@@ -27,10 +27,10 @@ class FreeTextForm(DangerForm, GuardedForm):
 class ReportForm(FreeTextForm):
     needs_proof = False  # no proof of work, because a blocked report is worse than spam to referents
     text = TextField(
-        label=gettext_lazy("What is wrong"),
+        label=gettext_lazy("Problem found"),
         help_text=gettext_lazy("For example: the door is closed on Mondays. Write no name: referents read this."),
         max_length=1000,
-        error_messages={"required": gettext_lazy("Say in a few words what is wrong.")},
+        error_messages={"required": gettext_lazy("Briefly describe the problem.")},
     )
     is_closed_today = forms.BooleanField(label=gettext_lazy("It is closed today"), required=False)
 
@@ -42,10 +42,10 @@ class MessageForm(FreeTextForm):
             "If somebody may be in danger, the referents read it too: say where, and how to reach you."
         ),
         max_length=2000,
-        error_messages={"required": gettext_lazy("Write your message.")},
+        error_messages={"required": gettext_lazy("Enter your message.")},
     )
     email = EmailField(
-        label=gettext_lazy("Your email, to be answered"),
+        label=gettext_lazy("Your email, for a reply"),
         help_text=gettext_lazy("Passed on with your message so that they can answer; deleted within a week."),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
@@ -58,19 +58,19 @@ class ClaimForm(GuardedForm):
         label=gettext_lazy("Organisation"),
         max_length=120,
         widget=forms.TextInput(attrs={"autocomplete": "organization"}),
-        error_messages={"required": gettext_lazy("Write the name of your organisation.")},
+        error_messages={"required": gettext_lazy("Enter your organisation’s name.")},
     )
     email = EmailField(
-        label=gettext_lazy("Professional email"),
+        label=gettext_lazy("Work email"),
         help_text=gettext_lazy("Never shown. The private link of the fiche is sent there once a referent agrees."),
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
-        error_messages={"required": gettext_lazy("Give the email to which the private link will go.")},
+        error_messages={"required": gettext_lazy("Enter the email address to send the private link to.")},
     )
     phone = PhoneField(label=gettext_lazy("Telephone, kept private"), required=False)
     reason = TextField(
         label=gettext_lazy("Why this fiche is yours"),
         max_length=1000,
-        error_messages={"required": gettext_lazy("Say in a few words why this fiche is yours.")},
+        error_messages={"required": gettext_lazy("Briefly explain why this fiche is yours.")},
     )
 
     def contact(self) -> lifecycle_actions.ContactDetails:

@@ -33,7 +33,7 @@ class Migration(migrations.Migration):
                 ('is_full', models.BooleanField(default=False)),
             ],
             options={
-                'constraints': [models.CheckConstraint(condition=models.Q(('side__in', ['need', 'give', 'both']), ('variety__in', ['initiative', 'resource'])), name='initiative_words_known', violation_error_message='An initiative helps, or looks for helpers.'), models.CheckConstraint(condition=models.Q(('starts_on__isnull', True), ('ends_on__isnull', True), ('ends_on__gte', models.F('starts_on')), _connector='OR'), name='initiative_dates_in_order', violation_error_message='The end comes before the beginning.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('side__in', ['need', 'give', 'both']), ('variety__in', ['initiative', 'resource'])), name='initiative_words_known', violation_error_message='An initiative helps, or looks for helpers.'), models.CheckConstraint(condition=models.Q(('starts_on__isnull', True), ('ends_on__isnull', True), ('ends_on__gte', models.F('starts_on')), _connector='OR'), name='initiative_dates_in_order', violation_error_message="The end is before the start.")],
             },
         ),
         migrations.CreateModel(

@@ -94,8 +94,8 @@ def _format_transition(contribution: Contribution, transition: Transition) -> tu
         Verb.VERIFY: (_("Checked"), _("still true")),
         Verb.WITHDRAW: (_("Withdrawn"), _("by its author")),
         Verb.ARCHIVE: (_("Archived"), reason),
-        Verb.RESTORE: (_("Brought back"), ""),
-        Verb.MERGE: (_("Merged"), _("with another fiche that says the same")),
+        Verb.RESTORE: (_("Restored"), ""),
+        Verb.MERGE: (_("Merged"), _("with an equivalent fiche")),
     }
     return labels[verb]
 
@@ -134,11 +134,11 @@ def _build_author_history_line(contribution: Contribution, transition: Transitio
     is_retracted = transition.source == State.PUBLISHED and not transition.changed
     labels = {
         Verb.REVISE: (
-            _("Correction taken back") if is_retracted else _("Correction sent"),
+            _("Correction withdrawn") if is_retracted else _("Correction sent"),
             _format_changed_fields(contribution, transition.changed),
         ),
         Verb.RETURN: (_("A question for you"), transition.note),
-        Verb.REJECT: (_("Not kept"), ", ".join(filter(None, [reason, transition.note]))),
+        Verb.REJECT: (_("Not accepted"), ", ".join(filter(None, [reason, transition.note]))),
     }
     what, how = labels[verb]
     return HistoryEntry(what, how, transition.at, _format_actor(contribution, transition.role))

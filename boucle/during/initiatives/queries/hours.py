@@ -54,7 +54,7 @@ def get_open_badge(initiative: Initiative, at: datetime | None = None) -> OpenBa
 def build_schedule_badge(schedule: Schedule, when: datetime) -> OpenBadge | None:
     local = timezone.localtime(when).replace(tzinfo=None)
     if schedule.ends_on and schedule.ends_on < local.date():
-        return _build_badge("closed", _("Over since %(day)s") % {"day": _format_day(schedule.ends_on, local.date())})
+        return _build_badge("closed", _("Ended on %(day)s") % {"day": _format_day(schedule.ends_on, local.date())})
     if schedule.starts_on and schedule.starts_on > local.date():
         return _build_badge("soon", _("Starts on %(day)s") % {"day": _format_day(schedule.starts_on, local.date())})
     if not schedule.hours:
@@ -90,7 +90,7 @@ def _build_state_badge(state: initiatives_hours.OpenState, local: datetime) -> O
     if state.is_open and state.until is not None:
         return _build_open_until_badge(state, state.until, local)
     if state.unknown_comment is not None:
-        status = capfirst(state.unknown_comment) or _("Ask before you go")
+        status = capfirst(state.unknown_comment) or _("Call before you go")
         return _build_badge("soon", Truncator(status).chars(MAX_BADGE_LENGTH), status)
     if state.opens_at is None:
         return _build_badge("closed", _("Closed"))
@@ -186,11 +186,11 @@ def _format_day_spans(spans: list[initiatives_hours.DaySpan]) -> str:
     if not spans:
         return _("Closed")
     if [day_span.span for day_span in spans] == [(0, MINUTES_PER_DAY)]:
-        return capfirst(spans[0].comment) or (_("Day and night") if spans[0].is_certain else _("Ask before you go"))
+        return capfirst(spans[0].comment) or (_("Day and night") if spans[0].is_certain else _("Call before you go"))
     words = [_format_span_with_comment(day_span) for day_span in spans]
     return _(" and ").join([", ".join(words[:-1]), words[-1]] if len(words) > 1 else words)
 
 
 def _format_span_with_comment(day_span: initiatives_hours.DaySpan) -> str:
-    comment = day_span.comment or ("" if day_span.is_certain else _("ask before you go"))
+    comment = day_span.comment or ("" if day_span.is_certain else _("call before you go"))
     return f"{_format_span(day_span.span)} ({comment})" if comment else _format_span(day_span.span)

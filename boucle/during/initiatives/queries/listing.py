@@ -114,7 +114,7 @@ def count_unmapped(page: pagination.ListPage, map_drawing: static_map.StaticMap)
 
 def get_sort_label(search_filter: filters.Filter) -> str:
     return {
-        Sort.DISTANCE: _("from the nearest to the farthest"),
+        Sort.DISTANCE: _("nearest first"),
         Sort.RELEVANCE: _("the most relevant first"),
         Sort.FRESHNESS: _("the most recently checked first"),
     }[search_filter.sort]
@@ -154,7 +154,7 @@ def list_distance_choices(search_filter: filters.Filter) -> list[Choice]:
 
 def list_age_choices(search_filter: filters.Filter) -> list[Choice]:
     choices = [(str(days), ngettext("Since yesterday", "%(days)s days", days) % {"days": days}) for days in AGES_DAYS]
-    return list_choices(str(search_filter.days or ""), _("Any date of check"), choices)
+    return list_choices(str(search_filter.days or ""), _("Any check date"), choices)
 
 
 def list_sort_choices(search_filter: filters.Filter) -> list[Choice]:

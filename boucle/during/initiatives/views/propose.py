@@ -45,7 +45,7 @@ class InitiativePages(ContributionPages):
         "stale": "initiatives/contribution/stale.html",
     }
     mine, yours = gettext_lazy("my fiche"), gettext_lazy("your fiche")
-    arrived = gettext_lazy("Thank you, your fiche has arrived")
+    arrived = gettext_lazy("Thank you, we have received your fiche")
     what_follows = gettext_lazy("Referents read it.")
 
     def find(self, request: HttpRequest, secret: str) -> Initiative | None:

@@ -79,7 +79,7 @@ def _apply_decision(request: HttpRequest, contribution: Contribution, user: User
         report = Report.objects.filter(pk=key, contribution=contribution).select_related("contribution").first()
         if report is not None:
             visitors.mark_report_handled(report=report, user=user)
-            return _("The report is marked as seen to.")
+            return _("The report is marked as resolved.")
     claim = or_404(
         Claim.objects.filter(pk=key, contribution=contribution).first() if verb in {"approve", "refuse"} else None
     )

@@ -81,10 +81,10 @@ def report_fiche(request: HttpRequest, reference: str) -> HttpResponseBase:
             is_urgent=data["form"].is_urgent,
             is_closed_today=data["is_closed_today"],
         )
-        return {"message": _("Thank you. The referents read your report and correct the fiche, or take it away.")}
+        return {"message": _("Thank you. The referents will read your report and correct or remove the fiche.")}
 
     labels = {"heading": _("Report a problem"), "button": _("Send to the referents")}
-    labels["lede"] = _("A wrong time, a closed door, a danger: say it, nobody needs to know who you are.")
+    labels["lede"] = _("A wrong time, a closed door, a danger: report it without giving your name.")
     initial = {"text": _("It is closed today"), "is_closed_today": True} if "closed" in request.GET else {}
     return _process_visitor_form(
         request, _get_published_fiche_or_404(reference), visitors.ReportForm, send, labels, initial
@@ -138,12 +138,14 @@ def claim_fiche(request: HttpRequest, reference: str) -> HttpResponseBase:
             contact=data["form"].contact(),
             form_key=data["key"],
         )
-        return {"message": _("Your request has arrived. A referent checks it; the private link then comes by mail.")}
+        return {
+            "message": _(
+                "We have received your request. Once a referent has checked it, you will get the private link by email."
+            )
+        }
 
-    labels = {"heading": _("This fiche is ours"), "button": _("Ask for this fiche")}
-    labels["lede"] = _(
-        "Your organisation holds what this fiche describes: ask to correct it and keep it true yourself."
-    )
+    labels = {"heading": _("This fiche is ours"), "button": _("Claim this fiche")}
+    labels["lede"] = _("Does your organisation run what this fiche describes? Ask to correct and update it yourself.")
     return _process_visitor_form(request, _get_published_fiche_or_404(reference), visitors.ClaimForm, send, labels)
 
 

@@ -42,26 +42,26 @@ class PresetStepsField(forms.MultipleChoiceField):
 class AlertForm(forms.Form):
     uid = forms.UUIDField(widget=forms.HiddenInput, required=False)
     seen = forms.CharField(widget=forms.HiddenInput, required=False, max_length=40)
-    event = forms.ChoiceField(label=gettext_lazy("What happens"))
+    event = forms.ChoiceField(label=gettext_lazy("Event"))
     headline = LineField(
-        label=gettext_lazy("In one sentence: what, and where"),
-        help_text=gettext_lazy("Empty, it is made of the danger and the place."),
+        label=gettext_lazy("Title: the danger and the place"),
+        help_text=gettext_lazy("Default: the danger and the place."),
         max_length=initial_data.MAX_HEADLINE_LENGTH,
         required=False,
         widget=forms.TextInput(attrs={"data-count": "nombre"}),
     )
     ready = PresetStepsField(
-        label=gettext_lazy("What people must do"),
-        help_text=gettext_lazy("These sentences are ready in every language."),
+        label=gettext_lazy("Instructions to the public"),
+        help_text=gettext_lazy("These instructions are already translated into every language."),
     )
     steps = TextField(
-        label=gettext_lazy("In your own words, one step on each line"),
+        label=gettext_lazy("Other instructions, one per line"),
         max_length=1000,
         required=False,
         widget=forms.Textarea(attrs={"rows": 3}),
     )
     description = TextField(
-        label=gettext_lazy("More about it, for the page of this site"),
+        label=gettext_lazy("Details, for the alert page"),
         max_length=2000,
         required=False,
         widget=forms.Textarea(attrs={"rows": 3}),
@@ -70,29 +70,29 @@ class AlertForm(forms.Form):
         label=gettext_lazy("Also in"), widget=forms.CheckboxSelectMultiple, required=False
     )
     expires_at = DateTimeField(
-        label=gettext_lazy("Until when"),
+        label=gettext_lazy("Valid until"),
         error_messages={
-            "required": gettext_lazy("Say until when it holds: it can be renewed."),
-            "invalid": gettext_lazy("Write a day and an hour, such as 28/11/2026 22:00."),
+            "required": gettext_lazy("Enter when it expires. The alert can be extended."),
+            "invalid": gettext_lazy("Enter a date and time, such as 28/11/2026 22:00."),
         },
     )
     begins_at = DateTimeField(
-        label=gettext_lazy("From when"),
+        label=gettext_lazy("Start"),
         help_text=gettext_lazy("Empty: from now on."),
         required=False,
-        error_messages={"invalid": gettext_lazy("Write a day and an hour, such as 28/11/2026 22:00.")},
+        error_messages={"invalid": gettext_lazy("Enter a date and time, such as 28/11/2026 22:00.")},
     )
     point = LineField(
         label=gettext_lazy("Or around a place"),
-        help_text=gettext_lazy("An address, or a point as maps give it: 45.7712, 4.8803"),
+        help_text=gettext_lazy("An address, or a latitude and longitude: 45.7712, 4.8803"),
         max_length=300,
         required=False,
     )
     radius = forms.FloatField(
-        label=gettext_lazy("How far around, in kilometres"), min_value=0.1, max_value=MAX_RADIUS_KM, required=False
+        label=gettext_lazy("Radius, in kilometres"), min_value=0.1, max_value=MAX_RADIUS_KM, required=False
     )
     streets = TextField(
-        label=gettext_lazy("Only in these streets, one on each line"),
+        label=gettext_lazy("Only in these streets, one per line"),
         max_length=1000,
         required=False,
         widget=forms.Textarea(attrs={"rows": 2}),
@@ -106,9 +106,9 @@ class AlertForm(forms.Form):
     is_silent = forms.BooleanField(
         label=gettext_lazy("Publish on the site only, without sending it to subscribers"), required=False
     )
-    severity = forms.ChoiceField(label=gettext_lazy("How bad it can get"), choices=CapSeverity.choices)
-    urgency = forms.ChoiceField(label=gettext_lazy("How soon to act"), choices=CapUrgency.choices)
-    certainty = forms.ChoiceField(label=gettext_lazy("How sure it is"), choices=CapCertainty.choices)
+    severity = forms.ChoiceField(label=gettext_lazy("Severity"), choices=CapSeverity.choices)
+    urgency = forms.ChoiceField(label=gettext_lazy("Urgency of the instruction"), choices=CapUrgency.choices)
+    certainty = forms.ChoiceField(label=gettext_lazy("Certainty"), choices=CapCertainty.choices)
 
     def __init__(self, *args: Any, place: Territory, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -142,7 +142,7 @@ class AlertForm(forms.Form):
         if len(members) > MAX_COMMUNE_CHECKBOXES:
             self.fields["communes"] = TextField(
                 label=_("Only in these communes"),
-                help_text=_("Their names, with commas between them."),
+                help_text=_("Their names, separated by commas."),
                 max_length=4000,
                 required=False,
                 widget=forms.Textarea(attrs={"rows": 2}),
@@ -182,7 +182,7 @@ class AlertForm(forms.Form):
         data: dict[str, Any] = super().clean() or self.cleaned_data
         lines = _split_steps(data.get("steps") or "")
         if not lines and not data.get("ready") and not {"steps", "ready"} & set(self.errors):
-            self.add_error("ready", _("Say at least one thing that people must do."))
+            self.add_error("ready", _("Enter at least one instruction."))
         if len(lines) + len(data.get("ready") or ()) > MAX_STEPS:
             self.add_error("steps", _("Nobody remembers more than eight steps: keep the most useful ones."))
         self.reject_blanks()
@@ -239,7 +239,7 @@ class AlertForm(forms.Form):
         if data.get("communes"):
             self.add_error("point", _("Choose communes, or a place with what is around it: not both."))
         elif point is None:
-            self.add_error("point", _("We do not find this place. Write its address with the commune, or a point."))
+            self.add_error("point", _("Place not found. Enter its address with the commune, or its coordinates."))
         elif not territories_queries.contains_point(self.place, *point):
             self.add_error("point", _("This place is outside %(place)s.") % {"place": self.place.name})
         else:
@@ -256,7 +256,7 @@ class AlertForm(forms.Form):
             ]
             exact = [each for each in inside if each.is_exact] or inside
             if len(exact) != 1:
-                self.add_error("communes", _("We know no commune “%(name)s” here.") % {"name": name})
+                self.add_error("communes", _("Commune “%(name)s” not found.") % {"name": name})
                 return []
             found.append(exact[0].territory)
         return found

@@ -40,9 +40,9 @@ def _build_delays_figure(measured: list[delays.Delay]) -> Figure:
     slowest = max(measured, key=lambda delay: delay.median_minutes)
     return Figure(
         key="delays",
-        headline=_("The longest step: %(step)s, %(minutes)s min half of the time")
+        headline=_("Longest step: %(step)s, median %(minutes)s min")
         % {"step": slowest.name, "minutes": format_number(slowest.median_minutes)},
-        reading=_("Half of the time it took less than the disc says; the diamond is the slowest case."),
+        reading=_("The disc shows the median duration, the diamond the maximum."),
         title=_("How long each step took"),
         description=". ".join(f"{delay.name}: {delay.median_minutes:g}, {delay.max_minutes:g}" for delay in measured)
         + ".",
@@ -51,13 +51,13 @@ def _build_delays_figure(measured: list[delays.Delay]) -> Figure:
                 Range(str(each.name), each.median_minutes, each.max_minutes, f"{format_number(each.max_minutes)} min")
                 for each in measured
             ],
-            _("half of the time, less than this"),
-            _("the slowest"),
+            _("median duration"),
+            _("maximum duration"),
             "min",
         ),
         table=Table(
             caption=_("How long each step took, in minutes"),
-            head=[_("Step"), _("Half below"), _("Slowest"), _("Number of times"), _("Still waiting")],
+            head=[_("Step"), _("Median"), _("Maximum"), _("Number of times"), _("Still waiting")],
             rows=[
                 [str(each.name), each.median_minutes, each.max_minutes, each.count, each.pending_count]
                 for each in measured
@@ -73,14 +73,14 @@ def _build_activity_figure(timestamps: list[datetime]) -> Figure:
     counts = [count for _at, count in bars]
     return Figure(
         key="lines",
-        headline=_("%(count)s lines in the log, by periods of %(minutes)s min")
+        headline=_("%(count)s log entries, in %(minutes)s min periods")
         % {"count": len(timestamps), "minutes": minutes},
-        reading=_("By the hour at which things happened. A gap may be calm, or nobody writing."),
-        title=_("Lines of the log over time"),
+        reading=_("By time of event. A gap may mean a lull or that nothing was entered."),
+        title=_("Log entries over time"),
         description=", ".join(f"{label}: {count}" for label, count in zip(labels, counts, strict=True)) + ".",
         picture=BarChart(labels, [Series(_("lines"), counts)]),
         table=Table(
-            caption=_("Lines of the log over time"),
+            caption=_("Log entries over time"),
             head=[_("From"), _("Lines")],
             rows=[[label, count] for label, count in zip(labels, counts, strict=True)],
         ),
@@ -94,9 +94,7 @@ def _list_unfinished(room: Room) -> list[tuple[int, Any, str]]:
     unfinished = [
         (
             signals,
-            ngettext(
-                "signal that nobody knows to be true or false", "signals that nobody knows to be true or false", signals
-            ),
+            ngettext("unverified signal", "unverified signals", signals),
             reverse("watch:signals", args=[room.pk]),
         ),
         (
@@ -121,15 +119,15 @@ def list_facts(situation: Situation) -> list[Fact]:
     withdrawn = sum(level != VerificationLevel.DENIED for _pk, level in counts)
     alerts = PublicAlert.objects.filter(room=room, type=CapMessageType.ALERT).exclude(sent_at=None)
     facts = [
-        Fact(_("Signals heard of in the crisis room"), signals.count(), "", page),
+        Fact(_("Signals received in the crisis room"), signals.count(), "", page),
         Fact(_("Signals confirmed"), signals.filter(rung=VerificationLevel.CONFIRMED).count(), "", page),
         Fact(_("Signals denied"), len(counts), "", page),
         *([Fact(_("Of these, denials later withdrawn or suspended"), withdrawn, "", page)] if withdrawn else []),
         Fact(_("Alerts published"), alerts.count(), "", reverse("watch:alerts", args=[room.pk])),
-        Fact(_("Lines of the log"), room.last_line, "", page),
+        Fact(_("Log entries"), room.last_line, "", page),
     ]
     facts += [
-        Fact(_("Half of the time, %(step)s") % {"step": delay.name}, delay.median_minutes, "min", page)
+        Fact(_("Median time %(step)s") % {"step": delay.name}, delay.median_minutes, "min", page)
         for delay in delays.measure_delays(room)
     ]
     facts += _list_shelter_facts(room)
@@ -138,7 +136,7 @@ def list_facts(situation: Situation) -> list[Fact]:
         facts.append(Fact(_("Of these, not known to be safe"), sum(not each.is_safe for each in callees), "", page))
     gap = delays.find_longest_gap(room.entries.values_list("happened_at", flat=True))
     if gap is not None:
-        facts.append(Fact(_("Longest silence of the log"), gap.minutes, "min", page))
+        facts.append(Fact(_("Longest gap in the log"), gap.minutes, "min", page))
     return facts
 
 

@@ -44,11 +44,11 @@ def measure_delays(room: Room) -> list[Delay]:
     public = Notice.objects.filter(signal__room=room, contribution__published_at__isnull=False)
     published = dict(public.order_by().values_list("signal").annotate(Min("contribution__published_at")))
     steps = [
-        (_("from the first word to somebody who checks"), received, claimed),
-        (_("from there to true or false"), claimed, decided),
-        (_("from true or false to the public"), decided, published),
+        (_("from first message to start of verification"), received, claimed),
+        (_("from verification to decision"), claimed, decided),
+        (_("from decision to publication"), decided, published),
         (_("from a question to its answer"), *_get_question_times(room)),
-        (_("from an event to its line in the log"), *_get_logging_times(room)),
+        (_("from an event to its log entry"), *_get_logging_times(room)),
     ]
     return [delay for delay in (_measure_step(*step) for step in steps) if delay is not None]
 

@@ -53,7 +53,7 @@ def list_key_figures(room: Room) -> list[KeyFigure]:
         KeyFigure(
             roll_call.available,
             roll_call.total,
-            _("of the crisis cell available"),
+            _("crisis team members available"),
             reverse("watch:tasks", args=[room.pk]),
         ),
         KeyFigure(safe, len(outcomes), _("vulnerable people safe or taken care of"), campaigns),

@@ -50,7 +50,7 @@ def list_changes(room: Room) -> list[Change]:
         Change(
             denied, ngettext("signal denied", "signals denied", denied), f"{signals}?rung={VerificationLevel.DENIED}"
         ),
-        Change(written, ngettext("line of the log", "lines of the log", written), log),
+        Change(written, ngettext("log entry", "log entries", written), log),
         Change(
             finished,
             ngettext("task ended", "tasks ended", finished),

@@ -40,7 +40,7 @@ def _build_score_figure(key: str, title: str, scores: dict[str, dict[str, float]
     return Figure(
         key=key,
         headline=title,
-        reading=_("Of 100 messages of each sort, how many the machine recognises."),
+        reading=_("Number of messages recognised automatically, out of 100 of each type."),
         title=title,
         description=", ".join(f"{name}: {share}" for name, share in zip(names, recall, strict=True)) + ".",
         picture=StackedBarChart(
@@ -48,7 +48,7 @@ def _build_score_figure(key: str, title: str, scores: dict[str, dict[str, float]
         ),
         table=Table(
             caption=title,
-            head=[_("What it is"), _("Recognised, of 100"), _("Right, of 100 suggested"), "F1", _("Messages measured")],
+            head=[_("Type"), _("Recognised, of 100"), _("Right, of 100 suggested"), "F1", _("Messages measured")],
             rows=[list(row) for row in zip(names, recall, precision, f1, counts, strict=True)],
         ),
     )

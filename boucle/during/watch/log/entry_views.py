@@ -126,7 +126,7 @@ def add_attachments(request: HttpRequest, number: int, line: int) -> HttpRespons
         attachments = core_attachments.clean_uploads(request.FILES.getlist("files"))
         annotations.attach_files(entry=entry, user=ctx.user, attachments=attachments)
 
-    form_actions.run_with_message(request, _("The files are with the line."), add)
+    form_actions.run_with_message(request, _("The files are attached to the entry."), add)
     return redirect("watch:line", number, line)
 
 

@@ -34,12 +34,12 @@ class LogFilter(forms.Form):
     """
 
     kind = _build_choice_field(pgettext_lazy("log", "Kind"), EntryKind.choices)
-    direction = _build_choice_field(pgettext_lazy("log", "Way"), Direction.choices)
+    direction = _build_choice_field(pgettext_lazy("log", "Direction"), Direction.choices)
     channel = _build_choice_field(pgettext_lazy("channel", "By"), Channel.choices)
     role = LineField(label=gettext_lazy("Role"), max_length=60, required=False)
     since = DateTimeField(label=gettext_lazy("From"), required=False)
     until = DateTimeField(label=gettext_lazy("Until"), required=False)
-    words = LineField(label=gettext_lazy("Words"), max_length=100, required=False)
+    words = LineField(label=gettext_lazy("Keywords"), max_length=100, required=False)
     urgent = forms.BooleanField(label=gettext_lazy("urgent"), required=False)
     open = forms.BooleanField(label=pgettext_lazy("lines", "still open"), required=False)
     tick = LineField(max_length=60, required=False, widget=forms.HiddenInput)

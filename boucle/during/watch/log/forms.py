@@ -16,7 +16,7 @@ from boucle.foundation.core.fields import DateTimeField, LineField, TextField
 
 MAX_ROLES = 20
 MAX_LENGTH_ERROR = gettext_lazy("This is too long: %(limit_value)d characters at most.")
-INVALID_DATETIME_ERROR = gettext_lazy("Write a day and an hour, such as 2026-07-15T22:40.")
+INVALID_DATETIME_ERROR = gettext_lazy("Enter a date and time, such as 2026-07-15T22:40.")
 
 
 class RolesField(forms.Field):
@@ -34,13 +34,13 @@ class EntryForm(forms.Form):
     """Form for a log entry. `settles` is the number of the entry that it resolves, and `signal` is a signal's id."""
 
     uid = forms.UUIDField(
-        required=False, error_messages={"invalid": gettext_lazy("This line has no valid identifier.")}
+        required=False, error_messages={"invalid": gettext_lazy("This entry has no valid identifier.")}
     )
-    text = TextField(max_length=4000, error_messages={"required": gettext_lazy("Write what happened.")})
+    text = TextField(max_length=4000, error_messages={"required": gettext_lazy("Describe what happened.")})
     kind = forms.ChoiceField(
         choices=EntryKind.choices,
         required=False,
-        error_messages={"invalid_choice": gettext_lazy("Choose a kind of line of the list.")},
+        error_messages={"invalid_choice": gettext_lazy("Select an entry type from the list.")},
     )
     direction = forms.ChoiceField(choices=Direction.choices, required=False)
     channel = forms.ChoiceField(choices=[("", ""), *Channel.choices], required=False)
@@ -67,9 +67,9 @@ class EntryForm(forms.Form):
             return None
         entry = self.room.entries.filter(number=number).first()
         if entry is None:
-            raise forms.ValidationError(_("This log has no line %(number)d.") % {"number": number})
+            raise forms.ValidationError(_("This log has no entry %(number)d.") % {"number": number})
         if entry.kind not in OPEN_ENTRY_KINDS:
-            raise forms.ValidationError(_("Line %(number)d waits for nothing.") % {"number": number})
+            raise forms.ValidationError(_("Entry %(number)d has nothing pending.") % {"number": number})
         return entry
 
     def clean_signal(self) -> Signal | None:

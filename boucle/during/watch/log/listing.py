@@ -101,5 +101,5 @@ def _list_quick_filters(room: Room, role: str, log_filter: LogFilter) -> list[tu
     ]
     if role:
         waiting = filters.select_unacknowledged(room.entries.all(), role).count()
-        choices.append((_("To tick by me (%(count)s)") % {"count": waiting}, {"tick": role}))
+        choices.append((_("For me to acknowledge (%(count)s)") % {"count": waiting}, {"tick": role}))
     return [(label, "?" + urlencode(query), log_filter.chosen == query) for label, query in choices]

@@ -118,16 +118,16 @@ def sync_entries(request: HttpRequest, number: int) -> HttpResponseBase:
     signed-out user gets 401, and the browser keeps its queue.
     """
     if not request.user.is_authenticated:
-        return _build_problem_response(401, _("Sign in again: your lines are kept on this device."))
+        return _build_problem_response(401, _("Sign in again: your entries are kept on this device."))
     inside = get_room_context(request, number)
     try:
         payload = orjson.loads(request.body)["lines"]
     except (orjson.JSONDecodeError, KeyError, TypeError):
-        return _build_problem_response(400, _("These are no lines of a log."))
+        return _build_problem_response(400, _("These are not log entries."))
     if not isinstance(payload, list):
-        return _build_problem_response(400, _("These are no lines of a log."))
+        return _build_problem_response(400, _("These are not log entries."))
     if len(payload) > MAX_SYNC_ENTRIES:
-        return _build_problem_response(413, _("Send %(most)d lines at once, at most.") % {"most": MAX_SYNC_ENTRIES})
+        return _build_problem_response(413, _("Send at most %(most)d entries at a time.") % {"most": MAX_SYNC_ENTRIES})
     return JsonResponse({"lines": [_sync_entry(inside, each) for each in payload]})
 
 
@@ -136,7 +136,7 @@ def _sync_entry(inside: RoomContext, data: Any) -> dict[str, Any]:
     result = {"uid": form_data.get("uid"), "number": None, "refusal": ""}
     form = EntryForm(form_data, room=inside.room)
     if not form_data.get("uid"):
-        return result | {"refusal": _("This line has no identifier.")}
+        return result | {"refusal": _("This entry has no identifier.")}
     if not form.is_valid():
         return result | {"refusal": form.format_errors()}
     try:

@@ -52,7 +52,7 @@ class Migration(migrations.Migration):
                 ('happened_at', models.DateTimeField()),
                 ('written_at', models.DateTimeField()),
                 ('direction', models.CharField(choices=[('in', 'received'), ('out', 'sent'), ('inside', 'in the room')], default='inside', max_length=6)),
-                ('channel', models.CharField(blank=True, choices=[('phone', 'telephone'), ('radio', 'radio'), ('mail', 'e-mail'), ('sms', 'text message'), ('face', 'face to face'), ('web', 'internet'), ('other', 'other')], max_length=5)),
+                ('channel', models.CharField(blank=True, choices=[('phone', 'telephone'), ('radio', 'radio'), ('mail', "email"), ('sms', 'text message'), ('face', 'face to face'), ('web', 'internet'), ('other', 'other')], max_length=5)),
                 ('sender', models.CharField(blank=True, max_length=120)),
                 ('recipient', models.CharField(blank=True, max_length=120)),
                 ('text', models.TextField(max_length=4000)),
@@ -103,8 +103,8 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('title', models.CharField(max_length=160)),
                 ('topic', models.CharField(choices=[('road', 'closed road'), ('water', 'drinking water'), ('food', 'food'), ('shelter', 'shelter'), ('power', 'electricity, telephone'), ('health', 'health, rescue'), ('flood', 'rising water'), ('building', 'building, trees, ground'), ('other', 'something else')], default='other', max_length=8)),
-                ('reading', models.CharField(choices=[('request', 'request for help'), ('offer', 'offer of help'), ('damage', 'damage or danger'), ('rumour', 'rumour to check'), ('noise', 'nothing to do')], default='rumour', max_length=7)),
-                ('urgency', models.PositiveSmallIntegerField(choices=[(0, 'can wait'), (1, 'today'), (2, 'at once')], default=0)),
+                ('reading', models.CharField(choices=[('request', 'request for help'), ('offer', 'offer of help'), ('damage', 'damage or danger'), ('rumour', 'rumour to check'), ('noise', "no further action")], default='rumour', max_length=7)),
+                ('urgency', models.PositiveSmallIntegerField(choices=[(0, "not urgent"), (1, 'today'), (2, "at once")], default=0)),
                 ('is_sorted', models.BooleanField(default=False)),
                 ('place', models.CharField(blank=True, max_length=200)),
                 ('lat', models.FloatField(blank=True, null=True)),
@@ -186,7 +186,7 @@ class Migration(migrations.Migration):
                 ('figures', models.JSONField(default=list)),
                 ('sentences', models.JSONField(default=dict)),
                 ('severity', models.CharField(choices=[('Extreme', 'extreme'), ('Severe', 'severe'), ('Moderate', 'moderate'), ('Minor', 'minor'), ('Unknown', 'not known')], default='Unknown', max_length=8)),
-                ('confidence', models.CharField(choices=[('Observed', 'seen'), ('Likely', 'likely'), ('Possible', 'possible'), ('Unlikely', 'unlikely'), ('Unknown', 'not known')], default='Unknown', max_length=8)),
+                ('confidence', models.CharField(choices=[('Observed', "observed"), ('Likely', 'likely'), ('Possible', 'possible'), ('Unlikely', 'unlikely'), ('Unknown', 'not known')], default='Unknown', max_length=8)),
                 ('next_at', models.DateTimeField(blank=True, null=True)),
                 ('version', models.PositiveIntegerField(default=1)),
                 ('written_at', models.DateTimeField()),
@@ -251,7 +251,7 @@ class Migration(migrations.Migration):
             name='Message',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('origin', models.CharField(choices=[('resident', 'a resident, on this site'), ('phone', 'a caller'), ('field', 'a team in the field'), ('watched', 'a watched source'), ('file', 'a file of messages'), ('inject', 'an inject of the exercise')], max_length=8)),
+                ('origin', models.CharField(choices=[('resident', 'a resident, on this site'), ('phone', "a call"), ('field', 'a team in the field'), ('watched', 'a watched source'), ('file', 'a file of messages'), ('inject', 'an inject of the exercise')], max_length=8)),
                 ('external_id', models.CharField(blank=True, max_length=200)),
                 ('text', models.TextField(max_length=4000)),
                 ('author', models.CharField(blank=True, max_length=64)),
@@ -308,7 +308,7 @@ class Migration(migrations.Migration):
                 ('event', models.CharField(max_length=120)),
                 ('urgency', models.CharField(choices=[('Immediate', 'act at once'), ('Expected', 'act within the hour'), ('Future', 'act soon'), ('Past', 'it is over'), ('Unknown', 'not known')], default='Unknown', max_length=9)),
                 ('severity', models.CharField(choices=[('Extreme', 'extreme'), ('Severe', 'severe'), ('Moderate', 'moderate'), ('Minor', 'minor'), ('Unknown', 'not known')], default='Unknown', max_length=8)),
-                ('certainty', models.CharField(choices=[('Observed', 'seen'), ('Likely', 'likely'), ('Possible', 'possible'), ('Unlikely', 'unlikely'), ('Unknown', 'not known')], default='Unknown', max_length=8)),
+                ('certainty', models.CharField(choices=[('Observed', "observed"), ('Likely', 'likely'), ('Possible', 'possible'), ('Unlikely', 'unlikely'), ('Unknown', 'not known')], default='Unknown', max_length=8)),
                 ('responses', models.JSONField(default=list)),
                 ('texts', models.JSONField(default=list)),
                 ('circle', models.CharField(blank=True, max_length=60)),
@@ -324,7 +324,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['-id'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('expires_at__gt', models.F('begins_at'))), name='alert_ends_after_start', violation_error_message='The alert ends after it begins.'), models.CheckConstraint(condition=models.Q(models.Q(('approved_by__isnull', True), ('sent_at__isnull', True)), models.Q(('approved_by__isnull', False), ('sent_at__isnull', False), models.Q(('approved_by', models.F('written_by')), _negated=True)), _connector='OR'), name='alert_approved_by_another', violation_error_message='Somebody else approves what you wrote.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('expires_at__gt', models.F('begins_at'))), name='alert_ends_after_start', violation_error_message="The alert must end after it starts."), models.CheckConstraint(condition=models.Q(models.Q(('approved_by__isnull', True), ('sent_at__isnull', True)), models.Q(('approved_by__isnull', False), ('sent_at__isnull', False), models.Q(('approved_by', models.F('written_by')), _negated=True)), _connector='OR'), name='alert_approved_by_another', violation_error_message="The approver must be different from the author.")],
             },
         ),
         migrations.CreateModel(
@@ -352,7 +352,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='signal',
-            constraint=models.CheckConstraint(condition=models.Q(('reading__in', ['request', 'offer', 'damage', 'rumour', 'noise']), ('rung__in', ['reported', 'checking', 'confirmed', 'denied']), ('topic__in', ['road', 'water', 'food', 'shelter', 'power', 'health', 'flood', 'building', 'other'])), name='signal_words_known', violation_error_message='Choose words of the lists.'),
+            constraint=models.CheckConstraint(condition=models.Q(('reading__in', ['request', 'offer', 'damage', 'rumour', 'noise']), ('rung__in', ['reported', 'checking', 'confirmed', 'denied']), ('topic__in', ['road', 'water', 'food', 'shelter', 'power', 'health', 'flood', 'building', 'other'])), name='signal_words_known', violation_error_message="Select values from the lists."),
         ),
         migrations.AddConstraint(
             model_name='signal',
@@ -360,11 +360,11 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='signal',
-            constraint=models.CheckConstraint(condition=models.Q(('holder__isnull', True), ('held_until__isnull', False), _connector='OR'), name='signal_hold_ends', violation_error_message='A claim has an end.'),
+            constraint=models.CheckConstraint(condition=models.Q(('holder__isnull', True), ('held_until__isnull', False), _connector='OR'), name='signal_hold_ends', violation_error_message="A claim must have an end time."),
         ),
         migrations.AddConstraint(
             model_name='notice',
-            constraint=models.CheckConstraint(condition=models.Q(('is_denial', False), models.Q(('said', ''), _negated=True), _connector='OR'), name='notice_denial_said', violation_error_message='Say what is told, and is not true.'),
+            constraint=models.CheckConstraint(condition=models.Q(('is_denial', False), models.Q(('said', ''), _negated=True), _connector='OR'), name='notice_denial_said', violation_error_message="Enter the rumour to deny."),
         ),
         migrations.AddIndex(
             model_name='logentry',
@@ -380,15 +380,15 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='logentry',
-            constraint=models.CheckConstraint(condition=models.Q(('text', ''), _negated=True), name='log_said', violation_error_message='Write what happened.'),
+            constraint=models.CheckConstraint(condition=models.Q(('text', ''), _negated=True), name='log_said', violation_error_message="Describe what happened."),
         ),
         migrations.AddConstraint(
             model_name='logentry',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('kind', 'decision'), _negated=True), models.Q(models.Q(('reason', ''), _negated=True), models.Q(('sender', ''), _negated=True)), _connector='OR'), name='log_decision_reasoned', violation_error_message='A decision says who took it, and why.'),
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('kind', 'decision'), _negated=True), models.Q(models.Q(('reason', ''), _negated=True), models.Q(('sender', ''), _negated=True)), _connector='OR'), name='log_decision_reasoned', violation_error_message="A decision must state who took it and why."),
         ),
         migrations.AddConstraint(
             model_name='logentry',
-            constraint=models.CheckConstraint(condition=models.Q(('direction__in', ['in', 'out', 'inside']), ('kind__in', ['note', 'decision', 'promise', 'question'])), name='log_words_known', violation_error_message='Choose a kind of line of the list.'),
+            constraint=models.CheckConstraint(condition=models.Q(('direction__in', ['in', 'out', 'inside']), ('kind__in', ['note', 'decision', 'promise', 'question'])), name='log_words_known', violation_error_message="Select an entry type from the list."),
         ),
         migrations.AddConstraint(
             model_name='likenesskey',
@@ -400,7 +400,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='situationreport',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('number__isnull', True), ('signed_at__isnull', True), ('signed_by__isnull', True)), models.Q(('number__isnull', False), ('signed_at__isnull', False), ('signed_by__isnull', False), models.Q(('signed_by', models.F('written_by')), _negated=True)), _connector='OR'), name='report_signed_by_another', violation_error_message='Somebody else signs what you wrote.'),
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('number__isnull', True), ('signed_at__isnull', True), ('signed_by__isnull', True)), models.Q(('number__isnull', False), ('signed_at__isnull', False), ('signed_by__isnull', False), models.Q(('signed_by', models.F('written_by')), _negated=True)), _connector='OR'), name='report_signed_by_another', violation_error_message="The signatory must be different from the author."),
         ),
         migrations.AddIndex(
             model_name='source',
@@ -424,7 +424,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='strike',
-            constraint=models.CheckConstraint(condition=models.Q(('reason', ''), _negated=True), name='strike_reasoned', violation_error_message='Say why it is struck out.'),
+            constraint=models.CheckConstraint(condition=models.Q(('reason', ''), _negated=True), name='strike_reasoned', violation_error_message="Enter the reason for striking it out."),
         ),
         migrations.AddConstraint(
             model_name='tick',

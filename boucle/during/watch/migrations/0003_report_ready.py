@@ -53,7 +53,7 @@ class Migration(migrations.Migration):
                 condition=models.Q(("signed_at__isnull", True)),
                 fields=("room",),
                 name="report_one_draft",
-                violation_error_message="A report is being written already.",
+                violation_error_message="A situation report is already being written.",
             ),
         ),
         migrations.RunPython(forbid, allow),

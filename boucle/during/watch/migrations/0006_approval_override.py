@@ -62,11 +62,11 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='publicalert',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('approved_by__isnull', True), ('sent_at__isnull', True)), models.Q(('approved_by__isnull', False), ('sent_at__isnull', False), models.Q(models.Q(('approved_by', models.F('written_by')), _negated=True), models.Q(('override_reason', ''), _negated=True), _connector='OR')), _connector='OR'), name='alert_approved_by_another', violation_error_message='Somebody else approves what you wrote.'),
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('approved_by__isnull', True), ('sent_at__isnull', True)), models.Q(('approved_by__isnull', False), ('sent_at__isnull', False), models.Q(models.Q(('approved_by', models.F('written_by')), _negated=True), models.Q(('override_reason', ''), _negated=True), _connector='OR')), _connector='OR'), name='alert_approved_by_another', violation_error_message="The approver must be different from the author."),
         ),
         migrations.AddConstraint(
             model_name='situationreport',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('number__isnull', True), ('signed_at__isnull', True), ('signed_by__isnull', True)), models.Q(('number__isnull', False), ('signed_at__isnull', False), ('signed_by__isnull', False), models.Q(models.Q(('signed_by', models.F('written_by')), _negated=True), models.Q(('override_reason', ''), _negated=True), _connector='OR')), _connector='OR'), name='report_signed_by_another', violation_error_message='Somebody else signs what you wrote.'),
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('number__isnull', True), ('signed_at__isnull', True), ('signed_by__isnull', True)), models.Q(('number__isnull', False), ('signed_at__isnull', False), ('signed_by__isnull', False), models.Q(models.Q(('signed_by', models.F('written_by')), _negated=True), models.Q(('override_reason', ''), _negated=True), _connector='OR')), _connector='OR'), name='report_signed_by_another', violation_error_message="The signatory must be different from the author."),
         ),
         migrations.RunPython(freeze_with_reason, freeze_without_reason),
     ]

@@ -40,17 +40,17 @@ class LogEntry(models.Model):
         constraints = [
             models.UniqueConstraint(fields=["room", "number"], name="log_number_once"),
             models.CheckConstraint(
-                condition=~Q(text=""), name="log_said", violation_error_message=_("Write what happened.")
+                condition=~Q(text=""), name="log_said", violation_error_message=_("Describe what happened.")
             ),
             models.CheckConstraint(
                 condition=~Q(kind=EntryKind.DECISION) | (~Q(reason="") & ~Q(sender="")),
                 name="log_decision_reasoned",
-                violation_error_message=_("A decision says who took it, and why."),
+                violation_error_message=_("A decision must state who took it and why."),
             ),
             models.CheckConstraint(
                 condition=Q(kind__in=EntryKind.values, direction__in=Direction.values),
                 name="log_words_known",
-                violation_error_message=_("Choose a kind of line of the list."),
+                violation_error_message=_("Select an entry type from the list."),
             ),
         ]
         indexes = [
@@ -77,7 +77,9 @@ class Strike(models.Model):
         ordering = ["at"]
         constraints = [
             models.CheckConstraint(
-                condition=~Q(reason=""), name="strike_reasoned", violation_error_message=_("Say why it is struck out.")
+                condition=~Q(reason=""),
+                name="strike_reasoned",
+                violation_error_message=_("Enter the reason for striking it out."),
             )
         ]
 

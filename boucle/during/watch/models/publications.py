@@ -54,7 +54,7 @@ class SituationReport(models.Model):
                 fields=["room"],
                 condition=Q(signed_at__isnull=True),
                 name="report_one_draft",
-                violation_error_message=_("A report is being written already."),
+                violation_error_message=_("A situation report is already being written."),
             ),
             models.CheckConstraint(
                 condition=Q(signed_by__isnull=True, signed_at__isnull=True, number__isnull=True)
@@ -63,7 +63,7 @@ class SituationReport(models.Model):
                     & (~Q(signed_by=F("written_by")) | ~Q(override_reason=""))
                 ),
                 name="report_signed_by_another",
-                violation_error_message=_("Somebody else signs what you wrote."),
+                violation_error_message=_("The signatory must be different from the author."),
             ),
         ]
 
@@ -119,7 +119,7 @@ class PublicAlert(models.Model):
             models.CheckConstraint(
                 condition=Q(expires_at__gt=F("begins_at")),
                 name="alert_ends_after_start",
-                violation_error_message=_("The alert ends after it begins."),
+                violation_error_message=_("The alert must end after it starts."),
             ),
             models.CheckConstraint(
                 condition=Q(approved_by__isnull=True, sent_at__isnull=True)
@@ -128,7 +128,7 @@ class PublicAlert(models.Model):
                     & (~Q(approved_by=F("written_by")) | ~Q(override_reason=""))
                 ),
                 name="alert_approved_by_another",
-                violation_error_message=_("Somebody else approves what you wrote."),
+                violation_error_message=_("The approver must be different from the author."),
             ),
         ]
 

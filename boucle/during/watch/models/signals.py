@@ -56,7 +56,7 @@ class Signal(models.Model):
                     rung__in=VerificationLevel.values, reading__in=MessageCategory.values, topic__in=Topic.values
                 ),
                 name="signal_words_known",
-                violation_error_message=_("Choose words of the lists."),
+                violation_error_message=_("Select values from the lists."),
             ),
             models.CheckConstraint(
                 condition=Q(lat__isnull=True, lon__isnull=True)
@@ -67,7 +67,7 @@ class Signal(models.Model):
             models.CheckConstraint(
                 condition=Q(holder__isnull=True) | Q(held_until__isnull=False),
                 name="signal_hold_ends",
-                violation_error_message=_("A claim has an end."),
+                violation_error_message=_("A claim must have an end time."),
             ),
         ]
         indexes = [
@@ -200,7 +200,7 @@ class Notice(models.Model):
             models.CheckConstraint(
                 condition=Q(is_denial=False) | ~Q(said=""),
                 name="notice_denial_said",
-                violation_error_message=_("Say what is told, and is not true."),
+                violation_error_message=_("Enter the rumour to deny."),
             )
         ]
 

@@ -20,7 +20,7 @@ class SiteForm(forms.Form):
     url = LineField(
         label=_("URL of its territory's home page"), help_text="https://entraide.example/t/trooz/", max_length=400
     )
-    phone = PhoneField(label=_("Phone number of its crisis cell"))
+    phone = PhoneField(label=_("Phone number of its crisis team"))
     key = forms.RegexField(
         r"^[A-Za-z0-9_-]{20,100}\Z",
         label=_("Shared key"),

@@ -42,8 +42,8 @@ GROUP_TITLES = {
     "more": _("In more detail"),
 }
 VERIFICATION_LABELS = {
-    VerificationLevel.REPORTED: _("Signals that are not checked yet"),
-    VerificationLevel.CHECKING: _("Signals that are being checked"),
+    VerificationLevel.REPORTED: _("Signals not yet verified"),
+    VerificationLevel.CHECKING: _("Signals being verified"),
     VerificationLevel.CONFIRMED: _("Confirmed signals"),
     VerificationLevel.DENIED: _("Denied signals"),
 }
@@ -205,8 +205,8 @@ def _build_log_figures(room: Room, since: datetime, now: datetime) -> Iterator[F
     page = reverse("watch:log", args=[room.pk])
     period = {"since": _format_filter_datetime(since), "until": _format_filter_datetime(now)}
     urgent, decisions = {**period, "urgent": "on"}, {**period, "kind": EntryKind.DECISION.value}
-    yield _build_figure("log.lines", _("New lines in the log"), counts["lines"], f"{page}?{urlencode(period)}")
-    yield _build_figure("log.urgent", _("Urgent lines"), counts["urgent"], f"{page}?{urlencode(urgent)}")
+    yield _build_figure("log.lines", _("New log entries"), counts["lines"], f"{page}?{urlencode(period)}")
+    yield _build_figure("log.urgent", _("Urgent entries"), counts["urgent"], f"{page}?{urlencode(urgent)}")
     yield _build_figure("log.decisions", _("Decisions taken"), counts["decisions"], f"{page}?{urlencode(decisions)}")
     yield _build_figure(
         "log.open", _("Decisions, promises and questions that are still open"), waiting, f"{page}?open=on"
@@ -256,9 +256,7 @@ def build_fiche_figures(room: Room) -> Iterator[Figure]:
     yield _build_figure(
         "fiches.published", _("Published fiches, apart from shelters"), counts["published"], f"{page}?show=published"
     )
-    yield _build_figure(
-        "fiches.waiting", _("Fiches that wait for a decision"), counts["waiting"], f"{page}?show=proposed"
-    )
+    yield _build_figure("fiches.waiting", _("Fiches awaiting a decision"), counts["waiting"], f"{page}?show=proposed")
 
 
 def _build_need_figures(room: Room, user: User) -> Iterator[Figure]:
@@ -276,7 +274,7 @@ def _build_signal_figures(room: Room) -> Iterator[Figure]:
         number = sum(row[2] for row in counts if row[0] == level)
         yield _build_figure(f"signals.{level.value}", label, number, f"{page}?rung={level.value}")
     unclaimed = sum(row[3] for row in counts)
-    yield _build_figure("signals.unheld", _("Signals that nobody checks"), unclaimed, f"{page}?held=nobody")
+    yield _build_figure("signals.unheld", _("Signals with no verifier"), unclaimed, f"{page}?held=nobody")
     for topic, label in Topic.choices:
         number = sum(row[2] for row in counts if row[1] == topic)
         yield _build_figure(

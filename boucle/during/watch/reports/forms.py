@@ -24,14 +24,14 @@ from boucle.foundation.core.fields import (
 
 TOO_LONG = _("This is too long: %(limit_value)d characters at most.")
 SEVERITIES = [
-    (CapSeverity.UNKNOWN, _("not said")),
+    (CapSeverity.UNKNOWN, _("not specified")),
     (CapSeverity.MINOR, _("minor: life goes on")),
     (CapSeverity.MODERATE, _("moderate: people or goods may suffer")),
     (CapSeverity.SEVERE, _("severe: people or goods are in danger")),
     (CapSeverity.EXTREME, _("extreme: many lives are in danger")),
 ]
 CONFIDENCES = [
-    (CapCertainty.UNKNOWN, _("not said")),
+    (CapCertainty.UNKNOWN, _("not specified")),
     (CapCertainty.OBSERVED, _("sure: seen or checked")),
     (CapCertainty.LIKELY, _("fairly sure")),
     (CapCertainty.POSSIBLE, _("not sure: much is still to check")),
@@ -55,21 +55,19 @@ class SectionEditor:
 
 
 class ReportForm(forms.Form):
-    severity = forms.ChoiceField(label=_("How serious is it?"), choices=SEVERITIES, required=False)
-    confidence = forms.ChoiceField(
-        label=_("How sure are we of what is written here?"), choices=CONFIDENCES, required=False
-    )
+    severity = forms.ChoiceField(label=_("Severity of the situation"), choices=SEVERITIES, required=False)
+    confidence = forms.ChoiceField(label=_("Reliability of the information"), choices=CONFIDENCES, required=False)
     evacuated = forms.IntegerField(
-        label=_("People evacuated, in all"),
+        label=_("Total people evacuated"),
         help_text=_("Empty: the report counts only those who came to a shelter."),
         min_value=0,
         max_value=10_000_000,
         required=False,
     )
     next_at = DateTimeField(
-        label=_("When does the next report come?"),
+        label=_("Next situation report"),
         required=False,
-        error_messages={"invalid": _("Write a day and an hour, such as 2026-07-15T22:40.")},
+        error_messages={"invalid": _("Enter a date and time, such as 2026-07-15T22:40.")},
     )
 
     def __init__(
@@ -131,13 +129,13 @@ class ReaderForm(forms.Form):
         label=_("Function"),
         max_length=120,
         help_text=_("Rather than a name: “duty officer of the fire service”."),
-        error_messages={"required": _("Say who reads there."), "max_length": TOO_LONG},
+        error_messages={"required": _("Enter the recipient’s role."), "max_length": TOO_LONG},
     )
     email = EmailField(
         label=_("Address"),
         error_messages={
-            "required": _("Write the address to which reports are sent."),
-            "invalid": _("This is no mail address: it looks like name@example.org."),
+            "required": _("Enter the recipient’s email address."),
+            "invalid": _("Invalid email address. Example: name@example.org."),
         },
     )
     phone = PhoneField(

@@ -29,32 +29,32 @@ class Section:
 SECTIONS = (
     Section(
         "changed",
-        gettext_lazy("What has changed"),
+        gettext_lazy("Developments"),
         gettext_lazy("Since the last report, what is new, worse, better or over? Say where, and at what hour."),
         starts_empty=True,
     ),
     Section(
         "worries",
-        gettext_lazy("What worries us"),
-        gettext_lazy("What could get worse in the next hours? Of which place or which people do we hear nothing?"),
+        gettext_lazy("Points of concern"),
+        gettext_lazy("What could get worse in the next few hours? Which places or people have we not heard from?"),
     ),
     Section(
-        "decided", gettext_lazy("What is decided"), gettext_lazy("Who decided what, for which hour, and who does it?")
+        "decided", gettext_lazy("Decisions taken"), gettext_lazy("Who decided what, for which hour, and who does it?")
     ),
     Section(
         "missing",
-        gettext_lazy("What is missing"),
+        gettext_lazy("Unmet needs"),
         gettext_lazy("People, equipment, information: how many, where, and who has them?"),
     ),
     Section(
         "public",
-        gettext_lazy("What we say to the public"),
-        gettext_lazy("The same words for everybody until the next report: what to do, what to avoid, whom to call."),
+        gettext_lazy("Public information"),
+        gettext_lazy("Agreed messages until the next report: what to do, what to avoid, who to call."),
     ),
     Section(
         "mended",
-        gettext_lazy("What was wrong in the last report"),
-        gettext_lazy("A signed report is never changed: say here what was wrong, and what is true."),
+        gettext_lazy("Correction to the previous report"),
+        gettext_lazy("A signed report cannot be edited: enter the error and its correction here."),
         starts_empty=True,
         is_rare=True,
     ),

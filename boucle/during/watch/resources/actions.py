@@ -109,7 +109,7 @@ def release(*, room: Room, user: User, commitment: Commitment, is_broken: bool =
     """
     rules.check_enter(room, user)
     if not can_release(commitment, room, user):
-        raise NotAllowedError(_("Another crisis has committed this resource: ask its crisis cell."))
+        raise NotAllowedError(_("Another crisis has committed this resource: ask its crisis team."))
     rooms = [actions.lock_room(each) for each in sorted({room, commitment.room}, key=lambda each: each.pk)]
     current = Commitment.objects.filter(pk=commitment.pk, released_at=None)
     if is_broken:

@@ -17,7 +17,7 @@ def render_register_pdf(shelter: Shelter) -> bytes:
         "language": (get_language() or "fr")[:2],
         "title": _("Shelter register: %(name)s") % {"name": shelter.name},
         "situation": shelter.room.situation.name,
-        "trial": _("THIS IS AN EXERCISE. Nothing of it is real.") if is_exercise(shelter.room) else "",
+        "trial": _("THIS IS AN EXERCISE. None of it is real.") if is_exercise(shelter.room) else "",
         "columns": [
             _("Surname and first name"),
             _("Number of people"),

@@ -90,7 +90,7 @@ class HouseholdForm(CountryPhoneForm, KeyedForm):
         required=False,
         widget=textarea(2),
     )
-    is_urgent = forms.BooleanField(label=gettext_lazy("Somebody is in danger: alert the crisis cell"), required=False)
+    is_urgent = forms.BooleanField(label=gettext_lazy("Somebody is in danger: alert the crisis team"), required=False)
 
     @property
     def has_details(self) -> bool:

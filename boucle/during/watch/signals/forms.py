@@ -10,16 +10,16 @@ from boucle.foundation.core.fields import LineField, TextField, UncheckedPhoneFi
 
 class CallForm(forms.Form):
     text = TextField(
-        label=gettext_lazy("What do they say?"),
+        label=gettext_lazy("Reason for the call"),
         max_length=2000,
         widget=forms.Textarea(attrs={"rows": 2, "autofocus": True}),
-        error_messages={"required": gettext_lazy("Write what they say, in a few words.")},
+        error_messages={"required": gettext_lazy("Briefly summarise the call.")},
     )
     place = LineField(label=gettext_lazy("Where is it?"), max_length=200, required=False)
-    phone = UncheckedPhoneField(label=gettext_lazy("Their number"), required=False)
+    phone = UncheckedPhoneField(label=gettext_lazy("Caller’s number"), required=False)
     name = LineField(label=gettext_lazy("Their name"), max_length=80, required=False)
     origin = forms.ChoiceField(
-        label=gettext_lazy("Who speaks?"),
+        label=gettext_lazy("Caller"),
         choices=[(Origin.PHONE, Origin.PHONE.label), (Origin.FIELD, Origin.FIELD.label)],
         widget=forms.RadioSelect,
         initial=Origin.PHONE,

@@ -5,14 +5,12 @@ from django.utils.translation import gettext_lazy
 from boucle.foundation.core import http_errors
 
 ERROR_MESSAGES = {
-    "hashtag": gettext_lazy(
-        "Say on which server: paste the address of this hashtag, such as https://piaille.fr/tags/bron."
-    ),
+    "hashtag": gettext_lazy("Specify the server: paste this hashtag’s URL, such as https://piaille.fr/tags/bron."),
     "no source": gettext_lazy(
         "This page names no feed. Look on it for a link called RSS, Atom or feed, and paste that."
     ),
-    "no feed": gettext_lazy("What is at this address is no longer a feed."),
-    "no alerts": gettext_lazy("What is at this address no longer holds alerts."),
+    "no feed": gettext_lazy("This URL is no longer a feed."),
+    "no alerts": gettext_lazy("This URL no longer contains alerts."),
     "partial": gettext_lazy("Some of the alerts that it lists could not be read yet."),
     "no posts": gettext_lazy("This server has no such account or hashtag, or shows it only to people who sign in."),
     "no data": gettext_lazy("The service did not send the expected data."),
@@ -25,7 +23,7 @@ ERROR_MESSAGES = {
     "credentials": gettext_lazy(
         "RTE refuses this site’s credentials. Check them, and that their application subscribes to Ecowatt."
     ),
-    "unexpected": gettext_lazy("Something unexpected is in what it sends. It is tried again later."),
+    "unexpected": gettext_lazy("The source sent unexpected data. It will be tried again later."),
 }
 
 

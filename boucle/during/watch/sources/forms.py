@@ -20,17 +20,17 @@ class SourceUrlForm(forms.Form):
         label=_("Address"),
         max_length=500,
         help_text=_(
-            "Of a town hall’s page, a newspaper, a feed, a hashtag or an account of Mastodon, official alerts."
-            " What it is, is found out."
+            "A town or newspaper website, a feed, a Mastodon hashtag or account, official alerts. The source type is "
+            "detected automatically."
         ),
-        error_messages={"required": _("Paste the address to watch.")},
+        error_messages={"required": _("Paste the URL to follow.")},
         widget=forms.TextInput(attrs={"inputmode": "url", "autocomplete": "off", "spellcheck": "false"}),
     )
 
 
 class SourceForm(forms.Form):
     name = LineField(
-        label=pgettext_lazy("source", "Name"), max_length=120, error_messages={"required": _("Give it a name.")}
+        label=pgettext_lazy("source", "Name"), max_length=120, error_messages={"required": _("Enter a name.")}
     )
     address = forms.URLField(max_length=500, assume_scheme="https", widget=forms.HiddenInput)
     variety = forms.ChoiceField(choices=[(each.value, each.label) for each in PASTED_TYPES], widget=forms.HiddenInput)
@@ -39,9 +39,10 @@ class SourceForm(forms.Form):
 
 class MessageImportForm(forms.Form):
     file = forms.FileField(
-        label=_("The file"),
+        label=_("File"),
         help_text=_(
-            "CSV, a spreadsheet or JSON Lines, with a column for the messages. Imported twice, nothing is doubled."
+            "CSV, a spreadsheet or JSON Lines, with a column for the messages. Importing a file twice creates no "
+            "duplicates."
         ),
         error_messages={"required": _("Choose the file.")},
     )

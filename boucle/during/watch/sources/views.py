@@ -111,7 +111,7 @@ def create_source(request: HttpRequest, slug: str) -> HttpResponseBase:
         sources_actions.add_source(territory=territory, user=user, variety=variety, **cleaned)
 
     if form_actions.run_form_action(form, add):
-        messages.success(request, _("It is watched from now on."))
+        messages.success(request, _("It is now being followed."))
         return redirect("watch:sources", territory.slug)
     context = {"place": territory, "form": SourceUrlForm(), "kept": form, "found": None}
     return render(request, "watch/sources/found.html", context, status=form_actions.get_form_status(form))
@@ -127,7 +127,7 @@ def enable_preset(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
     form_actions.run_with_message(
         request,
-        _("It is watched from now on."),
+        _("It is now being followed."),
         lambda: sources_actions.add_preset(territory=territory, user=user, preset=preset),
     )
     return redirect("watch:sources", territory.slug)
@@ -144,10 +144,12 @@ def update_source(request: HttpRequest, number: int) -> HttpResponseBase:
     action = request.POST.get("do", "")
     if action == "remove":
         sources_actions.delete_source(source=source, user=user)
-        messages.success(request, _("It is watched no more. What it brought stays."))
+        messages.success(request, _("It is no longer followed. Messages already received are kept."))
     elif action in ("on", "off"):
         sources_actions.set_source_enabled(source=source, user=user, is_on=action == "on")
-        messages.success(request, _("It is read in a moment.") if action == "on" else _("It is left alone."))
+        messages.success(
+            request, _("It will be read shortly.") if action == "on" else _("This source is no longer read.")
+        )
     return redirect("watch:sources", territory.slug)
 
 

@@ -115,7 +115,7 @@ def _decide_signal(
     rules.check_not_claimed_by_other(locked, user)
     if seen is not None and seen != (last.pk if last else 0):
         raise NotAllowedError(
-            _("Somebody moved this signal since you opened the page. What you wrote is still there: read what changed.")
+            _("This signal has changed since you opened the page. Your input is kept: review the changes.")
         )
     origin_by_message = dict(locked.messages.filter(pk__in=evidence.messages).values_list("pk", "origin"))
     _check_evidence(locked, level, evidence, origin_by_message)
@@ -140,7 +140,7 @@ def _check_evidence(
     signal: Signal, level: VerificationLevel, evidence: Evidence, origin_by_message: dict[int, str]
 ) -> None:
     if (evidence.first_hand or level == VerificationLevel.DENIED) and not core_text.clean_line(evidence.note):
-        raise NotAllowedError(_("Say how it is known: who saw it or says so, and when."))
+        raise NotAllowedError(_("Enter the source: who saw it or says so, and when."))
     if level == VerificationLevel.CONFIRMED:
         source_counts.mark_duplicates(signal.messages.filter(pk__in=origin_by_message))
         has_witness = bool(evidence.first_hand) or Origin.FIELD in origin_by_message.values()
@@ -155,10 +155,10 @@ def retract_decision(*, signal: Signal, user: User, reason: str, role: str = "")
     """
     locked = locks.lock_signal(signal, user)
     if locked.rung not in queries.DECIDED_LEVELS:
-        raise NotAllowedError(_("Nothing was decided about this signal: there is nothing to take back."))
+        raise NotAllowedError(_("No decision has been made on this signal: there is nothing to reverse."))
     clean_reason = core_text.clean_line(reason)[:MAX_NOTE_LENGTH]
     if not clean_reason:
-        raise NotAllowedError(_("Say why it is taken back."))
+        raise NotAllowedError(_("Enter why the decision is being reversed."))
     locked.holder, locked.held_until = user, clock.now() + CLAIM_DURATION
     _set_level(locked, VerificationLevel.CHECKING, user=user, role=role, note=clean_reason)
     notices_actions.retract_notices(signal=locked, user=user, role=role)
@@ -248,8 +248,8 @@ def _set_level(
     signal.rung = level
     signal.save(update_fields=["rung", "holder", "held_until"])
     template = {
-        VerificationLevel.REPORTED: _("Nobody checks it any more: “%(title)s”."),
-        VerificationLevel.CHECKING: _("Is being checked: “%(title)s”."),
+        VerificationLevel.REPORTED: _("No longer being checked: “%(title)s”."),
+        VerificationLevel.CHECKING: _("Being checked: “%(title)s”."),
         VerificationLevel.CONFIRMED: _("Confirmed, first reported as a rumour: “%(title)s”.")
         if engine.is_hearsay(signal.title)
         else _("Confirmed: “%(title)s”."),

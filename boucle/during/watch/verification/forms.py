@@ -14,15 +14,15 @@ from boucle.foundation.core.fields import LineField, TextField, textarea
 
 
 class DecisionForm(forms.Form):
-    messages = forms.MultipleChoiceField(required=False, label=_("Which messages does it rest on?"))
+    messages = forms.MultipleChoiceField(required=False, label=_("Supporting messages"))
     first_hand = forms.ChoiceField(
-        label=_("Does somebody know it at first hand?"),
+        label=_("First-hand source"),
         choices=[("", _("No, only the messages above")), *FirstHand.choices],
         widget=forms.RadioSelect,
         required=False,
     )
     note = LineField(
-        label=_("How is it known?"),
+        label=_("Verification details"),
         help_text=_(
             "Who saw it or says so, and when: “patrol 2, at the bridge, 18:05”. Kept in the log and the internal "
             "after-action report; never copied to a situation report or a public page."
@@ -31,7 +31,7 @@ class DecisionForm(forms.Form):
         required=False,
     )
     fact = LineField(
-        label=_("What is established"),
+        label=_("Established fact"),
         help_text=_(
             "If it is not quite what was reported. This sentence becomes the title, and is offered for the notice."
         ),
@@ -39,8 +39,8 @@ class DecisionForm(forms.Form):
         required=False,
     )
     answer = TextField(
-        label=_("A word to those who reported it"),
-        help_text=_("It goes into the letter that tells them what became of it."),
+        label=_("Message to those who reported it"),
+        help_text=_("This text is added to the message telling them the outcome of their report."),
         max_length=notifications.MAX_ANSWER_LENGTH,
         required=False,
         widget=textarea(2),

@@ -39,13 +39,13 @@ def check_not_claimed_by_other(signal: Signal, user: User) -> None:
 def check_not_merged(signal: Signal) -> None:
     """Raise NotAllowedError if the signal was merged into another. A closed situation does not block its signals."""
     if signal.merged_into_id is not None:
-        raise NotAllowedError(_("This signal was joined to another one: open that one."))
+        raise NotAllowedError(_("This signal was merged with another: open that one."))
 
 
 def check_undecided(signal: Signal) -> None:
     if signal.rung in DECIDED_LEVELS:
         raise NotAllowedError(
-            _("This signal is %(rung)s. If that was wrong, take the decision back first, and say why.")
+            _("This signal is %(rung)s. If this is wrong, first reverse the decision and give the reason.")
             % {"rung": signal.get_rung_display()}
         )
 
@@ -60,10 +60,10 @@ def _format_missing_evidence(source_count: int, *, has_witness: bool) -> str:
         return ""
     if source_count == 1:
         return _(
-            "One voice is missing. These messages come from one source, or copy one another: tick one from somewhere"
-            " else, or say who knows it at first hand."
+            "A second independent source is needed: tick a message from a different origin, or enter a first-hand "
+            "source."
         )
-    return _("Tick two messages that do not copy one another, or say who knows it at first hand.")
+    return _("Tick two messages from independent sources, or enter a first-hand source.")
 
 
 def check_enough_evidence(signal: Signal, messages: Collection[int], *, has_witness: bool) -> None:

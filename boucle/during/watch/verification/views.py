@@ -30,7 +30,7 @@ def claim_signal(request: HttpRequest, number: int, signal: int) -> HttpResponse
     found = get_signal_or_404(request, ctx, signal)
     form_actions.run_with_message(
         request,
-        _("You check it: everybody in the room sees it."),
+        _("You are checking it: the whole room can see this."),
         lambda: actions.claim_signal(signal=found, user=ctx.user, role=ctx.role, is_taking_over="over" in request.POST),
     )
     return redirect("watch:signal", number, signal)
@@ -56,7 +56,7 @@ def retract_decision(request: HttpRequest, number: int, signal: int) -> HttpResp
     found, reason = get_signal_or_404(request, ctx, signal), request.POST.get("reason", "")
     form_actions.run_with_message(
         request,
-        _("It is taken back. You check it now."),
+        _("Decision reversed. The check is assigned to you."),
         lambda: actions.retract_decision(signal=found, user=ctx.user, role=ctx.role, reason=reason),
     )
     return redirect("watch:signal", number, signal)
@@ -138,7 +138,7 @@ def publish_notice(request: HttpRequest, number: int, signal: int) -> HttpRespon
         )
 
     if form_actions.run_form_action(form, save):
-        messages.success(request, _("Everybody can read it now."))
+        messages.success(request, _("The information has been published."))
         return redirect("watch:signal", number, signal)
     context = {"signal": found, "form": form, "notice": notice}
     return render_room(request, ctx, "watch/notices/form.html", context, status=form_actions.get_form_status(form))
@@ -154,7 +154,7 @@ def end_notice(request: HttpRequest, number: int, signal: int) -> HttpResponseBa
         raise Http404
     form_actions.run_with_message(
         request,
-        _("Everybody reads that it is over."),
+        _("The end has been published."),
         lambda: notices_actions.end_notice(notice=notice, user=ctx.user, role=ctx.role),
     )
     return redirect("watch:signal", number, signal)

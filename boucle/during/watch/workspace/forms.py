@@ -68,7 +68,7 @@ class StartForm(KeyedForm):
     )
     starts_at = DateTimeField(
         label=gettext_lazy("Beginning"),
-        help_text=gettext_lazy("Empty: now. What is due so many minutes after counts from here."),
+        help_text=gettext_lazy("Empty: now. Deadlines in minutes count from this time."),
         required=False,
     )
     phone = PhoneField(label=gettext_lazy("Town hall’s number, shown to residents"), required=False, allows_short=True)
@@ -132,11 +132,11 @@ class StartForm(KeyedForm):
 class TaskForm(KeyedForm):
     title = LineField(label=gettext_lazy("What to do"), max_length=160)
     role = LineField(
-        label=gettext_lazy("Which team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "task-roles"})
+        label=gettext_lazy("Team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "task-roles"})
     )
     place = LineField(
         label=gettext_lazy("Where"),
-        help_text=gettext_lazy("An address, or a point as maps give it: 45.7712, 4.8803"),
+        help_text=gettext_lazy("An address, or a latitude and longitude: 45.7712, 4.8803"),
         max_length=200,
         required=False,
     )
@@ -171,7 +171,7 @@ class CountryPhoneForm(forms.Form):
 
 
 class LinkForm(CountryPhoneForm):
-    phone = PhoneField(label=gettext_lazy("Number on which field staff reach the crisis cell"), allows_short=True)
+    phone = PhoneField(label=gettext_lazy("Number for field staff to reach the crisis team"), allows_short=True)
 
 
 class JoinForm(CountryPhoneForm, KeyedForm):
@@ -181,7 +181,7 @@ class JoinForm(CountryPhoneForm, KeyedForm):
     phone = PhoneField(
         label=gettext_lazy("Your telephone"),
         help_text=gettext_lazy(
-            "The crisis cell and your team see your name and number. They are deleted after about three months."
+            "The crisis team and your team see your name and number. They are deleted after about three months."
         ),
     )
     role = LineField(label=gettext_lazy("Your team"), max_length=60, widget=forms.TextInput(attrs={"list": "roles"}))

@@ -107,7 +107,7 @@ def publish_zone(*, zone: Zone, user: User, role: str = "") -> None:
         content["territory"] = (communes[0] if len(communes) == 1 else territory).code
     notices_actions.publish_zone_notice(zone=zone, user=user, content=content, point=point)
     verification_actions.reopen_denials_of_zone(zone)
-    _log_publication(zone, _("Told to everybody: “%(title)s”.") % {"title": zone.title}, user, role)
+    _log_publication(zone, _("Notice published: “%(title)s”.") % {"title": zone.title}, user, role)
 
 
 @transaction.atomic
@@ -121,7 +121,7 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
     if zone.notice is not None:
         rules.check_publish(zone.room, user)
         notices_actions.archive_as_over(notice=zone.notice, user=user)
-        _log_publication(zone, _("Told to everybody: it is over, “%(title)s”.") % {"title": zone.title}, user, role)
+        _log_publication(zone, _("End published: “%(title)s”.") % {"title": zone.title}, user, role)
     else:
         draft = entries.EntryDraft(_("Ended: “%(title)s”.") % {"title": zone.title}, is_follow_up=True)
         entries.create_entry(room=zone.room, draft=draft, user=user, role=role)
@@ -142,7 +142,7 @@ def start_calls(*, impact: Impact, script: str, with_unlocated: bool) -> Campaig
     if is_exercise(zone.room):
         raise NotAllowedError(_("In an exercise, people of the register are neither named nor called."))
     if not people:
-        raise NotAllowedError(_("Nobody of the register is known to be in this zone."))
+        raise NotAllowedError(_("Nobody on the register is known to be in this zone."))
     name = f"{Truncator(zone.title).chars(105)} ({zone.pk})"
     running = Callee.objects.filter(campaign__situation=situation, campaign__ended_at=None)
     pending = {each.contact_id: each for each in running.exclude(outcome__in=SAFE_OUTCOMES)}

@@ -36,7 +36,7 @@ class ZoneForm(KeyedForm):
         label=gettext_lazy("Streets already named"), widget=forms.CheckboxSelectMultiple, required=False
     )
     streets = TextField(
-        label=gettext_lazy("Streets, one on each line"), max_length=1000, required=False, widget=textarea(2)
+        label=gettext_lazy("Streets, one per line"), max_length=1000, required=False, widget=textarea(2)
     )
     drawing = forms.CharField(required=False, widget=forms.HiddenInput)
 
@@ -112,5 +112,5 @@ class OutageForm(KeyedForm):
 
 class AssigneeForm(forms.Form):
     role = LineField(
-        label=gettext_lazy("Which team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "task-roles"})
+        label=gettext_lazy("Team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "task-roles"})
     )

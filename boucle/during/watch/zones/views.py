@@ -65,7 +65,7 @@ def operational_map(request: HttpRequest, number: int) -> HttpResponseBase:
 def _redirect_after_creation(request: HttpRequest, zone: Zone) -> HttpResponseBase:
     if request.GET.get("back") != "overview":
         return redirect("watch:zone", zone.room_id, zone.pk)
-    text = _("Told to everybody: “%(title)s”.") if zone.notice_id else _("Recorded, but not published: “%(title)s”.")
+    text = _("Notice published: “%(title)s”.") if zone.notice_id else _("Recorded, but not published: “%(title)s”.")
     messages.success(request, text % {"title": zone.title})
     return redirect("watch:board", zone.room_id)
 
@@ -89,7 +89,7 @@ def zone_detail(request: HttpRequest, number: int, zone_id: int) -> HttpResponse
     """Show who and what a zone affects, or turn that into tasks."""
     ctx = get_room_context(request, number)
     impact = Impact(get_object_or_404(ctx.room.zones, pk=zone_id), ctx.user)
-    form = AssigneeForm(form_actions.get_post_data(request), initial={"role": ctx.role or _("Crisis cell")})
+    form = AssigneeForm(form_actions.get_post_data(request), initial={"role": ctx.role or _("Crisis team")})
     if form_actions.run_form_action(
         form, lambda: actions.create_tasks(impact=impact, assignee=form.cleaned_data["role"], role=ctx.role)
     ):

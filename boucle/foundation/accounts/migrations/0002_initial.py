@@ -62,6 +62,6 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='scope',
-            constraint=models.CheckConstraint(condition=models.Q(('can_see', True), models.Q(('can_decide', False), ('can_edit', False), ('can_export', False)), _connector='OR'), name='scope_sees_what_it_acts_on', violation_error_message='Whoever decides, edits or exports must be able to see.'),
+            constraint=models.CheckConstraint(condition=models.Q(('can_see', True), models.Q(('can_decide', False), ('can_edit', False), ('can_export', False)), _connector='OR'), name='scope_sees_what_it_acts_on', violation_error_message="To decide, edit or export, you also need the right to see."),
         ),
     ]

@@ -49,7 +49,7 @@ def edit_scope(request: HttpRequest, number: int) -> HttpResponse:
     rules.check_coordinate(user, scope.territory_id)
     if "remove" in request.POST:
         actions.remove_scope(by=user, scope=scope)
-        messages.success(request, _("The scope has been taken back."))
+        messages.success(request, _("The scope has been removed."))
         return redirect("accounts:people")
     form = forms.RightsForm(request.POST or None, initial=forms.RightsForm.build_initial(scope))
     if form.is_valid() and _submit_rights(request, scope, form):

@@ -59,7 +59,12 @@ def edit_absence(request: HttpRequest) -> HttpResponse:
     form = forms.AbsenceForm(form_data, initial={"until": held and held.absent_until})
     if form.is_valid():
         actions.set_absence(user=user, until=form.cleaned_data["until"])
-        messages.success(request, _("Your absence is noted.") if form.cleaned_data["until"] else _("You are back."))
+        messages.success(
+            request,
+            _("Your absence has been recorded.")
+            if form.cleaned_data["until"]
+            else _("Your absence has been cancelled."),
+        )
         return redirect("accounts:space")
     return render(request, "accounts/absence.html", {"form": form}, status=get_form_status(form))
 

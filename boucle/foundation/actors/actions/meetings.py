@@ -38,7 +38,7 @@ def request_meeting(
         existing = Meeting.objects.filter(form_key=form_key, asker=asker).first()  # concurrent double submission
         if existing is not None:
             return existing
-        raise NotAllowedError(_("They wrote to you meanwhile: their message is in your mail.")) from None
+        raise NotAllowedError(_("They have since written to you: check your email.")) from None
 
 
 @transaction.atomic
@@ -64,7 +64,7 @@ def accept_meeting(*, meeting: Meeting) -> Meeting:
     locked = requests.lock_open_request(meeting)
     addresses = {actor.pk: lookups.find_actor_email(actor) for actor in (locked.asker, locked.asked)}
     if not (locked.asker.contribution.is_public and locked.asked.contribution.is_public and all(addresses.values())):
-        raise NotAllowedError(_("One of the two has left the directory: no address can pass."))
+        raise NotAllowedError(_("One of you has left the directory: no address can be shared."))
     for to, other in ((locked.asker, locked.asked), (locked.asked, locked.asker)):
         once = {"address": addresses[other.pk]}
         requests.email_actor(to, Template.MEETING_MADE, f"meeting-made:{locked.pk}:{to.pk}", once=once, about=other)

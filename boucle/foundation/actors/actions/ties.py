@@ -33,7 +33,7 @@ def request_tie(*, asker: Actor, asked: Actor, by: Principal, answer: PathBuilde
         return _create_tie(asker, asked, theme, answer)
     except IntegrityError:
         raise NotAllowedError(
-            _("You two are joined already, or one of you was asked: see your private page.")
+            _("This connection already exists, or one of you has requested it: see your private page.")
         ) from None
 
 
@@ -80,7 +80,7 @@ def end_tie(*, tie: Tie, actor: Actor, by: Principal) -> Tie:
     rules.check_actor(actor, by)
     row = requests.lock_request(tie)
     if actor.pk not in {row.asker_id, row.asked_id} or row.answer not in {RequestStatus.ASKED, RequestStatus.ACCEPTED}:
-        raise NotAllowedError(_("This tie is not yours to end, or it has ended."))
+        raise NotAllowedError(_("This connection is not yours, or it has already been removed."))
     requests.set_request_status(row, RequestStatus.ENDED)
     _invalidate_pages(row)
     return row

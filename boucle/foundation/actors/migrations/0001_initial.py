@@ -20,7 +20,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('contribution', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, primary_key=True, related_name='actor', serialize=False, to='lifecycle.contribution')),
                 ('is_person', models.BooleanField(default=False)),
-                ('role', models.CharField(choices=[('researcher', 'research'), ('practitioner', 'practice in the field'), ('authority', 'local authority'), ('state', 'service of the State'), ('rescue', 'rescue and health'), ('association', 'association'), ('company', 'company'), ('school', 'school, training'), ('resident', 'resident')], max_length=12)),
+                ('role', models.CharField(choices=[('researcher', 'research'), ('practitioner', 'practice in the field'), ('authority', 'local authority'), ('state', "government department"), ('rescue', 'rescue and health'), ('association', 'association'), ('company', 'company'), ('school', 'school, training'), ('resident', 'resident')], max_length=12)),
                 ('knows', models.CharField(blank=True, max_length=600)),
                 ('seeks', models.CharField(blank=True, max_length=600)),
                 ('offers', models.CharField(blank=True, max_length=600)),
@@ -30,7 +30,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['-contribution'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('role__in', ['researcher', 'practitioner', 'authority', 'state', 'rescue', 'association', 'company', 'school', 'resident'])), name='actor_role_known', violation_error_message='An actor has one of the roles of the list.'), models.CheckConstraint(condition=models.Q(('is_shared', False), ('is_person', False), ('agreed_at__isnull', False), _connector='OR'), name='actor_shared_by_agreement', violation_error_message='A person leaves as open data only by their agreement.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('role__in', ['researcher', 'practitioner', 'authority', 'state', 'rescue', 'association', 'company', 'school', 'resident'])), name='actor_role_known', violation_error_message='An actor has one of the roles of the list.'), models.CheckConstraint(condition=models.Q(('is_shared', False), ('is_person', False), ('agreed_at__isnull', False), _connector='OR'), name='actor_shared_by_agreement', violation_error_message="A person is only included in open data with their consent.")],
             },
         ),
         migrations.CreateModel(
@@ -38,7 +38,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('words', models.CharField(blank=True, max_length=1000)),
-                ('answer', models.CharField(choices=[('asked', 'waits for an answer'), ('accepted', 'accepted'), ('declined', 'declined'), ('expired', 'without an answer'), ('ended', 'ended')], default='asked', max_length=8)),
+                ('answer', models.CharField(choices=[('asked', "awaiting a reply"), ('accepted', 'accepted'), ('declined', 'declined'), ('expired', 'without an answer'), ('ended', 'ended')], default='asked', max_length=8)),
                 ('asked_at', models.DateTimeField()),
                 ('expires_on', models.DateField()),
                 ('answered_at', models.DateTimeField(blank=True, null=True)),
@@ -50,7 +50,7 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['-asked_at', '-id'],
                 'indexes': [models.Index(condition=models.Q(('answer', 'asked')), fields=['expires_on'], name='meeting_expires')],
-                'constraints': [models.CheckConstraint(condition=models.Q(('asker', models.F('asked')), _negated=True), name='meeting_between_two', violation_error_message='Nobody asks themselves.'), models.CheckConstraint(condition=models.Q(('answer__in', ['asked', 'accepted', 'declined', 'expired', 'ended'])), name='meeting_answer_known', violation_error_message='A question waits, or has one of the known answers.'), models.CheckConstraint(condition=models.Q(models.Q(('answer', 'asked'), ('answered_at__isnull', True)), models.Q(models.Q(('answer', 'asked'), _negated=True), ('answered_at__isnull', False)), _connector='OR'), name='meeting_answer_dated', violation_error_message='An answer has its date, and a question that waits has none.'), models.CheckConstraint(condition=models.Q(('answer', 'asked'), ('words', ''), _connector='OR'), name='meeting_words_forgotten', violation_error_message='A message is emptied with its answer.'), models.UniqueConstraint(django.db.models.functions.comparison.Least('asker', 'asked'), django.db.models.functions.comparison.Greatest('asker', 'asked'), condition=models.Q(('answer', 'asked')), name='meeting_one_at_a_time', violation_error_message='One of these two has asked already.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('asker', models.F('asked')), _negated=True), name='meeting_between_two', violation_error_message="You cannot send a request to yourself."), models.CheckConstraint(condition=models.Q(('answer__in', ['asked', 'accepted', 'declined', 'expired', 'ended'])), name='meeting_answer_known', violation_error_message="A request is pending or has one of the known answers."), models.CheckConstraint(condition=models.Q(models.Q(('answer', 'asked'), ('answered_at__isnull', True)), models.Q(models.Q(('answer', 'asked'), _negated=True), ('answered_at__isnull', False)), _connector='OR'), name='meeting_answer_dated', violation_error_message="An answer has a date; a pending request does not."), models.CheckConstraint(condition=models.Q(('answer', 'asked'), ('words', ''), _connector='OR'), name='meeting_words_forgotten', violation_error_message="A message is deleted with its answer."), models.UniqueConstraint(django.db.models.functions.comparison.Least('asker', 'asked'), django.db.models.functions.comparison.Greatest('asker', 'asked'), condition=models.Q(('answer', 'asked')), name='meeting_one_at_a_time', violation_error_message='One of these two has asked already.')],
             },
         ),
         migrations.CreateModel(
@@ -64,14 +64,14 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['actor', 'side', 'theme'],
                 'indexes': [models.Index(fields=['theme', 'side', 'actor'], name='subject_theme')],
-                'constraints': [models.UniqueConstraint(fields=('actor', 'side', 'theme'), name='subject_once'), models.CheckConstraint(condition=models.Q(('side__in', ['knows', 'seeks', 'offers'])), name='subject_side_known', violation_error_message='A theme is known, sought or offered.')],
+                'constraints': [models.UniqueConstraint(fields=('actor', 'side', 'theme'), name='subject_once'), models.CheckConstraint(condition=models.Q(('side__in', ['knows', 'seeks', 'offers'])), name='subject_side_known', violation_error_message="A theme is a skill, a need or an offer.")],
             },
         ),
         migrations.CreateModel(
             name='Tie',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('answer', models.CharField(choices=[('asked', 'waits for an answer'), ('accepted', 'accepted'), ('declined', 'declined'), ('expired', 'without an answer'), ('ended', 'ended')], default='asked', max_length=8)),
+                ('answer', models.CharField(choices=[('asked', "awaiting a reply"), ('accepted', 'accepted'), ('declined', 'declined'), ('expired', 'without an answer'), ('ended', 'ended')], default='asked', max_length=8)),
                 ('asked_at', models.DateTimeField()),
                 ('expires_on', models.DateField()),
                 ('answered_at', models.DateTimeField(blank=True, null=True)),
@@ -83,7 +83,7 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['-asked_at', '-id'],
                 'indexes': [models.Index(condition=models.Q(('answer', 'asked')), fields=['expires_on'], name='tie_expires')],
-                'constraints': [models.CheckConstraint(condition=models.Q(('asker', models.F('asked')), _negated=True), name='tie_between_two', violation_error_message='Nobody asks themselves.'), models.CheckConstraint(condition=models.Q(('answer__in', ['asked', 'accepted', 'declined', 'expired', 'ended'])), name='tie_answer_known', violation_error_message='A question waits, or has one of the known answers.'), models.CheckConstraint(condition=models.Q(models.Q(('answer', 'asked'), ('answered_at__isnull', True)), models.Q(models.Q(('answer', 'asked'), _negated=True), ('answered_at__isnull', False)), _connector='OR'), name='tie_answer_dated', violation_error_message='An answer has its date, and a question that waits has none.'), models.UniqueConstraint(django.db.models.functions.comparison.Least('asker', 'asked'), django.db.models.functions.comparison.Greatest('asker', 'asked'), condition=models.Q(('answer__in', ['asked', 'accepted'])), name='tie_one_at_a_time', violation_error_message='These two are joined already, or one of them was asked.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('asker', models.F('asked')), _negated=True), name='tie_between_two', violation_error_message="You cannot send a request to yourself."), models.CheckConstraint(condition=models.Q(('answer__in', ['asked', 'accepted', 'declined', 'expired', 'ended'])), name='tie_answer_known', violation_error_message="A request is pending or has one of the known answers."), models.CheckConstraint(condition=models.Q(models.Q(('answer', 'asked'), ('answered_at__isnull', True)), models.Q(models.Q(('answer', 'asked'), _negated=True), ('answered_at__isnull', False)), _connector='OR'), name='tie_answer_dated', violation_error_message="An answer has a date; a pending request does not."), models.UniqueConstraint(django.db.models.functions.comparison.Least('asker', 'asked'), django.db.models.functions.comparison.Greatest('asker', 'asked'), condition=models.Q(('answer__in', ['asked', 'accepted'])), name='tie_one_at_a_time', violation_error_message="These two are already connected, or one of them has received the request.")],
             },
         ),
     ]

@@ -33,7 +33,7 @@ class Actor(models.Model):
             models.CheckConstraint(
                 condition=Q(is_shared=False) | Q(is_person=False) | Q(agreed_at__isnull=False),
                 name="actor_shared_by_agreement",
-                violation_error_message=_("A person leaves as open data only by their agreement."),
+                violation_error_message=_("A person is only included in open data with their consent."),
             ),
         ]
 
@@ -53,7 +53,7 @@ class Subject(models.Model):
             models.CheckConstraint(
                 condition=Q(side__in=Side.values),
                 name="subject_side_known",
-                violation_error_message=_("A theme is known, sought or offered."),
+                violation_error_message=_("A theme is a skill, a need or an offer."),
             ),
         ]
         indexes = [models.Index(fields=["theme", "side", "actor"], name="subject_theme")]

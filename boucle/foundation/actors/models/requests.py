@@ -17,18 +17,18 @@ def _build_request_constraints(name: str) -> list[Any]:
         models.CheckConstraint(
             condition=~Q(asker=F("asked")),
             name=f"{name}_between_two",
-            violation_error_message=_("Nobody asks themselves."),
+            violation_error_message=_("You cannot send a request to yourself."),
         ),
         models.CheckConstraint(
             condition=Q(answer__in=RequestStatus.values),
             name=f"{name}_answer_known",
-            violation_error_message=_("A question waits, or has one of the known answers."),
+            violation_error_message=_("A request is pending or has one of the known answers."),
         ),
         models.CheckConstraint(
             condition=Q(answer=RequestStatus.ASKED, answered_at__isnull=True)
             | (~Q(answer=RequestStatus.ASKED) & Q(answered_at__isnull=False)),
             name=f"{name}_answer_dated",
-            violation_error_message=_("An answer has its date, and a question that waits has none."),
+            violation_error_message=_("An answer has a date; a pending request does not."),
         ),
     ]
 
@@ -54,7 +54,7 @@ class Tie(models.Model):
                 Greatest("asker", "asked"),
                 condition=Q(answer__in=[RequestStatus.ASKED, RequestStatus.ACCEPTED]),
                 name="tie_one_at_a_time",
-                violation_error_message=_("These two are joined already, or one of them was asked."),
+                violation_error_message=_("These two are already connected, or one of them has received the request."),
             ),
         ]
         indexes = [models.Index(fields=["expires_on"], condition=Q(answer=RequestStatus.ASKED), name="tie_expires")]
@@ -83,7 +83,7 @@ class Meeting(models.Model):
             models.CheckConstraint(
                 condition=Q(answer=RequestStatus.ASKED) | Q(words=""),
                 name="meeting_words_forgotten",
-                violation_error_message=_("A message is emptied with its answer."),
+                violation_error_message=_("A message is deleted with its answer."),
             ),
             models.UniqueConstraint(
                 Least("asker", "asked"),

@@ -141,7 +141,8 @@ def _format_reasons(match: matching.Match, other: Actor, names: Mapping[int, str
         own = getattr(other, QUOTED_SIDES[reason.type].value) if reason.type in QUOTED_SIDES else ""
         is_new = bool(own) and not any(own in line for line in lines)
         lines.append(
-            _format_reason(reason, other, names) + (" " + _("They say: “%(words)s”") % {"words": own} if is_new else "")
+            _format_reason(reason, other, names)
+            + (" " + _("Their message: “%(words)s”") % {"words": own} if is_new else "")
         )
     return lines
 
@@ -155,10 +156,10 @@ def _format_reason(reason: matching.Reason, other: Actor, names: Mapping[int, st
     known = {
         ReasonType.THEY_OFFER: _("You seek: %(themes)s. %(name)s offers it."),
         ReasonType.THEY_KNOW: _("You seek: %(themes)s. %(name)s knows about it."),
-        ReasonType.YOU_OFFER: _("%(name)s seeks what you offer: %(themes)s."),
-        ReasonType.YOU_KNOW: _("%(name)s seeks what you know: %(themes)s."),
+        ReasonType.YOU_OFFER: _("%(name)s is looking for what you offer: %(themes)s."),
+        ReasonType.YOU_KNOW: _("%(name)s is looking for your expertise: %(themes)s."),
         ReasonType.SHARED: _("You both work on: %(themes)s."),
-        ReasonType.BRIDGE: _("One of you studies, the other does: you look at the same thing from two sides."),
+        ReasonType.BRIDGE: _("One of you researches, the other practises: you see the same thing from two sides."),
         ReasonType.SAME_PLACE: _("You are both in %(place)s."),
         ReasonType.NEAR: _("%(name)s is close by, in %(place)s."),
     }

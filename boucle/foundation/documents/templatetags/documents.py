@@ -13,7 +13,7 @@ register = template.Library()
 @register.simple_tag(name="qr")
 def qr_svg(address: str, label: str = "") -> SafeString:
     side, path = engine.build_qr_path(address)
-    aria_label = label or _("Code to scan, it leads to this page")
+    aria_label = label or _("QR code linking to this page")
     return format_html(
         '<svg viewBox="0 0 {} {}" role="img" aria-label="{}"><path stroke="currentColor" d="{}"/></svg>',
         side,

@@ -131,8 +131,12 @@ def _check_merge(contribution: Contribution, other: Contribution, by: rules.Prin
     if not rules.can_see(other, by):
         raise rules.ForbiddenError(rules.get_out_of_scope_message())
     if other.merged_into_id is not None or other.erased_at is not None or State(other.state) not in ACTIVE_STATES:
-        raise rules.NotAllowedError(_("The other fiche is no longer there: choose one that is proposed or published."))
+        raise rules.NotAllowedError(
+            _("The other fiche is no longer available: choose one that is proposed or published.")
+        )
     if contribution.is_public and not other.is_public:
-        raise rules.NotAllowedError(_("A published fiche is merged into a published one: publish the other one first."))
+        raise rules.NotAllowedError(
+            _("A published fiche can only be merged into a published one: publish the other first.")
+        )
     if contribution.nature != other.nature or contribution.kind != other.kind:
-        raise rules.NotAllowedError(_("Only fiches of the same kind, real with real, can be merged."))
+        raise rules.NotAllowedError(_("Only fiches of the same type can be merged, and real ones only with real ones."))

@@ -71,7 +71,7 @@ def return_to_author(
     """Return a contribution to its author with a question. If it is published, it stays public meanwhile."""
     question = text.clean(question)
     if not question:
-        raise rules.NotAllowedError(_("Write the question that you ask the author."))
+        raise rules.NotAllowedError(_("Enter your question to the author."))
     locked = record.lock(contribution, seen=seen)
     record.check(locked, Verb.RETURN, by)
     record.clear_assignment(locked)
@@ -85,7 +85,7 @@ def reject(
 ) -> Contribution:
     """Reject the contribution or its pending revision. `reason` must be one of the moderation charter's reasons."""
     if reason not in Reason.values:
-        raise rules.NotAllowedError(_("Choose a reason of the charter: the author will read it."))
+        raise rules.NotAllowedError(_("Select a reason from the charter: the author will read it."))
     locked = record.lock(contribution, seen=seen)
     move, role = record.check(locked, Verb.REJECT, by)
     if move.about_revision:

@@ -90,7 +90,7 @@ def _insert_with_retry(contribution: Contribution, insert: Callable[[], Contribu
             if not Contribution.objects.filter(reference=contribution.reference).exists():
                 raise
             contribution.pk, contribution.reference = None, ids.generate_reference()
-    raise rules.NotAllowedError(_("No free reference was found. Send it again."))
+    raise rules.NotAllowedError(_("No reference was available. Submit it again."))
 
 
 def _find_replay(form_key: UUID | None) -> ProposalResult | None:

@@ -132,7 +132,7 @@ class ContributionPages(ABC):
     @require_form_methods
     def withdraw(self, request: HttpRequest, secret: str) -> HttpResponseBase:
         """Withdraw a contribution."""
-        done = _("Done: nobody sees %(yours)s any more.")
+        done = _("Done: %(yours)s is no longer visible.")
         return self.dispatch_private(
             request, secret, self.handle_confirmation, what="withdraw", act=actions.withdraw, done=done
         )
@@ -140,7 +140,7 @@ class ContributionPages(ABC):
     @require_form_methods
     def restore(self, request: HttpRequest, secret: str) -> HttpResponseBase:
         """Restore a withdrawn or archived contribution."""
-        done = _("Done: %(yours)s is back.")
+        done = _("Done: %(yours)s has been restored.")
         return self.dispatch_private(
             request, secret, self.handle_confirmation, what="restore", act=actions.restore, done=done
         )
@@ -210,8 +210,8 @@ class ContributionPages(ABC):
 
     def get_revised_message(self, contribution: Contribution) -> str:
         if Contribution.objects.filter(pk=contribution.pk, state=State.PUBLISHED, has_waiting_revision=False).exists():
-            return _("It says what everybody reads already: no correction waits.")
-        return _("Your correction has arrived: a referent reads it.")
+            return _("This text is already published: no correction is pending.")
+        return _("We have received your correction: a referent will review it.")
 
     def handle_confirmation(
         self,

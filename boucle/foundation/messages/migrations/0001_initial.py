@@ -37,7 +37,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('uid', models.UUIDField(default=boucle.foundation.core.ids.uuid7, editable=False, unique=True)),
-                ('template', models.CharField(choices=[('receipt', 'receipt of a proposal, with its private link'), ('returned', 'a referent asks a question'), ('published', 'your fiche is published'), ('rejected', 'your fiche is rejected'), ('archived', 'your fiche is archived'), ('merged', 'your fiche joins another one'), ('revision_published', 'your correction is published'), ('revision_rejected', 'your correction is rejected'), ('still_true', 'is it still true?'), ('relay', 'somebody writes to you'), ('claim_approved', 'this fiche is yours'), ('escalation', 'a fiche now awaits you'), ('confirm', 'confirm your subscription'), ('digest', 'new fiches')], max_length=20)),
+                ('template', models.CharField(choices=[('receipt', 'receipt of a proposal, with its private link'), ('returned', "a question from a referent"), ('published', 'your fiche is published'), ('rejected', 'your fiche is rejected'), ('archived', 'your fiche is archived'), ('merged', "your fiche is merged"), ('revision_published', 'your correction is published'), ('revision_rejected', 'your correction is rejected'), ('still_true', "is it still up to date?"), ('relay', "somebody has written to you"), ('claim_approved', 'this fiche is yours'), ('escalation', "a fiche to review"), ('confirm', 'confirm your subscription'), ('digest', 'new fiches')], max_length=20)),
                 ('language', models.CharField(max_length=5)),
                 ('context', models.JSONField(default=dict)),
                 ('once', models.JSONField(default=dict)),
@@ -54,7 +54,7 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['id'],
                 'indexes': [models.Index(condition=models.Q(('next_at__isnull', False)), fields=['next_at', 'id'], name='letter_next')],
-                'constraints': [models.CheckConstraint(condition=models.Q(('contact__isnull', True), ('user__isnull', True), _connector='XOR'), name='letter_one_recipient', violation_error_message='A letter is for one person.'), models.CheckConstraint(condition=models.Q(('template__in', ['receipt', 'returned', 'published', 'rejected', 'archived', 'merged', 'revision_published', 'revision_rejected', 'still_true', 'relay', 'claim_approved', 'escalation', 'confirm', 'digest'])), name='letter_template_known', violation_error_message='This letter is not known.'), models.CheckConstraint(condition=models.Q(('sent_at__isnull', True), ('next_at__isnull', True), _connector='OR'), name='letter_sent_once', violation_error_message='A letter that has left is not sent again.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('contact__isnull', True), ('user__isnull', True), _connector='XOR'), name='letter_one_recipient', violation_error_message="An email has only one recipient."), models.CheckConstraint(condition=models.Q(('template__in', ['receipt', 'returned', 'published', 'rejected', 'archived', 'merged', 'revision_published', 'revision_rejected', 'still_true', 'relay', 'claim_approved', 'escalation', 'confirm', 'digest'])), name='letter_template_known', violation_error_message='This letter is not known.'), models.CheckConstraint(condition=models.Q(('sent_at__isnull', True), ('next_at__isnull', True), _connector='OR'), name='letter_sent_once', violation_error_message="A sent email cannot be sent again.")],
             },
         ),
         migrations.CreateModel(
@@ -62,7 +62,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('language', models.CharField(max_length=5)),
-                ('rhythm', models.CharField(choices=[('daily', 'once a day'), ('hourly', 'at once (at most one mail an hour)')], default='daily', max_length=6)),
+                ('rhythm', models.CharField(choices=[('daily', 'once a day'), ('hourly', "immediately (at most one email an hour)")], default='daily', max_length=6)),
                 ('created_at', models.DateTimeField()),
                 ('confirmed_at', models.DateTimeField(blank=True, null=True)),
                 ('told_until', models.DateTimeField(blank=True, null=True)),

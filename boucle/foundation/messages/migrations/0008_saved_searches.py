@@ -25,10 +25,10 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='subscription',
             name='rhythm',
-            field=models.CharField(choices=[('weekly', 'once a week, on Monday'), ('daily', 'once a day'), ('hourly', 'at once (at most one mail an hour)')], default='daily', max_length=6),
+            field=models.CharField(choices=[('weekly', 'once a week, on Monday'), ('daily', 'once a day'), ('hourly', "immediately (at most one email an hour)")], default='daily', max_length=6),
         ),
         migrations.AddConstraint(
             model_name='subscription',
-            constraint=models.CheckConstraint(condition=models.Q(('rhythm__in', ['weekly', 'daily', 'hourly'])), name='subscription_rhythm_known', violation_error_message='A subscription writes once a week, once a day or at once.'),
+            constraint=models.CheckConstraint(condition=models.Q(('rhythm__in', ['weekly', 'daily', 'hourly'])), name='subscription_rhythm_known', violation_error_message="A subscription’s frequency is weekly, daily or immediate."),
         ),
     ]

@@ -21,7 +21,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             model_name='letter',
             name='trouble',
-            field=models.CharField(blank=True, choices=[('post', 'the mail server takes no letter'), ('server', 'the mail server refuses this letter'), ('mailbox', 'this mailbox takes no letter'), ('letter', 'this letter cannot be written or sent as it is')], max_length=7),
+            field=models.CharField(blank=True, choices=[('post', "the mail server is not accepting emails"), ('server', "the mail server rejected this email"), ('mailbox', "the recipient’s mailbox rejects emails"), ('letter', "this email cannot be generated or sent as it is")], max_length=7),
         ),
         migrations.AddIndex(
             model_name='letter',
@@ -29,6 +29,6 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='letter',
-            constraint=models.CheckConstraint(condition=models.Q(('trouble__in', ['', 'post', 'server', 'mailbox', 'letter'])), name='letter_trouble_known', violation_error_message='This trouble of a letter is not known.'),
+            constraint=models.CheckConstraint(condition=models.Q(('trouble__in', ['', 'post', 'server', 'mailbox', 'letter'])), name='letter_trouble_known', violation_error_message="Unknown delivery error type."),
         ),
     ]

@@ -12,7 +12,7 @@ from boucle.foundation.running.queries import mail_server
 
 def send_test_email(*, to: str, timeout: float = 20) -> str:
     subject = _("[Boucle] A test email")
-    body = _("This email left %(origin)s. If you read it, mail works.") % {"origin": settings.ORIGIN}
+    body = _("This email was sent by %(origin)s. If you can read it, sending works.") % {"origin": settings.ORIGIN}
     if not settings.EMAIL_BACKEND.endswith("smtp.EmailBackend"):
         send_mail(subject, body, None, [to])
         return _("The email stays on this machine: no mail server is set.")
@@ -23,4 +23,4 @@ def send_test_email(*, to: str, timeout: float = 20) -> str:
     email.set_content(body)
     with mail_server.smtp_session(timeout=timeout) as server:
         reply = mail_server.send_message(server, email, to)
-    return _("The mail server took the email for %(to)s: %(answer)s") % {"to": to, "answer": reply}
+    return _("The mail server accepted the email for %(to)s: %(answer)s") % {"to": to, "answer": reply}

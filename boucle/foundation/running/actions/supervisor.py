@@ -50,8 +50,8 @@ def wait_for_port(host: str, port: int, seconds: float = PORT_WAIT_SECONDS) -> N
         if time.monotonic() > deadline:
             raise BindError(
                 _(
-                    "Port %(port)d is taken, perhaps by an earlier server: end it first (`ss -ltnp` names it), or"
-                    " choose another --port."
+                    "Port %(port)d is in use, perhaps by an earlier server: stop it (`ss -ltnp` names it), or choose "
+                    "another --port."
                 )
                 % {"port": port}
             )
@@ -71,7 +71,7 @@ def is_port_free(host: str, port: int) -> bool:
         if error.errno == errno.EADDRINUSE:
             return False
         if isinstance(error, PermissionError):
-            raise BindError(_("Ports below 1024 are the system's: choose another --port, such as 8000.")) from error
+            raise BindError(_("Ports below 1024 are reserved: choose another --port, such as 8000.")) from error
         params = {"host": host, "port": port, "error": os_errors.describe_error(error)}
         raise BindError(
             _("Cannot listen on %(host)s, port %(port)d (%(error)s): choose another --host or --port.") % params

@@ -41,9 +41,12 @@ def format_filesystem_error(error: OSError) -> str:
     path = path.parent if path.name.startswith(TEMP_PREFIX) else path
     params = {"path": path, "error": os_errors.describe_error(error)}
     if error.errno in DISK_FULL_ERRNOS:
-        return _("The disk of %(path)s is full: make some room.") % params
+        return _("The disk containing %(path)s is full: free up space.") % params
     if isinstance(error, PermissionError):
-        return _("This account may not use %(path)s: choose another place, or the account that runs the site.") % params
+        return (
+            _("This account cannot access %(path)s: choose another location, or the account that runs the site.")
+            % params
+        )
     return _("%(path)s cannot be used: %(error)s.") % params
 
 
@@ -123,11 +126,11 @@ def _extract_archive(source: Path, folder: Path) -> dict[str, Any]:
         dict(manifest["rows"])
     except (OSError, tarfile.TarError, zlib.error, EOFError, ValueError, KeyError, TypeError) as error:
         if isinstance(error, OSError) and error.errno in DISK_FULL_ERRNOS:
-            raise BackupError(_("There is no room to open %(copy)s: make some in %(folder)s.") % params) from error
+            raise BackupError(_("Not enough space to open %(copy)s: free some in %(folder)s.") % params) from error
         if isinstance(error, PermissionError):
             raise BackupError(format_filesystem_error(error)) from error
         raise BackupError(
-            _("%(copy)s is not a whole backup made by boucle backup. `boucle restore` lists those that are kept.")
+            _("%(copy)s is not a complete backup made by boucle backup. `boucle restore` lists the available backups.")
             % params
         ) from error
     if number != FORMAT_VERSION:
@@ -138,7 +141,9 @@ def _extract_archive(source: Path, folder: Path) -> dict[str, Any]:
     for name, expected in files.items():
         if not (folder / name).exists() or _compute_sha256(folder / name) != expected:
             params["file"] = name
-            raise BackupError(_("%(copy)s is damaged: %(file)s is not what was saved. Take another backup.") % params)
+            raise BackupError(
+                _("%(copy)s is corrupt: %(file)s differs from the saved file. Use another backup.") % params
+            )
     return manifest
 
 
@@ -157,13 +162,13 @@ def _verify_sqlite_dump(path: Path, rows: dict[str, int]) -> None:
     try:
         with closing(sqlite3.connect(path)) as copy:
             if copy.execute("PRAGMA integrity_check").fetchone()[0] != "ok":
-                raise BackupError(_("The backup is damaged. Take another one."))
+                raise BackupError(_("The backup is corrupt. Use another one."))
             if copy.execute("PRAGMA foreign_key_check").fetchone() is not None:
-                raise BackupError(_("The backup is damaged: some of its rows point nowhere. Take another one."))
+                raise BackupError(_("The backup is corrupt: some rows refer to missing rows. Use another one."))
             if count_rows(copy, rows) != rows:
-                raise BackupError(_("The backup is damaged: rows are missing. Take another one."))
+                raise BackupError(_("The backup is corrupt: rows are missing. Use another one."))
     except sqlite3.DatabaseError as error:
-        raise BackupError(_("The backup cannot be read (%(error)s). Take another one.") % {"error": error}) from error
+        raise BackupError(_("The backup cannot be read (%(error)s). Use another one.") % {"error": error}) from error
 
 
 def count_rows(database: sqlite3.Connection, tables: Iterable[str]) -> dict[str, int]:
@@ -173,4 +178,4 @@ def count_rows(database: sqlite3.Connection, tables: Iterable[str]) -> dict[str,
 def _verify_copy_files(folder: Path, rows: dict[str, int]) -> None:
     for table, expected in rows.items():
         if copy_format.count_rows(folder / f"{table}.copy") != expected:
-            raise BackupError(_("The backup is damaged: rows are missing. Take another one."))
+            raise BackupError(_("The backup is corrupt: rows are missing. Use another one."))

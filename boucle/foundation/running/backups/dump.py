@@ -19,7 +19,7 @@ def create_backup(*, target: Path) -> dict[str, Any]:
     """Write a backup as a .tar.gz readable only by its owner, and return its manifest."""
     names = tables.list_content_tables()
     if not names:
-        raise BackupError(_("There is nothing to backup yet: the database is empty."))
+        raise BackupError(_("There is nothing to back up yet: the database is empty."))
     target.parent.mkdir(parents=True, exist_ok=True)
     with archive.temporary_folder(target.parent) as folder:
         engine = sqlite if connection.vendor == "sqlite" else postgresql

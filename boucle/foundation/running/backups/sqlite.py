@@ -30,7 +30,7 @@ def dump_database(folder: Path, names: list[str]) -> dict[str, Any]:
             return {"rows": archive.count_rows(copy, names)}
     except sqlite3.DatabaseError as error:  # corrupt, or disk full
         raise BackupError(
-            _("The database cannot be copied (%(error)s). Run: boucle doctor") % {"error": error}
+            _("The database cannot be backed up (%(error)s). Run: boucle doctor") % {"error": error}
         ) from error
 
 
@@ -45,8 +45,8 @@ def replace_database(staged: Path) -> None:
     except sqlite3.OperationalError as error:  # busy or disk full: the database is intact
         raise BackupError(
             _(
-                "Nothing was changed: the database does not let itself be written (%(error)s). Stop the site, then run"
-                " it again."
+                "Nothing was changed: cannot write to the database (%(error)s). Stop the site, then run the command "
+                "again."
             )
             % {"error": error}
         ) from error

@@ -89,12 +89,12 @@ def _diagnose_database() -> Finding:
         connection.ensure_connection()
     except DatabaseError:
         remedy = (
-            _("Check DATABASE_URL, and that the server runs.")
+            _("Check DATABASE_URL, and that the database server is running.")
             if connection.vendor == "postgresql"
             else _("Check that the folder BOUCLE_DATA exists, and that this account may write in it (else: sudo -u).")
         )
-        return Finding("problem", _("%(name)s does not answer") % name, remedy)
-    return Finding("ok", _("%(name)s answers") % name)
+        return Finding("problem", _("%(name)s is not responding") % name, remedy)
+    return Finding("ok", _("%(name)s is responding") % name)
 
 
 def _has_all_migrations() -> bool:
@@ -141,7 +141,7 @@ def diagnose_integrity() -> Finding:
         return Finding(
             "problem", _("The database file is damaged"), _("Stop the server and run: boucle restore BACKUP")
         )
-    return Finding("ok", _("The database file is whole"))
+    return Finding("ok", _("The database file is intact"))
 
 
 def _diagnose_secret_key() -> Finding:
@@ -173,7 +173,7 @@ def _diagnose_disk() -> Finding:
     free = shutil.disk_usage(settings.DATA).free
     if free < MIN_FREE_BYTES:
         return Finding(
-            "problem", _("%(size)d MB are free") % {"size": free // 2**20}, _("Make room on the disk of BOUCLE_DATA.")
+            "problem", _("%(size)d MB are free") % {"size": free // 2**20}, _("Free up space on the BOUCLE_DATA disk.")
         )
     return Finding("ok", _("%(size)d GB are free") % {"size": free // 2**30})
 
@@ -215,10 +215,10 @@ def diagnose_proxy() -> Finding:
     if settings.SECURE or guard_rules.has_undeclared_proxy():
         return Finding(
             "problem",
-            _("All visitors share one limit: a proxy stands in front, and this site does not know it"),
-            _("Set BOUCLE_BEHIND_PROXY=1, and start again."),
+            _("All visitors share one rate limit: the site is behind an undeclared proxy"),
+            _("Set BOUCLE_BEHIND_PROXY=1, then restart."),
         )
-    return Finding("ok", _("Visitors come without a proxy"))
+    return Finding("ok", _("Visitors connect without a proxy"))
 
 
 def diagnose_backups() -> Finding:
@@ -235,12 +235,15 @@ def diagnose_backups() -> Finding:
     params = {"made_at": format_datetime(backups[0].made_at), "count": len(backups), "folder": folder}
     what = _("Last backup: %(made_at)s; backups kept in %(folder)s: %(count)d") % params
     if clock.now() - backups[0].made_at > timedelta(hours=MAX_BACKUP_AGE_HOURS):
-        return Finding("problem", what, _("Run boucle backup: it makes one, or says why it cannot."))
+        return Finding("problem", what, _("Run boucle backup: it creates a backup or reports why it failed."))
     if folder.resolve().is_relative_to(settings.DATA):
         return Finding(
             "advice",
             what,
-            _("A lost disk takes them along: set BOUCLE_COPIES to a folder of another one, or fetch them."),
+            _(
+                "A disk failure would destroy them: set BOUCLE_COPIES to a folder on another disk, or copy them "
+                "elsewhere."
+            ),
         )
     return Finding("ok", what)
 
@@ -250,8 +253,8 @@ def _diagnose_basemap() -> Finding:
     if settings.BOUCLE["MAP"] and not settings.BOUCLE["TILES_URL"]:
         return Finding(
             "problem",
-            _("BOUCLE_MAP is “%(value)s”, which names no map") % {"value": settings.BOUCLE["MAP"]},
-            _("Set BOUCLE_MAP to ign, to osm, or to an address with {z}, {x} and {y}."),
+            _("BOUCLE_MAP is “%(value)s”, which is not a known map") % {"value": settings.BOUCLE["MAP"]},
+            _("Set BOUCLE_MAP to ign, osm, or a URL with {z}, {x} and {y}."),
         )
     if tile_config["tiles"]:
         return Finding("ok", _("Maps show streets"))
@@ -280,10 +283,10 @@ def diagnose_addresses() -> Finding:
     """Check that open territories have the address database that geocoding needs."""
     lacking = [territory.name for territory in Territory.objects.open() if not geocoder.has_addresses(territory)]
     if not lacking:
-        return Finding("ok", _("Addresses that people type become points"))
+        return Finding("ok", _("Entered addresses are geocoded"))
     return Finding(
         "advice",
-        _("No address is known in: %(names)s. What people type there gets no point on the map")
+        _("No addresses are loaded for: %(names)s. Addresses entered there are not geocoded")
         % {"names": ", ".join(lacking[:MAX_LISTED_NAMES])},
         _(
             "Download the file of your département (adresse.data.gouv.fr) or region (opendata.bosa.be), then run:"
@@ -294,16 +297,18 @@ def diagnose_addresses() -> Finding:
 
 def _diagnose_themes() -> Finding:
     if not Theme.objects.exists():
-        return Finding("problem", _("There is no theme"), _("Run: boucle themes load"))
+        return Finding("problem", _("There are no themes"), _("Run: boucle themes load"))
     return Finding("ok", _("%(count)d themes") % {"count": Theme.objects.count()})
 
 
 def _diagnose_coordinators() -> Finding:
     if not Scope.objects.filter(post=Post.COORDINATOR, user__is_active=True).exists():
         return Finding(
-            "problem", _("Nobody coordinates"), _("Run: boucle member EMAIL --territory CODE --post coordinator")
+            "problem",
+            _("No coordinator is appointed"),
+            _("Run: boucle member EMAIL --territory CODE --post coordinator"),
         )
-    return Finding("ok", _("Somebody coordinates"))
+    return Finding("ok", _("A coordinator is appointed"))
 
 
 def diagnose_worker() -> Finding:
@@ -315,12 +320,12 @@ def diagnose_worker() -> Finding:
 def diagnose_clock() -> Finding:
     trusted = health.find_clock_jump()
     if trusted is None:
-        return Finding("ok", _("The clock goes on from where it was"))
+        return Finding("ok", _("The clock is running normally"))
     params = {"before": format_datetime(trusted), "now": format_datetime(clock.now())}
     return Finding(
         "problem",
-        _("The date leapt from %(before)s to %(now)s: nothing is archived or deleted by it meanwhile") % params,
-        _("Set the clock right. If it is right, because nothing ran meanwhile, run: boucle clock --right"),
+        _("The date jumped from %(before)s to %(now)s: scheduled archiving and deletion are paused") % params,
+        _("Correct the clock. If it is right, because nothing was running in between, run: boucle clock --right"),
     )
 
 
@@ -338,6 +343,6 @@ def _diagnose_outbox() -> Finding:
 def diagnose_server_errors() -> Finding:
     recent_failures = failures.list_recent_failures()
     if recent_failures:
-        what = _("Pages broke this week: %(places)s") % {"places": "; ".join(recent_failures)}
-        return Finding("advice", what, _("Send this line to who maintains Boucle."))
-    return Finding("ok", _("No page broke this week"))
+        what = _("Pages with errors this week: %(places)s") % {"places": "; ".join(recent_failures)}
+        return Finding("advice", what, _("Send this line to the Boucle maintainers."))
+    return Finding("ok", _("No page errors this week"))

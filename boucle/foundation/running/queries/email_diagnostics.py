@@ -29,7 +29,7 @@ EMAIL_REMEDIES = {
 def diagnose_mail() -> Finding:
     """Probe the mail server in a thread, so that the page that calls this never waits beyond the timeout."""
     if not settings.EMAIL_BACKEND.endswith("smtp.EmailBackend"):
-        return Finding("ok", _("Mail stays on this machine"))
+        return Finding("ok", _("Emails stay on this machine"))
     findings: list[Finding] = []
     language = get_language()
 
@@ -41,7 +41,7 @@ def diagnose_mail() -> Finding:
     thread.start()
     thread.join(MAIL_TIMEOUT_SECONDS)
     where = {"where": f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"}
-    silent = _("The mail server %(where)s does not answer") % where
+    silent = _("The mail server %(where)s is not responding") % where
     return findings[0] if findings else Finding("problem", silent, _("Set BOUCLE_SMTP_HOST and BOUCLE_SMTP_PORT."))
 
 
@@ -51,7 +51,7 @@ def _probe_mail_server() -> Finding:
             mail_server.check_sender(server)
     except mail_server.MailServerError as error:
         return Finding("problem", error.what, error.remedy)
-    return Finding("ok", _("The mail server answers"))
+    return Finding("ok", _("The mail server is responding"))
 
 
 def diagnose_email_queue() -> Finding:
@@ -62,9 +62,9 @@ def diagnose_email_queue() -> Finding:
             level = "advice" if error_type == ErrorType.MAILBOX else "problem"
             what = {"count": count, "why": ErrorType(error_type).label, "error": error}
             message = ngettext(
-                "%(count)d email has not left: %(why)s (%(error)s)",
-                "%(count)d emails have not left: %(why)s (%(error)s)",
+                "%(count)d email was not sent: %(why)s (%(error)s)",
+                "%(count)d emails were not sent: %(why)s (%(error)s)",
                 count,
             )
             return Finding(level, message % what, str(remedy))
-    return Finding("ok", _("Every email leaves"))
+    return Finding("ok", _("All emails are being sent"))

@@ -34,4 +34,4 @@ def format_settings_hint(remedy: str) -> str:
     if "BOUCLE_" not in remedy and "DATABASE_URL" not in remedy:
         return ""
     file = {"file": settings.DATA / archive.SETTINGS_FILE}
-    return _("Settings are lines NAME=value of %(file)s. Start the site again after a change.") % file
+    return _("Settings go in %(file)s, one per line: NAME=value. Restart the site after any change.") % file

@@ -39,8 +39,8 @@ def smtp_session(*, timeout: float = 20) -> Iterator[smtplib.SMTP]:
         if isinstance(error.__context__, TimeoutError):
             raise _build_unreachable_error(error.__context__) from error
         raise MailServerError(
-            _("The mail server %(where)s hung up") % _get_server_params(),
-            _("Try again; if it lasts, ask your mail provider."),
+            _("The mail server %(where)s closed the connection") % _get_server_params(),
+            _("Try again; if it persists, ask your email provider."),
         ) from error
     finally:
         server.close()
@@ -52,8 +52,9 @@ def _get_server_params() -> dict[str, str]:
 
 def _build_unreachable_error(error: Exception) -> MailServerError:
     return MailServerError(
-        _("The mail server %(where)s does not answer") % _get_server_params() + f" ({os_errors.describe_error(error)})",
-        _("Check BOUCLE_SMTP_HOST and BOUCLE_SMTP_PORT; where port 25 is closed, take one of: %(ports)s.")
+        _("The mail server %(where)s is not responding") % _get_server_params()
+        + f" ({os_errors.describe_error(error)})",
+        _("Check BOUCLE_SMTP_HOST and BOUCLE_SMTP_PORT; if port 25 is blocked, use one of: %(ports)s.")
         % {"ports": SUBMISSION_PORTS},
     )
 
@@ -78,11 +79,11 @@ def _authenticate(server: smtplib.SMTP) -> None:
         raise MailServerError(
             _("The mail server refuses the account: %(said)s")
             % {"said": _format_reply(error.smtp_code, error.smtp_error)},
-            _("Check BOUCLE_SMTP_USER and BOUCLE_SMTP_PASSWORD; some providers want a password made for programs."),
+            _("Check BOUCLE_SMTP_USER and BOUCLE_SMTP_PASSWORD; some providers require an app password."),
         ) from error
     except smtplib.SMTPNotSupportedError as error:
         raise MailServerError(
-            _("The mail server takes no account on this port"),
+            _("The mail server does not accept authentication on this port"),
             _("Set BOUCLE_SMTP_PORT to one of %(ports)s, or leave BOUCLE_SMTP_USER out.") % {"ports": SUBMISSION_PORTS},
         ) from error
 
@@ -114,13 +115,13 @@ def send_message(server: smtplib.SMTP, email: EmailMessage, to: str) -> str:
         _("The mail server refuses the address %(to)s") % {"to": to},
         _("Check the address, or try another one.")
         if is_about_mailbox
-        else _("It may want an account (set BOUCLE_SMTP_USER), or take only so many emails a day."),
+        else _("It may require authentication (set BOUCLE_SMTP_USER), or limit emails per day."),
     )
     reply = server.data(email.as_bytes())
     _check_reply(
         reply,
         _("The mail server refuses the email"),
-        _("Its words say why. The domain of BOUCLE_MAIL_FROM needs SPF and DKIM."),
+        _("Its response gives the cause. The domain of BOUCLE_MAIL_FROM needs SPF and DKIM."),
     )
     return _format_reply(*reply)
 

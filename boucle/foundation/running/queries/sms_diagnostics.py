@@ -14,7 +14,7 @@ def diagnose_sms() -> Finding:
     try:
         backends.get_backend()
     except GatewayError as error:
-        return Finding("problem", _("SMS are not leaving: %(reason)s.") % {"reason": error}, remedy)
+        return Finding("problem", _("SMS are not being sent: %(reason)s.") % {"reason": error}, remedy)
     if blocking := queries.get_blocking_error():
-        return Finding("problem", _("SMS are not leaving: %(reason)s.") % {"reason": blocking.label}, remedy)
+        return Finding("problem", _("SMS are not being sent: %(reason)s.") % {"reason": blocking.label}, remedy)
     return Finding("ok", _("The SMS gateway has reported no error"))

@@ -59,10 +59,10 @@ def step_label(step: Step) -> str:
         if step.number > 1 and step.target == TaskStatus.DROPPED:
             return _("Note added")
         assignee = " · ".join(filter(None, (step.role, str(step.owner or ""))))
-        return _("Given: %(who)s") % {"who": assignee}
+        return _("Assigned: %(who)s") % {"who": assignee}
     return {
-        TaskStatus.TO_DO: _("Open again"),
-        TaskStatus.UNDER_WAY: _("Begun"),
+        TaskStatus.TO_DO: _("Reopened"),
+        TaskStatus.UNDER_WAY: _("Started"),
         TaskStatus.DONE: _("Ticked as done"),
         TaskStatus.DROPPED: _("Dropped"),
     }[TaskStatus(step.target)]

@@ -32,7 +32,7 @@ class Migration(migrations.Migration):
             options={
                 'ordering': ['name', 'code'],
                 'indexes': [models.Index(fields=['level', 'name'], name='territory_level_name')],
-                'constraints': [models.CheckConstraint(condition=models.Q(('level__in', ['country', 'region', 'department', 'epci', 'basin', 'commune'])), name='territory_level_known', violation_error_message='This level of territory is not known.'), models.CheckConstraint(condition=models.Q(models.Q(('lat__isnull', True), ('lon__isnull', True)), models.Q(('lat__range', (-90, 90)), ('lon__range', (-180, 180))), _connector='OR'), name='territory_point_whole', violation_error_message='A point needs a latitude and a longitude, in degrees.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('level__in', ['country', 'region', 'department', 'epci', 'basin', 'commune'])), name='territory_level_known', violation_error_message="Unknown territory level."), models.CheckConstraint(condition=models.Q(models.Q(('lat__isnull', True), ('lon__isnull', True)), models.Q(('lat__range', (-90, 90)), ('lon__range', (-180, 180))), _connector='OR'), name='territory_point_whole', violation_error_message='A point needs a latitude and a longitude, in degrees.')],
             },
         ),
         migrations.CreateModel(

@@ -33,7 +33,7 @@ TEXTS: dict[str, tuple[Any, Any, Any]] = {  # title, description, keywords
     "closures": (
         _("Closed roads and zones"),
         _(
-            "The road closures and the flooded or evacuated zones that the crisis cell has published and that are "
+            "The road closures and the flooded or evacuated zones that the crisis team has published and that are "
             "still in force. A road that is not listed may still be closed or dangerous."
         ),
         _("crisis, road closure, flood, evacuation"),

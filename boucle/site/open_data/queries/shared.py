@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.territories.models import Territory
 from boucle.site.open_data.engine import Field
 
-ID = Field("id", _("identifier that never changes"))
+ID = Field("id", _("permanent identifier"))
 URL = Field("url", _("URL of its public page"))
 PLACE = (
     Field("territory", _("INSEE or NIS code of the commune or territory")),

@@ -27,7 +27,7 @@ def backup_list(request: HttpRequest) -> HttpResponse:
         except OSError as error:
             messages.error(request, archive.format_filesystem_error(error))
         else:
-            messages.success(request, _("The backup is made and verified."))
+            messages.success(request, _("Backup created and verified."))
         return redirect("site:backups")
     backups = [(backup, archive.format_file_size(backup.path)) for backup in retention.list_backups()]
     return render(request, "site/setup/backups.html", {"backups": backups, "is_enabled": is_enabled})

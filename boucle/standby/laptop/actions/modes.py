@@ -45,7 +45,7 @@ def report_disk_errors() -> Iterator[None]:
         yield
     except (OSError, sqlite3.Error, DatabaseError, archive.BackupError) as error:
         message = _(
-            "The laptop cannot write: its disk may be full (%(error)s). Nothing is lost. Make room and try again."
+            "The laptop cannot write: its disk may be full (%(error)s). Nothing is lost. Free up space and try again."
         )
         raise StandbyError(message % {"error": getattr(error, "strerror", None) or error}) from error
 

@@ -79,7 +79,7 @@ def _refresh_copy(current: State) -> None:
             try:
                 site = copies_actions.update_copy(path=target, lines=lines)
             except orjson.JSONDecodeError:
-                raise StandbyError(_("The download was cut short. The previous copy is kept.")) from None
+                raise StandbyError(_("The download was interrupted. The previous copy is kept.")) from None
         with state.lock("mode"):
             if target != path:
                 for suffix in ("-wal", "-shm"):

@@ -31,7 +31,7 @@ class AnswerForm(forms.Form):
         widget=forms.Textarea(attrs={"rows": 4}),
     )
     may_quote = forms.BooleanField(
-        label=gettext_lazy("My words may be shown to the others, without my name"), required=False
+        label=gettext_lazy("My text may be shown to others, without my name"), required=False
     )
 
     def __init__(self, data: Any = None, *, item: Item, answer: Answer | None = None) -> None:
@@ -137,7 +137,7 @@ class ChoiceForm(AnswerForm):
         self.most = int(self.item.settings.get("most", 1))
         field.widget = forms.CheckboxSelectMultiple() if self.most > 1 else ListRadioSelect()
         field.widget.choices = field.choices
-        field.error_messages["invalid_choice"] = _("Choose among the answers that are proposed.")
+        field.error_messages["invalid_choice"] = _("Select from the answers listed.")
         if self.most == 1:
             del self.fields["no_opinion"]
             field.choices = field.widget.choices = [*field.choices, (NO_OPINION, _("No opinion"))]
@@ -193,8 +193,8 @@ def _is_permutation(ranks: dict[int, str]) -> bool:
 class PlacementForm(AnswerForm):
     fragment = "consultations/participate/placement.html"
     error_field = "across"
-    across = forms.CharField(label=gettext_lazy("Across"), required=False)
-    up = forms.CharField(label=gettext_lazy("Up"), required=False)
+    across = forms.CharField(label=gettext_lazy("Horizontal"), required=False)
+    up = forms.CharField(label=gettext_lazy("Vertical"), required=False)
 
     def configure_fields(self) -> None:
         axes = self.item.settings.get("axes", [])

@@ -19,9 +19,9 @@ MAX_NUMBER = 10**12  # absolute value
 def require_open_round(round_: Round | None) -> Round:
     """Return the round if it still accepts answers. Raise NotAllowedError otherwise."""
     if round_ is None or not round_.is_open:
-        raise NotAllowedError(_("No round is open: answers are no longer taken, those that were sent are kept."))
+        raise NotAllowedError(_("No round is open: answers are no longer accepted, and those submitted are kept."))
     if round_.closes_at is not None and clock.now() >= round_.closes_at:
-        raise NotAllowedError(_("This round has ended: answers are no longer taken, those that were sent are kept."))
+        raise NotAllowedError(_("This round has ended: answers are no longer accepted, and those submitted are kept."))
     return round_
 
 
@@ -60,7 +60,7 @@ def _clean_scale(item: Item, value: Any) -> float:
 def _clean_estimate(item: Item, value: Any) -> dict[str, float]:
     parts = value if isinstance(value, dict) else {}
     if not {"low", "best", "high"} <= set(parts):
-        raise NotAllowedError(_("Give three numbers: the lowest, the most likely, the highest."))
+        raise NotAllowedError(_("Enter three numbers: lowest, most likely and highest."))
     estimate = {name: _parse_number(parts[name]) for name in ("low", "best", "high")}
     if not estimate["low"] <= estimate["best"] <= estimate["high"]:
         raise NotAllowedError(_("The lowest comes first, then the most likely, then the highest."))
@@ -71,7 +71,7 @@ def _clean_choice(item: Item, value: Any) -> list[int]:
     options, limit = len(item.settings.get("options", [])), int(item.settings.get("most", 1))
     chosen = sorted({int(_parse_number(entry)) for entry in (value if isinstance(value, list) else [value])})
     if not all(0 <= entry < options for entry in chosen):
-        raise NotAllowedError(_("Choose among the answers that are proposed."))
+        raise NotAllowedError(_("Select from the answers listed."))
     if len(chosen) > limit:
         raise NotAllowedError(_("Choose %(most)s answers at most.") % {"most": limit})
     return chosen
@@ -81,7 +81,7 @@ def _clean_ranking(item: Item, value: Any) -> list[int]:
     options = len(item.settings.get("options", []))
     ranking = [int(_parse_number(entry)) for entry in (value if isinstance(value, list) else [])]
     if sorted(ranking) != list(range(options)):
-        raise NotAllowedError(_("Give each line a rank of its own."))
+        raise NotAllowedError(_("Give each line a different rank."))
     return ranking
 
 
@@ -104,7 +104,7 @@ def _clean_amount(item: Item, value: Any) -> int:
     """Return the value as a non-negative integer. `check_option_totals` checks the ballot's total."""
     number = _parse_number(value)
     if number < 0 or number != int(number):
-        raise NotAllowedError(_("Give a whole number of dots, zero or more."))
+        raise NotAllowedError(_("Enter a whole number of dots, zero or more."))
     return int(number)
 
 
@@ -124,7 +124,8 @@ def check_option_totals(consultation: Consultation, answers: Sequence[Answer]) -
 def _check_dots(amounts: Sequence[int], points: int | None, per_item: int | None) -> None:
     if points is not None and sum(amounts) > points:
         raise NotAllowedError(
-            _("You placed %(placed)s and have %(points)s: take some back.") % {"placed": sum(amounts), "points": points}
+            _("You placed %(placed)s but only have %(points)s: remove some.")
+            % {"placed": sum(amounts), "points": points}
         )
     if per_item is not None and max(amounts, default=0) > per_item:
         raise NotAllowedError(_("Place %(most)s at most on one line.") % {"most": per_item})
@@ -133,7 +134,7 @@ def _check_dots(amounts: Sequence[int], points: int | None, per_item: int | None
 def _check_basket(answers: Sequence[Answer], budget: int) -> None:
     cost = sum(answer.item.cost or 0 for answer in answers if answer.value)
     if cost > budget:
-        raise NotAllowedError(_("Your basket costs %(over)s too much.") % {"over": cost - budget})
+        raise NotAllowedError(_("Your basket is %(over)s over budget.") % {"over": cost - budget})
 
 
 def _check_ranks(ranks: Sequence[int], max_ranks: int | None) -> None:

@@ -90,7 +90,7 @@ def split_totals(consultation: Consultation, totals: Mapping[Item, int], count: 
 
 def _find_error(consultation: Consultation, ballot: PaperBallot) -> str:
     if not ballot.votes:
-        return _("This ballot is empty: type one answer at least.")
+        return _("This ballot is empty: enter at least one answer.")
     if consultation.rule.get("ballot") in (BallotType.APPROVAL, BallotType.KNAPSACK) and max(ballot.votes.values()) > 1:
         return _("Place %(most)s at most on one line.") % {"most": 1}
     try:

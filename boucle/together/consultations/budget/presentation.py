@@ -37,15 +37,15 @@ class ComparedOption:
 def get_rule_label(rule: str) -> str:
     return {
         results.TOP_VOTED: _("Most votes"),
-        results.GREEDY: _("By votes, what does not fit is skipped"),
-        results.NO_SKIP: _("By votes, until something does not fit"),
+        results.GREEDY: _("By votes, skipping what exceeds the budget"),
+        results.NO_SKIP: _("By votes, until the budget is first exceeded"),
         results.EQUAL_SHARES: _("Equal shares"),
     }[rule]
 
 
 def format_summary(budget_results: results.BudgetResults) -> str:
     template = ngettext(
-        "%(count)s line kept of %(total)s.", "%(count)s lines kept of %(total)s.", len(budget_results.winners)
+        "%(count)s of %(total)s lines selected.", "%(count)s of %(total)s lines selected.", len(budget_results.winners)
     )
     parts = [template % formatting.format_integers(count=len(budget_results.winners), total=len(budget_results.lines))]
     if budget_results.tied:
@@ -93,7 +93,7 @@ def build_option_row(budget_results: results.BudgetResults, line: results.Option
     return OptionRow(
         number=line.item.number,
         text=line.item.text,
-        why=_("Tied, with %(votes)s: the decision will say.") % {"votes": _format_votes(line.reason)}
+        why=_("Tied, with %(votes)s: the decision will settle it.") % {"votes": _format_votes(line.reason)}
         if line.is_tied
         else _explain_reason(budget_results, line.reason),
         votes=_format_votes(line.reason),
@@ -140,22 +140,26 @@ def _get_reason_key(budget_results: results.BudgetResults, reason: Reason) -> st
 
 def _get_reason_messages(has_money: bool) -> dict[str, str]:
     templates = {
-        allocation.FUNDED: _("Kept: number %(place)s by votes, with %(votes)s. It costs %(cost)s, %(left)s were left."),
-        "shared": _("Kept: the %(supporters)s people who want it pay it together, %(paid)s at most each."),
-        allocation.COMPLETED: _("Kept with what equal shares left over: number %(place)s by votes, with %(votes)s."),
-        allocation.NO_VOTES: _("Not kept: nobody voted for it."),
-        allocation.BELOW_THRESHOLD: _("Not kept: %(points)s, and the rule asks for %(threshold)s at least."),
-        allocation.OVER_BUDGET: _("Not kept: it costs %(cost)s, more than the whole budget of %(budget)s."),
-        allocation.OVER_LEFT: _("Not kept: number %(place)s by votes; it costs %(cost)s, and %(left)s were left."),
-        allocation.STOPPED: _("Not kept: the list ended before it, at “%(other)s”, which no longer fitted."),
-        allocation.INCOMPATIBLE: _("Not kept: it cannot stand beside “%(other)s”, which came before it."),
-        allocation.SHORT: _("Not kept: the people who want it had %(have)s left together, and it costs %(cost)s."),
+        allocation.FUNDED: _(
+            "Selected: number %(place)s by votes, with %(votes)s. It costs %(cost)s, with %(left)s available."
+        ),
+        "shared": _("Selected: its %(supporters)s supporters share the cost, at most %(paid)s each."),
+        allocation.COMPLETED: _(
+            "Selected with the remainder after equal shares: number %(place)s by votes, with %(votes)s."
+        ),
+        allocation.NO_VOTES: _("Not selected: nobody voted for it."),
+        allocation.BELOW_THRESHOLD: _("Not selected: %(points)s, and the rule requires at least %(threshold)s."),
+        allocation.OVER_BUDGET: _("Not selected: it costs %(cost)s, more than the whole budget of %(budget)s."),
+        allocation.OVER_LEFT: _("Not selected: number %(place)s by votes; it costs %(cost)s, and %(left)s remained."),
+        allocation.STOPPED: _("Not selected: the list stopped earlier, at “%(other)s”, which exceeded the budget."),
+        allocation.INCOMPATIBLE: _("Not selected: it is incompatible with “%(other)s”, which ranked higher."),
+        allocation.SHORT: _("Not selected: its supporters had %(have)s left between them, and it costs %(cost)s."),
     }
     if not has_money:
         templates |= {
-            allocation.FUNDED: _("Kept: number %(place)s, with %(votes)s."),
-            allocation.OVER_LEFT: _("Not kept: number %(place)s, with %(votes)s; %(winners)s are kept."),
-            allocation.OVER_BUDGET: _("Not kept: no line can be kept."),
+            allocation.FUNDED: _("Selected: number %(place)s, with %(votes)s."),
+            allocation.OVER_LEFT: _("Not selected: number %(place)s, with %(votes)s; %(winners)s are selected."),
+            allocation.OVER_BUDGET: _("Not selected: no line can be selected."),
         }
     return templates
 
@@ -178,7 +182,7 @@ def build_paper_online_legend(budget_results: results.BudgetResults, minimum: in
         return None
     return StackedBarChart(
         [],
-        (_("kept, online"), _("kept, on paper"), _("others, online"), _("others, on paper")),
+        (_("selected, online"), _("selected, on paper"), _("others, online"), _("others, on paper")),
         WINNER_STYLES + LOSER_STYLES,
     )
 

@@ -21,8 +21,8 @@ def build_budget_report(consultation: Consultation) -> Report:
     participation = public.get_public_turnout(consultation)
     is_few = budget_results.voters < consultation.minimum_cell
     source = _(
-        "We know of no reporting standard for such votes. In our own words, after what a file of Pabulib says of one. "
-        "What the platform knows is filled in; what it cannot know is said to be missing."
+        "We know of no reporting standard for such votes. Checklist adapted from the Pabulib format. Information "
+        "known to the platform is pre-filled; the rest is marked as missing."
     )
     lines = _list_checklist_lines(consultation, participation, budget_results, is_few)
     return report.build_report(
@@ -41,7 +41,7 @@ def _list_sections(
         presentation.format_ballot_count(budget_results),
     )
     if is_few:
-        yield Section(_("What is kept"), sections.get_too_few_note())
+        yield Section(_("What is selected"), sections.get_too_few_note())
     else:
         yield from _list_result_sections(consultation, budget_results)
     yield from sections.list_decision_sections(consultation)
@@ -54,9 +54,9 @@ def _list_result_sections(consultation: Consultation, budget_results: BudgetResu
     yield _build_count_section(budget_results)
     group_table = presentation.build_group_table(consultation, budget_results)
     if group_table is not None:
-        yield Section(_("Who wanted what, group by group"), (), sections.to_report_table(group_table))
+        yield Section(_("Preferences by group"), (), sections.to_report_table(group_table))
     yield _build_rule_comparison_section(budget_results)
-    yield Section(_("How sure it is"), tuple(_list_robustness_paragraphs(consultation, budget_results)))
+    yield Section(_("Certainty"), tuple(_list_robustness_paragraphs(consultation, budget_results)))
 
 
 def _build_winners_section(consultation: Consultation, budget_results: BudgetResults) -> Section:
@@ -68,42 +68,44 @@ def _build_winners_section(consultation: Consultation, budget_results: BudgetRes
     )
     paragraphs = (*sections.get_provisional_note(consultation), presentation.format_summary(budget_results))
     if not rows:
-        return Section(_("What is kept"), (*paragraphs, _("Nothing is kept: below, line by line, why.")))
-    return Section(_("What is kept"), paragraphs, Table("", (_("Line"), _("Votes"), _("Why")), rows))
+        return Section(
+            _("What is selected"), (*paragraphs, _("Nothing is selected: the reasons are below, line by line."))
+        )
+    return Section(_("What is selected"), paragraphs, Table("", (_("Line"), _("Votes"), _("Why")), rows))
 
 
 def _build_count_section(budget_results: BudgetResults) -> Section:
     options = [presentation.build_option_row(budget_results, line, has_both=False) for line in budget_results.lines]
     rows = tuple((f"{option.number}. {option.text}", option.votes, option.why) for option in options)
     rule = presentation.get_rule_label(budget_results.declared_rule)
-    caption = _("By the rule that was written: %(rule)s. The most voted first.") % {"rule": rule}
-    return Section(_("The count, and why"), (), Table(caption, (_("Line"), _("Votes"), _("Why")), rows))
+    caption = _("Under the set rule: %(rule)s. Most votes first.") % {"rule": rule}
+    return Section(_("Count and reasons"), (), Table(caption, (_("Line"), _("Votes"), _("Why")), rows))
 
 
 def _build_rule_comparison_section(budget_results: BudgetResults) -> Section:
     rules = presentation.list_rule_summaries(budget_results)
     head = (_("Line"), *(_format_rule_heading(name, counts) for name, counts, _spent, _content in rules))
     rows = [
-        (option.text, *(_("kept") if wins else _("not kept") for wins in option.wins))
+        (option.text, *(_("selected") if wins else _("not selected") for wins in option.wins))
         for option in presentation.list_wins_by_rule(budget_results)
     ]
     if budget_results.has_money:
         rows.append((_("Spent"), *(spent for _name, _counts, spent, _content in rules)))
     rows.append((_("People who get something that they wanted"), *(content for *_others, content in rules)))
     message = _("One rule was written before the first vote, and it alone decides. The others show what it favours.")
-    table = Table(_("Lines that one rule or another keeps."), head, tuple(rows))
+    table = Table(_("Lines selected by at least one rule."), head, tuple(rows))
     return Section(_("The same ballots, other rules"), (message,), table)
 
 
 def _format_rule_heading(rule: str, counts: bool) -> str:
-    return _("%(rule)s (the rule written)") % {"rule": rule} if counts else rule
+    return _("%(rule)s (the set rule)") % {"rule": rule} if counts else rule
 
 
 def _list_robustness_paragraphs(consultation: Consultation, budget_results: BudgetResults) -> Iterator[str]:
     unanimous = [line for line in budget_results.winners if len(line.winning_rules) == len(budget_results.rules)]
     message = ngettext(
-        "%(same)s of the %(count)s line kept is kept by each rule: there the choice of a rule changes nothing.",
-        "%(same)s of the %(count)s lines kept are kept by each rule: there the choice of a rule changes nothing.",
+        "%(same)s of the %(count)s selected line is selected by every rule: here the choice of rule changes nothing.",
+        "%(same)s of the %(count)s selected lines are selected by every rule: here the choice of rule changes nothing.",
         len(budget_results.winners),
     )
     if budget_results.winners:
@@ -113,9 +115,7 @@ def _list_robustness_paragraphs(consultation: Consultation, budget_results: Budg
 
 
 def _build_recompute_section(consultation: Consultation, budget_results: BudgetResults) -> Section:
-    message = _(
-        "The ballots without names and the program give the same winners on your computer, for the same reasons."
-    )
+    message = _("The anonymous ballots and the program give the same winners on your computer, for the same reasons.")
     files = ((_("Ballots, Pabulib (.pb)"), "ballots_pb"), (_("Ballots, CSV"), "ballots_csv"))
     return sections.build_recompute_section(
         consultation, files, message, command=results.build_recompute_command(consultation, budget_results)
@@ -132,41 +132,41 @@ def _list_checklist_lines(
     yield from _list_rule_lines(consultation, budget_results)
     yield from _list_ballot_lines(participation, budget_results)
     if not is_few:
-        yield Line(_("What came out"), presentation.format_summary(budget_results))
-        yield Line(_("What other rules would have kept"), _format_rule_differences(budget_results))
+        yield Line(_("Results"), presentation.format_summary(budget_results))
+        yield Line(_("Result under other rules"), _format_rule_differences(budget_results))
     yield from checklist.list_suppression_lines(consultation)
     yield checklist.build_protocol_deviations_line()
-    yield from checklist.list_last_lines(_("Ballots without names, the rule, and the command that counts them."))
+    yield from checklist.list_last_lines(_("Anonymous ballots, the rule, and the command that counts them."))
 
 
 def _list_option_lines(consultation: Consultation, budget_results: BudgetResults) -> Iterator[Line]:
-    yield Line(_("Where the lines come from, and who chose them"), "")
-    yield Line(_("How many lines there were"), formatting.format_integer(len(budget_results.box.options)))
+    yield Line(_("Origin and selection of the lines"), "")
+    yield Line(_("Number of lines"), formatting.format_integer(len(budget_results.box.options)))
     yield Line(
         _("Lines set aside by moderation"),
         formatting.format_integer(consultation.items.filter(is_withdrawn=True).count()),
     )
     if budget_results.has_money:
-        yield Line(_("Who reckoned the costs, and checked that it can be done"), "")
+        yield Line(_("Who estimated the costs and checked feasibility"), "")
 
 
 def _list_rule_lines(consultation: Consultation, budget_results: BudgetResults) -> Iterator[Line]:
     yield checklist.build_rule_line(consultation)
     yield Line(_("The ballot"), str(BallotType(consultation.rule["ballot"]).label))
-    yield Line(_("How the count becomes a choice"), presentation.get_rule_label(budget_results.declared_rule))
+    yield Line(_("Selection rule"), presentation.get_rule_label(budget_results.declared_rule))
     ties = _("More points, then more people, then the lower cost, then the smaller number of the line.")
     yield Line(_("How ties are broken"), ties)
-    least = _("%(count)s votes at least.") % {"count": formatting.format_integer(budget_results.threshold)}
+    least = _("At least %(count)s votes.") % {"count": formatting.format_integer(budget_results.threshold)}
     yield Line(_("Thresholds"), least if budget_results.threshold else _("No threshold."))
     pairs = ", ".join(f"{first} – {other}" for first, other in budget_results.incompatible)
-    yield Line(_("Lines that cannot stand together"), pairs or _("No such lines."))
+    yield Line(_("Incompatible lines"), pairs or _("No such lines."))
 
 
 def _list_ballot_lines(participation: public.PublicTurnout, budget_results: BudgetResults) -> Iterator[Line]:
     yield Line(_("Turnout"), describe_turnout(participation))
     yield Line(_("Paper and online in one count"), presentation.format_ballot_count(budget_results))
-    paper_note = "" if budget_results.box.paper_count else _("No ballot on paper.")
-    yield Line(_("Who typed the ballots on paper, and who checked them"), paper_note)
+    paper_note = "" if budget_results.box.paper_count else _("No paper ballots.")
+    yield Line(_("Who entered the paper ballots, and who checked them"), paper_note)
     yield Line(_("One person, one ballot"), _("One code, one ballot; it can be changed until the close."))
 
 

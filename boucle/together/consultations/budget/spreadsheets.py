@@ -58,7 +58,7 @@ def read_rows(file: BinaryIO, limit: int, known: Sequence[str] = ()) -> tuple[li
     except files.UnreadableFileError as error:
         raise ValidationError(_(error.message) % error.values) from error
     if len(rows) > limit:
-        raise ValidationError(_("This list has more than %(most)s rows: cut it in two.") % {"most": limit})
+        raise ValidationError(_("This list has more than %(most)s rows: split it.") % {"most": limit})
     if not rows:
         raise ValidationError(_("The file has no row under its header."))
     raise_errors([format_error(row.line, _(files.OTHER_TABLE_ERROR)) for row in rows if row.problem == "table"])

@@ -43,8 +43,10 @@ def save_proposal(*, consultation: Consultation, user: User, text: str) -> Versi
     consent_rules.check_consent_method(locked)
     rules.check_not_closed(locked)
     if locked.opened_at is not None and locked.versions.exists():
-        raise NotAllowedError(_("People already read this text: amend it, so that everybody sees what changed."))
-    cleaned = _clean_and_validate_text(text, MAX_TEXT_LENGTH, _("Write the proposal."))
+        raise NotAllowedError(
+            _("This text has already been read: amend it with a new version, so everybody sees what changed.")
+        )
+    cleaned = _clean_and_validate_text(text, MAX_TEXT_LENGTH, _("Enter the proposal."))
     version, _created = Version.objects.update_or_create(
         consultation=locked, number=1, defaults={"text": cleaned, "created_at": clock.now()}
     )
@@ -73,12 +75,12 @@ def ask_question(*, participant: Participant, text: str, code: str = "") -> Rema
 
     `code` is the participant's access code. It is used to record their attendance, which stops their reminders.
     """
-    return _save_remark(participant, text, code, RemarkType.QUESTION, ConsentStep.CLARIFY, _("Write your question."))
+    return _save_remark(participant, text, code, RemarkType.QUESTION, ConsentStep.CLARIFY, _("Enter your question."))
 
 
 @transaction.atomic
 def react_to_proposal(*, participant: Participant, text: str, code: str = "") -> Remark:
-    return _save_remark(participant, text, code, RemarkType.REACTION, ConsentStep.REACT, _("Write your reaction."))
+    return _save_remark(participant, text, code, RemarkType.REACTION, ConsentStep.REACT, _("Enter your reaction."))
 
 
 def _save_remark(
@@ -102,8 +104,8 @@ def answer_question(*, remark: Remark, user: User, text: str) -> Remark:
     rules.check_facilitate(consultation, user)
     rules.check_not_closed(consultation)
     if remark.type != RemarkType.QUESTION:
-        raise NotAllowedError(_("A reaction is heard, not answered."))
-    remark.answer = _clean_and_validate_text(text, MAX_AMENDMENT_LENGTH, _("Write the answer."))
+        raise NotAllowedError(_("A reaction does not need a reply."))
+    remark.answer = _clean_and_validate_text(text, MAX_AMENDMENT_LENGTH, _("Enter the answer."))
     remark.save(update_fields=["answer"])
     return remark
 
@@ -154,7 +156,7 @@ def _record_attendance(consultation: Consultation, code: str, *, is_again: bool)
 def lift_objection(*, objection: Objection, participant: Participant, resolution: str) -> Objection:
     """Let an objection's author withdraw it, with a reason. Raise for anyone else."""
     if objection.voice_id != participant.pk:
-        raise lifecycle_rules.ForbiddenError(_("Only whoever raised an objection lifts it."))
+        raise lifecycle_rules.ForbiddenError(_("Only the person who raised an objection can lift it."))
     consent_rules.check_step(lock_consultation(participant.consultation), ConsentStep.OBJECT, ConsentStep.INTEGRATE)
     return _resolve_objection(objection, ObjectionOutcome.LIFTED, resolution)
 
@@ -166,7 +168,7 @@ def settle_objection(*, objection: Objection, user: User, fate: ObjectionOutcome
     rules.check_facilitate(consultation, user)
     consent_rules.check_step(consultation, ConsentStep.OBJECT, ConsentStep.INTEGRATE)
     if fate not in (ObjectionOutcome.LIFTED, ObjectionOutcome.UPHELD):
-        raise NotAllowedError(_("An objection is integrated by a new text of the proposal: amend it."))
+        raise NotAllowedError(_("Integrating an objection requires a new text: amend the proposal."))
     return _resolve_objection(objection, fate, resolution)
 
 
@@ -193,11 +195,11 @@ def amend_proposal(
     rules.check_facilitate(locked, user)
     consent_rules.check_step(locked, ConsentStep.CLARIFY, ConsentStep.REACT, ConsentStep.INTEGRATE)
     last = locked.versions.last()
-    cleaned = _clean_and_validate_text(text, MAX_TEXT_LENGTH, _("Write the proposal."))
+    cleaned = _clean_and_validate_text(text, MAX_TEXT_LENGTH, _("Enter the proposal."))
     if last is not None and last.text == cleaned:
-        raise NotAllowedError(_("The text is the same as before: change it, or settle the objection otherwise."))
+        raise NotAllowedError(_("The text is unchanged: edit it, or resolve the objection another way."))
     number = (locked.versions.aggregate(last=Max("number"))["last"] or 0) + 1
-    why = _clean_and_validate_text(note, MAX_NOTE_LENGTH, _("Say in a few words what changed."))
+    why = _clean_and_validate_text(note, MAX_NOTE_LENGTH, _("Summarise the changes."))
     row = Version.objects.create(consultation=locked, number=number, text=cleaned, note=why, created_at=clock.now())
     for pk, resolution in (integrates or {}).items():
         _resolve_objection(get_objection(locked, pk), ObjectionOutcome.INTEGRATED, resolution, row)
@@ -207,7 +209,7 @@ def amend_proposal(
 def get_objection(consultation: Consultation, pk: int) -> Objection:
     objection = consultation.objections.filter(pk=pk).first()
     if objection is None:
-        raise NotAllowedError(_("This objection is not one of this proposal."))
+        raise NotAllowedError(_("This objection does not relate to this proposal."))
     return objection
 
 

@@ -17,24 +17,24 @@ class QuestionForm(forms.Form):
         help_text=_("To understand, not yet to judge."),
         max_length=1000,
         widget=textarea(3),
-        error_messages={"required": _("Write your question.")},
+        error_messages={"required": _("Enter your question.")},
     )
 
 
 class ReactionForm(forms.Form):
     text = forms.CharField(
         label=_("Your reaction"),
-        help_text=_("What you like, what worries you. Nobody will answer: it is heard."),
+        help_text=_("What you like and what worries you. It will be heard, but not answered."),
         max_length=1000,
         widget=textarea(3),
-        error_messages={"required": _("Write your reaction.")},
+        error_messages={"required": _("Enter your reaction.")},
     )
 
 
 class ObjectionForm(forms.Form):
     reason = forms.CharField(
         label=_("What harm would the proposal do, as it stands?"),
-        help_text=_("A taste is no objection; a harm to people, to the work or to what was promised is one."),
+        help_text=_("A preference is not an objection; harm to people, the work or a commitment is."),
         max_length=1000,
         widget=textarea(4),
         error_messages={"required": _("Say what harm the proposal would do: without a reason, nobody can lift it.")},
@@ -47,7 +47,7 @@ class ObjectionForm(forms.Form):
 class LiftForm(forms.Form):
     objection = forms.IntegerField(widget=forms.HiddenInput)
     resolution = forms.CharField(
-        label=_("What makes your objection fall?"),
+        label=_("What resolves your objection?"),
         max_length=1000,
         widget=textarea(2),
         error_messages={"required": _("Say in one sentence how the objection was resolved.")},
@@ -74,7 +74,7 @@ class ProposalForm(forms.Form):
         help_text=_("One decision, in a few lines that can be said aloud: who does what, from when, until when."),
         max_length=8000,
         widget=textarea(8),
-        error_messages={"required": _("Write the proposal.")},
+        error_messages={"required": _("Enter the proposal.")},
     )
 
 
@@ -87,16 +87,16 @@ class ReplyForm(forms.Form):
         label=_("Your answer"),
         max_length=2000,
         widget=textarea(3),
-        error_messages={"required": _("Write the answer.")},
+        error_messages={"required": _("Enter the answer.")},
     )
 
 
 class SettleForm(forms.Form):
     fate = forms.ChoiceField(
-        label=_("What became of it"),
+        label=_("Outcome"),
         choices=[(fate.value, fate.label) for fate in (ObjectionOutcome.LIFTED, ObjectionOutcome.UPHELD)],
         widget=forms.RadioSelect,
-        error_messages={"required": _("Choose what became of the objection.")},
+        error_messages={"required": _("Select the outcome of the objection.")},
     )
     resolution = forms.CharField(
         label=_("In one sentence"),
@@ -111,12 +111,12 @@ class AmendForm(forms.Form):
         label=_("The new text"),
         max_length=8000,
         widget=textarea(8),
-        error_messages={"required": _("Write the proposal.")},
+        error_messages={"required": _("Enter the proposal.")},
     )
     note = forms.CharField(
-        label=_("What changed, in a few words"),
+        label=_("Summary of changes"),
         max_length=300,
-        error_messages={"required": _("Say in a few words what changed.")},
+        error_messages={"required": _("Summarise the changes.")},
     )
 
     def __init__(self, *args: Any, standing: Iterable[tuple[Objection, str]] = (), **kwargs: Any) -> None:
@@ -125,7 +125,7 @@ class AmendForm(forms.Form):
         for objection, label in standing:
             self.fields[f"objection-{objection.pk}"] = forms.CharField(
                 label=label,
-                help_text=_("How the new text takes this objection in; empty when it does not: %(reason)s")
+                help_text=_("How the new text addresses this objection; leave blank if it does not: %(reason)s")
                 % {"reason": objection.reason},
                 required=False,
                 max_length=1000,

@@ -164,12 +164,12 @@ def build_result_chart(result: ConsentResult) -> Figure:
     return Figure(
         key="trois-facons",
         headline=summary,
-        reading=_("The same answers, read by three rules. The consultation decides by the first one."),
+        reading=_("The same answers under three rules. The consultation is decided by the first."),
         title=_("Answers to the last question"),
         description=summary + ".",
         picture=StackedBarChart([bar], names, STYLES),
         table=Table(
-            _("Answers to the last question, and what each rule makes of them."),
+            _("Answers to the last question, and the result under each rule."),
             [pgettext("column", "Answer"), _("People")],
             [[name, count] for name, count in zip(names, counts, strict=True)],
         ),
@@ -224,7 +224,7 @@ def _explain_consent_verdict(verdict: tally.Verdict, result: ConsentResult, pass
 FAILURE_REASONS = {
     "objected": gettext_lazy("somebody says no"),
     "not_all": gettext_lazy("not everybody says yes"),
-    "too_few": gettext_lazy("too few yes"),
+    "too_few": gettext_lazy("too few yes votes"),
     "tied": gettext_lazy("as many yes as no"),
     "no_quorum": gettext_lazy("too few people answered"),
     "nobody_voted": gettext_lazy("nobody answered"),

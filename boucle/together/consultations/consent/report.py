@@ -25,9 +25,9 @@ def build_consent_report(consultation: Consultation) -> Report:
     result = process.compute_result(consultation) if consultation.is_over else None
     participation = public.get_public_turnout(consultation)
     source = _(
-        "We know of no reporting standard for consent. In our own words, after the headings of ACCORD (PLoS Medicine "
-        "2024, for methods of consensus) that fit, and after the steps of the process. What the platform knows is "
-        "filled in; what it cannot know is said to be missing."
+        "We know of no reporting standard for consent. Checklist adapted from the headings of ACCORD (PLoS Medicine "
+        "2024, for consensus methods) and the steps of the process. Information known to the platform is pre-filled; "
+        "the rest is marked as missing."
     )
     lines = _list_checklist_lines(consultation, participation, history, result)
     return report.build_report(
@@ -52,7 +52,7 @@ def _list_sections(
     if history.reactions:
         yield _build_reactions_section(history.reactions)
     if result is not None:
-        yield Section(_("How sure it is"), tuple(_list_caveats(consultation, result)))
+        yield Section(_("Certainty"), tuple(_list_caveats(consultation, result)))
     yield from sections.list_decision_sections(consultation)
     if result is not None:
         yield _build_recompute_section(consultation, result)
@@ -63,36 +63,36 @@ def _build_outcome_section(consultation: Consultation, result: ConsentResult | N
 
     The comparison of consent, consensus and majority is left out if it would reveal how a few people voted.
     """
-    title = _("What came out")
+    title = _("Results")
     if result is None:
-        return Section(title, (_("The proposal is still on its way: nothing is decided yet."),))
+        return Section(title, (_("The proposal is still under discussion: nothing is decided yet."),))
     paragraphs = (f"{process.format_verdict(result)}.",)
     if not result.is_shown:
         few = _("Fewer than %(least)s people answered: how many said what is not shown.")
         return Section(title, (*paragraphs, few % {"least": consultation.minimum_cell}))
     rows = tuple(
-        (name, asks, _("It passes") if passes else f"{_('It does not pass')} : {why}")
+        (name, asks, _("Proposal adopted") if passes else f"{_('Proposal rejected')} : {why}")
         for name, asks, passes, why in process.list_verdicts(result)
     )
     caption = _(
-        "The same answers, read by three rules. The consultation decides by the first one; the others show what they "
-        "would have said."
+        "The same answers under three rules. The consultation is decided by the first; the others show what they "
+        "would have given."
     )
     counts = f"{capfirst(process.format_vote_counts(result))}."
-    return Section(title, (*paragraphs, counts), Table(caption, (_("Rule"), _("It asks that"), _("Result")), rows))
+    return Section(title, (*paragraphs, counts), Table(caption, (_("Rule"), _("It requires that"), _("Result")), rows))
 
 
 def _list_version_sections(history: ProposalHistory) -> Iterator[Section]:
     for changed_version in history.versions:
         version = changed_version.version
         values = {"number": version.number, "day": report.format_date(version.created_at)}
-        changed = (_("What changed: %(note)s.") % {"note": version.note.rstrip(".")},) if version.note else ()
+        changed = (_("Changes: %(note)s.") % {"note": version.note.rstrip(".")},) if version.note else ()
         title = _("Version %(number)s of the proposal, %(day)s") % values
         yield Section(title, (*changed, *report.split_paragraphs(version.text)))
 
 
 def _build_objections_section(remarks: list[NumberedRemark]) -> Section:
-    head = (_("Who"), _("Reason"), _("What would lift it"), _("What became of it"))
+    head = (_("Who"), _("Reason"), _("What would lift it"), _("Outcome"))
     rows = tuple(_build_objection_row(remark, remark.row) for remark in remarks if isinstance(remark.row, Objection))
     return Section(_("Objections"), (), Table("", head, rows))
 
@@ -130,9 +130,7 @@ def _format_author(remark: NumberedRemark) -> str:
 
 
 def _list_caveats(consultation: Consultation, result: ConsentResult) -> Iterator[str]:
-    yield _(
-        "Consent asks whether anybody sees a harm, not how many are in favour. Whoever was not there did not object."
-    )
+    yield _("Consent asks whether anybody sees harm, not how many are in favour. Those absent did not object.")
     if result.upheld:
         yield _("An upheld objection stops the proposal, whatever the answers.")
     yield from sections.get_receipts_note(consultation)
@@ -158,10 +156,10 @@ def _list_checklist_lines(
     result: ConsentResult | None,
 ) -> Iterator[Line]:
     yield from checklist.list_first_lines(consultation)
-    yield Line(_("Who facilitated, and what they had at stake"), "")
+    yield Line(_("Facilitation and conflicts of interest"), "")
     yield Line(_("Who wrote the first proposal, and from what"), "")
     yield from checklist.list_people_lines(consultation, participation)
-    yield Line(_("How many took part"), describe_turnout(participation))
+    yield Line(_("Number of participants"), describe_turnout(participation))
     yield from _list_process_lines(history)
     yield from _list_rule_lines(consultation)
     yield from _list_objection_lines(history)
@@ -170,9 +168,7 @@ def _list_checklist_lines(
     yield _build_review_line(consultation)
     yield from checklist.list_suppression_lines(consultation)
     yield checklist.build_protocol_deviations_line()
-    yield from checklist.list_last_lines(
-        _("Texts, objections and what became of them, the rule, and the list of receipts.")
-    )
+    yield from checklist.list_last_lines(_("Texts, objections and their outcomes, the rule, and the list of receipts."))
 
 
 def _list_process_lines(history: ProposalHistory) -> Iterator[Line]:
@@ -191,9 +187,9 @@ def _list_process_lines(history: ProposalHistory) -> Iterator[Line]:
 
 def _list_rule_lines(consultation: Consultation) -> Iterator[Line]:
     yield checklist.build_rule_line(consultation)
-    yield Line(_("Who could object"), _("Whoever took part, at the step of objections, under a number."))
+    yield Line(_("Who could object"), _("Any participant, at the objections step, under a number."))
     harm = _("A reason why the proposal would do harm, and, if its owner knows, what would lift it.")
-    yield Line(_("What an objection is"), harm)
+    yield Line(_("Definition of an objection"), harm)
     yield Line(_("Who judged that an objection is upheld, and how"), "")
     needed = results.compute_quorum(consultation, 0, quorum.count_expected_panellists(consultation)).needed
     least = _("%(count)s people must answer.") % {"count": formatting.format_integer(needed)}
@@ -203,7 +199,7 @@ def _list_rule_lines(consultation: Consultation) -> Iterator[Line]:
 def _list_objection_lines(history: ProposalHistory) -> Iterator[Line]:
     fates = Counter(remark.row.fate for remark in history.objections if isinstance(remark.row, Objection))
     counted = [f"{fate.label} : {fates[fate]}" for fate in ObjectionOutcome if fates[fate]]
-    yield Line(_("Objections, and what became of them"), _("; ").join(counted) or _("No objection."))
+    yield Line(_("Objections and their outcomes"), _("; ").join(counted) or _("No objection."))
 
 
 def _list_result_lines(consultation: Consultation, result: ConsentResult) -> Iterator[Line]:
@@ -218,4 +214,4 @@ def _list_result_lines(consultation: Consultation, result: ConsentResult) -> Ite
 def _build_review_line(consultation: Consultation) -> Line:
     made = decisions_queries.find_decision(consultation)
     months = _("%(count)s months after the decision.") % {"count": consultation.rule.get("review_months", 12)}
-    return Line(_("When it is looked at again"), date_format(made.review_on, "j F Y") if made else months)
+    return Line(_("Reconsideration"), date_format(made.review_on, "j F Y") if made else months)

@@ -17,14 +17,14 @@ NEXT_STEP = {
 
 def check_consent_method(consultation: Consultation) -> None:
     if consultation.method != Method.CONSENT:
-        raise NotAllowedError(_("This consultation does not proceed by consent."))
+        raise NotAllowedError(_("This consultation is not decided by consent."))
 
 
 def check_step(consultation: Consultation, *steps: ConsentStep) -> None:
     """Raise NotAllowedError unless the consent process is open and at one of `steps`."""
     check_consent_method(consultation)
     if consultation.stage != Stage.OPEN:
-        raise NotAllowedError(_("This proposal takes nothing now: it has not opened, or it is closed."))
+        raise NotAllowedError(_("You cannot contribute at the moment: the proposal is not open yet, or is closed."))
     if consultation.step not in steps:
         current = ConsentStep(consultation.step).label
         raise NotAllowedError(
@@ -67,13 +67,13 @@ def require_next_step(consultation: Consultation) -> ConsentStep:
 def _check_questions_answered(consultation: Consultation) -> None:
     waiting = consultation.remarks.filter(type=RemarkType.QUESTION, answer="").count()
     if waiting:
-        raise NotAllowedError(_("Answer each question before going on: %(count)s still wait.") % {"count": waiting})
+        raise NotAllowedError(_("Answer each question before continuing: %(count)s remaining.") % {"count": waiting})
 
 
 def _check_objections_settled(consultation: Consultation) -> None:
     waiting = consultation.objections.filter(fate=ObjectionOutcome.RAISED).count()
     if waiting:
-        message = _("Say what becomes of each objection before going on: %(count)s still stand.")
+        message = _("Record the outcome of each objection before continuing: %(count)s remaining.")
         raise NotAllowedError(message % {"count": waiting})
 
 
@@ -84,7 +84,7 @@ def check_enough_responses(consultation: Consultation) -> None:
     counts = quorum.count_responses(consultation)
     if not counts.is_enough:
         message = _(
-            "%(spoke)s of %(panel)s people have said whether it does harm. Silence is no consent: wait for the others,"
-            " or tick that you go on all the same."
+            "%(spoke)s of %(panel)s people have said whether it does harm. Silence is not consent: wait for the "
+            "others, or tick the box to continue anyway."
         )
         raise NotAllowedError(message % {"spoke": counts.responded, "panel": counts.panel})

@@ -44,11 +44,11 @@ def publish_decision(
     _check_decidable(locked)
     cleaned = core_text.clean(text)
     if not cleaned:
-        raise NotAllowedError(_("Write what is decided."))
+        raise NotAllowedError(_("Enter the decision."))
     if len(cleaned) > MAX_TEXT_LENGTH:
         raise NotAllowedError(_("Shorten the decision: it has more than 8,000 characters."))
     if review_on <= clock.today():
-        raise NotAllowedError(_("The decision is looked at again on a day that is still ahead."))
+        raise NotAllowedError(_("The review date must be in the future."))
     decision = Decision.objects.create(
         consultation=locked, text=cleaned, decided_at=clock.now(), decided_by=user, review_on=review_on
     )
@@ -66,18 +66,18 @@ def _check_decidable(consultation: Consultation) -> None:
     if consultation.stage == Stage.DECIDED:
         raise NotAllowedError(_("The decision is published already."))
     if consultation.stage != Stage.CLOSED:
-        raise NotAllowedError(_("Close the consultation first: one decides when everybody has answered."))
+        raise NotAllowedError(_("Close the consultation first: the decision comes once everybody has answered."))
 
 
 def _build_outcome(decision: Decision, item: Item, choice: ItemOutcome | None) -> Outcome:
     if choice is None:
-        raise NotAllowedError(_("Say whether “%(item)s” is kept.") % {"item": item.text[:80]})
+        raise NotAllowedError(_("Specify whether “%(item)s” is selected.") % {"item": item.text[:80]})
     reason = core_text.clean_line(choice.reason)
     if not reason:
-        raise NotAllowedError(_("Say why, for “%(item)s”.") % {"item": item.text[:80]})
+        raise NotAllowedError(_("Enter a reason for “%(item)s”.") % {"item": item.text[:80]})
     if len(reason) > MAX_REASON_LENGTH:
         raise NotAllowedError(
-            _("Shorten the reason of “%(item)s”: 1,000 characters at most.") % {"item": item.text[:80]}
+            _("Shorten the reason for “%(item)s”: 1,000 characters at most.") % {"item": item.text[:80]}
         )
     return Outcome(decision=decision, item=item, is_kept=choice.is_kept, reason=reason)
 

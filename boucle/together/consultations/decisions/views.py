@@ -21,20 +21,20 @@ from boucle.together.consultations.decisions.actions import ItemOutcome
 from boucle.together.consultations.models import Consultation, Decision, Item
 from boucle.together.consultations.views.facilitate import layout
 
-OUTCOME_CHOICES = (("yes", gettext_lazy("kept")), ("no", gettext_lazy("not kept")))
+OUTCOME_CHOICES = (("yes", gettext_lazy("selected")), ("no", gettext_lazy("not selected")))
 
 
 class DecisionForm(forms.Form):
     text = forms.CharField(
-        label=gettext_lazy("What is decided"),
+        label=gettext_lazy("Decisions taken"),
         help_text=gettext_lazy("Who does what, from when. Plain words: it is published as it is."),
         max_length=8000,
         widget=textarea(8),
     )
-    review_on = DateField(label=gettext_lazy("Looked at again on"))
+    review_on = DateField(label=gettext_lazy("To be reviewed on"))
     others = forms.CharField(
-        label=gettext_lazy("Why the others are not kept"),
-        help_text=gettext_lazy("Used for each line that is not kept and whose own reason is empty."),
+        label=gettext_lazy("Reason for rejecting the other options"),
+        help_text=gettext_lazy("Used for each unselected line that has no reason of its own."),
         max_length=1000,
         required=False,
     )
@@ -42,10 +42,10 @@ class DecisionForm(forms.Form):
     def __init__(self, *args: Any, items: Iterable[Item], **options: Any) -> None:
         super().__init__(*args, **options)
         self.items = list(items)
-        self.fields["text"].error_messages["required"] = _("Write what is decided.")
+        self.fields["text"].error_messages["required"] = _("Enter the decision.")
         for item in self.items:
             outcome_field = forms.ChoiceField(label=item.text, choices=OUTCOME_CHOICES, widget=forms.RadioSelect)
-            outcome_field.error_messages["required"] = _("Say whether it is kept.")
+            outcome_field.error_messages["required"] = _("Specify whether it is selected.")
             self.fields[f"kept_{item.number}"] = outcome_field
             self.fields[f"reason_{item.number}"] = forms.CharField(
                 label=_("Why"), max_length=1000, required=False, widget=forms.TextInput()
@@ -59,14 +59,16 @@ class DecisionForm(forms.Form):
     def clean_review_on(self) -> Any:
         day = self.cleaned_data["review_on"]
         if day <= clock.today():
-            raise ValidationError(_("The decision is looked at again on a day that is still ahead."))
+            raise ValidationError(_("The review date must be in the future."))
         return day
 
     def clean(self) -> dict[str, Any]:
         data = super().clean() or self.cleaned_data
         for item in self.items:
             if f"kept_{item.number}" in data and not self.reason(item):
-                self.add_error(f"reason_{item.number}", _("Say why, for what is kept and for what is not."))
+                self.add_error(
+                    f"reason_{item.number}", _("Enter a reason, both for what is selected and for what is not.")
+                )
         return data
 
     def reason(self, item: Item) -> str:

@@ -45,7 +45,7 @@ def _build_choice_figure(feedback: Feedback) -> Figure:
                 for (option, count, share), share_of in zip(rows, shares, strict=True)
             ]
         ),
-        table=Table(_("People for each option."), [_("Option"), _("People"), _("Share")], rows),
+        table=Table(_("Count for each option."), [_("Option"), _("People"), _("Share")], rows),
     )
 
 
@@ -90,15 +90,15 @@ def _build_placement_figure(feedback: Feedback) -> Figure:
     rows = [(f"{format_number(x)} ; {format_number(y)}", format_number(count)) for x, y, count in feedback.cloud]
     return Figure(
         key=f"tour{feedback.round}-{feedback.number}",
-        headline=_("Where the group places it"),
+        headline=_("Group position"),
         reading=format_round_summary(feedback) + " " + _describe_axes(feedback),
-        title=_("Places of round %(round)s, question %(number)s")
+        title=_("Positions in round %(round)s, question %(number)s")
         % {"round": feedback.round, "number": feedback.number},
-        description=_("%(count)s places on two axes from -100 to 100.") % {"count": feedback.n},
+        description=_("%(count)s positions on two axes from -100 to 100.") % {"count": feedback.n},
         picture=delphi_scatter.ScatterPlot(
             feedback.cloud, feedback.axes, own, _("you"), _("one person; larger, several")
         ),
-        table=Table(_("People at each place, across then up."), [_("Place"), _("People")], rows),
+        table=Table(_("Count at each position, horizontal then vertical."), [_("Place"), _("People")], rows),
     )
 
 
@@ -218,9 +218,9 @@ def _build_ratings_table(feedback: Feedback, lines: tuple[GroupStats, ...]) -> T
         "low": format_number(feedback.scale[0]),
         "high": format_number(feedback.scale[1]),
     }
-    caption = _("Quartiles by the method “%(method)s”, as the rule written before round 1 says.") % values
+    caption = _("Quartiles by the “%(method)s” method, as in the rule set before round 1.") % values
     if counts:
-        caption += " " + _("People for each mark from %(low)s to %(high)s: %(counts)s.") % values
+        caption += " " + _("Counts from %(low)s to %(high)s: %(counts)s.") % values
     overall = GroupStats(_("Everybody"), feedback.n, feedback.q1, feedback.median, feedback.q3, is_hidden=False)
     head = [_("Group"), _("Answers"), _("1st quartile"), _("Median"), _("3rd quartile")]
     return Table(caption, head, [_build_ratings_row(line) for line in (overall, *lines)])

@@ -97,7 +97,7 @@ def _format_verdict_counts(judged_items: Sequence[JudgedItem]) -> Iterator[str]:
     middle = sum(judged_item.verdict == Verdict.UNDECIDED for judged_item in judged_items)
     few = sum(judged_item.verdict == Verdict.TOO_FEW for judged_item in judged_items)
     if stable:
-        yield ngettext("%(count)s steady disagreement", "%(count)s steady disagreements", stable) % {"count": stable}
+        yield ngettext("%(count)s stable disagreement", "%(count)s stable disagreements", stable) % {"count": stable}
     if rejected:
         yield ngettext("%(count)s rejection", "%(count)s rejections", rejected) % {"count": rejected}
     if middle:
@@ -113,7 +113,7 @@ def _format_verdict_counts(judged_items: Sequence[JudgedItem]) -> Iterator[str]:
 def format_stability(judged: JudgedItem) -> str:
     if judged.is_stable is None:
         return _("not known")
-    return _("steady") if judged.is_stable else _("moving")
+    return _("stable") if judged.is_stable else _("changing")
 
 
 def explain_verdict(judged: JudgedItem, rule: Rule) -> list[VerdictPart]:
@@ -125,7 +125,7 @@ def _explain_consensus(judged: JudgedItem, rule: Rule) -> VerdictPart:
     is_met = judged.verdict in (*DECISIVE_VERDICTS, Verdict.UNDECIDED)
     if judged.verdict == Verdict.TOO_FEW:
         values = {"count": format_number(summary.n), "least": format_number(rule.minimum_answers)}
-        text = _("%(count)s opinions, where the rule asks for %(least)s.") % values
+        text = _("%(count)s opinions; the rule requires %(least)s.") % values
         return VerdictPart(_("Consensus"), VerdictBadge(_("Not known"), "stale"), text)
     badge = VerdictBadge(_("Reached"), "published") if is_met else VerdictBadge(_("Not reached"), "closed")
     return VerdictPart(
@@ -140,7 +140,7 @@ def _describe_consensus_conditions(summary: Summary, rule: Rule) -> Iterator[str
     if bands:
         values = {"share": format_share(summary.high_share), "asked": format_share(bands.in_at_least)}
         values |= {"from": format_number(bands.high[0]), "to": format_number(bands.high[1])}
-        yield _("%(share)s from %(from)s to %(to)s, for %(asked)s asked") % values
+        yield _("%(share)s from %(from)s to %(to)s, %(asked)s required") % values
         yield _("%(share)s from %(from)s to %(to)s") % {
             "share": format_share(summary.low_share),
             "from": format_number(bands.low[0]),
@@ -148,10 +148,10 @@ def _describe_consensus_conditions(summary: Summary, rule: Rule) -> Iterator[str
         }
     yield _("median %(mark)s") % {"mark": format_number(summary.median)}
     limits = (
-        (_("middle half as wide as %(value)s, for %(asked)s allowed"), summary.iqr, consensus.iqr_at_most),
-        (_("standard deviation %(value)s, for %(asked)s allowed"), summary.sd, consensus.sd_at_most),
+        (_("middle half width %(value)s, %(asked)s allowed"), summary.iqr, consensus.iqr_at_most),
+        (_("standard deviation %(value)s, %(asked)s allowed"), summary.sd, consensus.sd_at_most),
         (
-            _("coefficient of variation %(value)s, for %(asked)s allowed"),
+            _("coefficient of variation %(value)s, %(asked)s allowed"),
             summary.coefficient_of_variation,
             rule.coefficient_at_most,
         ),
@@ -161,10 +161,10 @@ def _describe_consensus_conditions(summary: Summary, rule: Rule) -> Iterator[str
             yield message % {"value": format_number(value), "asked": format_number(limit)}
     if consensus.share_at_least is not None:
         values = {"share": format_share(summary.commonest_share), "asked": format_share(consensus.share_at_least)}
-        yield _("%(share)s give the commonest mark, for %(asked)s asked") % values
+        yield _("%(share)s give the most common score, %(asked)s required") % values
     if rule.ipras:
         is_split = summary.is_ipras_disagreement
-        yield _("two camps by RAND/UCLA's test") if is_split else _("no two camps by RAND/UCLA's test")
+        yield _("two camps by the RAND/UCLA test") if is_split else _("not two camps by the RAND/UCLA test")
 
 
 def _describe_interval(judged: JudgedItem) -> Iterator[str]:
@@ -183,29 +183,33 @@ def _explain_stability(judged: JudgedItem, rule: Rule) -> VerdictPart:
         return VerdictPart(
             name,
             VerdictBadge(_("Not known"), "stale"),
-            _("It was asked once: nobody can say whether opinions still move."),
+            _("The question was asked once: it is not known whether opinions are still changing."),
         )
     if stability.stable is None:
-        text = _("Too few people answered it twice (%(count)s) to say whether opinions still move.")
+        text = _("Too few people answered twice (%(count)s) to tell whether opinions are still changing.")
         return VerdictPart(name, VerdictBadge(_("Not known"), "stale"), text % {"count": stability.n})
-    badge = VerdictBadge(_("Steady"), "published") if stability.stable else VerdictBadge(_("Moving"), "soon")
+    badge = VerdictBadge(_("Stable"), "published") if stability.stable else VerdictBadge(_("Changing"), "soon")
     values = {"share": format_share(stability.histogram), "changed": stability.changed, "count": stability.n}
-    text = _("%(share)s of the marks moved between the two rounds") % values
+    text = _("The histogram shifted by %(share)s between the two rounds") % values
     if rule.stability.histogram_below is not None:
-        text += _(", for less than %(asked)s allowed") % {"asked": format_share(rule.stability.histogram_below)}
-    text += _("; ") + _("%(changed)s of the %(count)s people who answered twice changed their mark") % values
+        text += _(", with less than %(asked)s allowed") % {"asked": format_share(rule.stability.histogram_below)}
+    text += _("; ") + _("%(changed)s of the %(count)s people who answered twice changed their score") % values
     if rule.stability.kappa_at_least is not None:
         values |= {"kappa": format_number(stability.kappa), "asked": format_number(rule.stability.kappa_at_least)}
-        text += _("; ") + _("kappa %(kappa)s, for %(asked)s asked") % values
+        text += _("; ") + _("kappa %(kappa)s, %(asked)s required") % values
     return VerdictPart(name, badge, text + ".")
 
 
 def _explain_dropouts(judged: JudgedItem) -> VerdictPart:
-    name, impact, dropout = _("Departures"), judged.dropout_impact, judged.last.dropout
+    name, impact, dropout = _("Dropouts"), judged.dropout_impact, judged.last.dropout
     if impact is None or dropout is None:
-        text = _("Nobody who had an opinion left.") if dropout else _("It was asked once: nobody can have left.")
+        text = (
+            _("Nobody who had an opinion dropped out.")
+            if dropout
+            else _("The question was asked once: nobody could drop out.")
+        )
         return VerdictPart(name, VerdictBadge(_("None"), "published"), text)
-    dropout_label = ngettext("%(count)s person left", "%(count)s people left", impact.left) % {"count": impact.left}
+    dropout_label = ngettext("%(count)s dropout", "%(count)s dropouts", impact.left) % {"count": impact.left}
     if impact.is_worst:
         text = (
             _("%(gone)s: too few to say what they thought.") % {"gone": dropout_label}
@@ -225,7 +229,7 @@ def _explain_dropouts(judged: JudgedItem) -> VerdictPart:
         )
     return VerdictPart(
         name,
-        VerdictBadge(_("Of no weight"), "published") if impact.holds else VerdictBadge(_("To be watched"), "stale"),
+        VerdictBadge(_("No effect"), "published") if impact.holds else VerdictBadge(_("To be watched"), "stale"),
         text,
     )
 
@@ -234,8 +238,8 @@ def _describe_worst_case(judged: JudgedItem) -> str:
     impact = judged.dropout_impact
     assert impact is not None
     if impact.holds:
-        return _("Even if all of them stood at the other end, the verdict would be the same.")
-    return _("If all of them stood at the other end, the verdict would be another one (%(share)s would agree).") % {
+        return _("Even if they were all at the other end of the scale, the verdict would be the same.")
+    return _("If they were all at the other end of the scale, the verdict would change (%(share)s would agree).") % {
         "share": format_share(impact.share)
     }
 
@@ -244,9 +248,9 @@ def _describe_previous_answers(judged: JudgedItem) -> str:
     impact = judged.dropout_impact
     assert impact is not None
     if impact.holds:
-        return _("With their former answers the verdict would be the same (%(share)s would agree).") % {
+        return _("With their previous answers the verdict would be the same (%(share)s would agree).") % {
             "share": format_share(impact.share)
         }
-    return _("With their former answers the agreement would be %(share)s, and the verdict another one.") % {
+    return _("With their previous answers agreement would be %(share)s, and the verdict would change.") % {
         "share": format_share(impact.share)
     }

@@ -24,8 +24,8 @@ def build_delphi_report(consultation: Consultation) -> Report:
     judged = [] if answers.is_hidden else verdicts.compute_item_verdicts(answers)
     turnout = queries.count_turnout(answers)
     source = _(
-        "After the headings of ACCORD (PLoS Medicine 2024) and DELPHISTAR (PLoS One 2024), in our own words. "
-        "What the platform knows is filled in; what it cannot know is said to be missing."
+        "Adapted from the headings of ACCORD (PLoS Medicine 2024) and DELPHISTAR (PLoS One 2024). Information known "
+        "to the platform is pre-filled; the rest is marked as missing."
     )
     lines = _list_checklist_lines(answers, judged, turnout)
     return report.build_report(consultation, _build_sections(answers, judged, turnout), source, lines)
@@ -40,7 +40,7 @@ def _build_sections(answers: DelphiAnswers, judged: list[JudgedItem], turnout: P
         _("What the group decided"), _build_summary(answers, judged), _build_verdicts_table(judged) if judged else None
     )
     if judged:
-        yield Section(_("How sure it is"), tuple(_build_confidence_paragraphs(answers, judged)))
+        yield Section(_("Certainty"), tuple(_build_confidence_paragraphs(answers, judged)))
     yield from sections.list_decision_sections(consultation)
     if not answers.is_hidden:
         yield _build_recompute_section(consultation)
@@ -86,7 +86,7 @@ def _build_turnout_table(turnout: PanelTurnout) -> Table:
 def _build_summary(answers: DelphiAnswers, judged: list[JudgedItem]) -> tuple[str, ...]:
     if answers.is_hidden:
         return sections.get_too_few_note()
-    return (labels.summarize_verdicts(judged),) if judged else (_("Nothing was marked on the scale of the rule."),)
+    return (labels.summarize_verdicts(judged),) if judged else (_("Nothing was rated on the rule’s scale."),)
 
 
 def _build_verdicts_table(judged: list[JudgedItem]) -> Table:
@@ -137,8 +137,8 @@ def _build_recompute_section(consultation: Consultation) -> Section:
 
 def _list_checklist_lines(answers: DelphiAnswers, judged: list[JudgedItem], turnout: PanelTurnout) -> Iterator[Line]:
     yield from checklist.list_first_lines(answers.consultation)
-    yield Line(_("Who steered, and how they were chosen"), "")
-    yield Line(_("What was read or done to prepare"), "")
+    yield Line(_("Steering committee and how it was appointed"), "")
+    yield Line(_("Preparatory work"), "")
     yield from _list_panel_lines(answers, turnout)
     yield from _list_round_lines(answers)
     yield from _list_rule_lines(answers)
@@ -148,7 +148,7 @@ def _list_checklist_lines(answers: DelphiAnswers, judged: list[JudgedItem], turn
 
 def _list_panel_lines(answers: DelphiAnswers, turnout: PanelTurnout) -> Iterator[Line]:
     yield checklist.build_access_line(answers.consultation, turnout.total.invited, len(turnout.lines))
-    yield Line(_("How they were chosen, and for what knowledge"), "")
+    yield Line(_("Selection and expertise of participants"), "")
     yield checklist.build_population_line(turnout.total.population)
     yield checklist.build_anonymity_line(answers.consultation)
     yield Line(_("Payment, and interests of participants"), "")
@@ -159,10 +159,10 @@ def _list_round_lines(answers: DelphiAnswers) -> Iterator[Line]:
         _("Rounds and their dates"),
         _("; ").join(checklist.format_round_dates(consultation_round) for consultation_round in answers.rounds),
     )
-    yield Line(_("Whether the questions were tried before"), "")
+    yield Line(_("Piloting of the questions"), "")
     types = sorted({str(ItemType(item.type).label) for item in answers.items})
-    yield Line(_("How people answered"), ", ".join(types))
-    yield Line(_("Where the items come from"), _format_origins(answers))
+    yield Line(_("Response methods"), ", ".join(types))
+    yield Line(_("Origin of the proposals"), _format_origins(answers))
     shown = ShownFeedback.objects.filter(sheet__round__in=answers.rounds).count()
     feedback = _(
         "From round two: one's own former answer, distribution, median and quartiles, by group of %(least)s people or "
@@ -170,7 +170,7 @@ def _list_round_lines(answers: DelphiAnswers) -> Iterator[Line]:
     )
     has_feedback = len(answers.rounds) > 1
     yield Line(
-        _("What people saw between two rounds"),
+        _("Feedback between rounds"),
         feedback % {"least": answers.rule.minimum_cell, "count": format_number(shown)}
         if has_feedback
         else _("There was one round."),
@@ -188,13 +188,13 @@ def _format_origins(answers: DelphiAnswers) -> str:
 
 
 def _list_rule_lines(answers: DelphiAnswers) -> Iterator[Line]:
-    yield Line(_("What counts as consensus, said beforehand"), " ".join(rule_text.describe_rule(answers.consultation)))
+    yield Line(_("Prior definition of consensus"), " ".join(rule_text.describe_rule(answers.consultation)))
     yield Line(_("Quantile method"), answers.rule.quantile)
     max_rounds = answers.rule.stop.rounds_at_most
     message = ngettext("%(count)s round at most", "%(count)s rounds at most", max_rounds or 0) % {"count": max_rounds}
-    yield Line(_("When it stops"), message if max_rounds else _("When opinions no longer move."))
-    yield Line(_("“No opinion” and missing answers"), _("Counted apart; nothing is put in their place."))
-    yield Line(_("What is hidden"), _("Groups of fewer than %(count)s people.") % {"count": answers.rule.minimum_cell})
+    yield Line(_("Stopping criterion"), message if max_rounds else _("When opinions no longer change."))
+    yield Line(_("“No opinion” and missing answers"), _("Counted separately; nothing is substituted for them."))
+    yield Line(_("Hidden data"), _("Groups of fewer than %(count)s people.") % {"count": answers.rule.minimum_cell})
     yield checklist.build_protocol_deviations_line()
 
 
@@ -202,10 +202,10 @@ def _list_result_lines(answers: DelphiAnswers, judged: list[JudgedItem], turnout
     sent = [
         f"{number} : {_format_count(count)}" for number, count in zip(turnout.rounds, turnout.total.sent, strict=True)
     ]
-    yield Line(_("How many answered in each round"), _("; ").join(sent))
+    yield Line(_("Number of responses per round"), _("; ").join(sent))
     few = _("fewer than %(count)s") % {"count": answers.rule.minimum_cell}
     yield Line(
-        _("Who stopped"),
+        _("Dropouts"),
         _("%(count)s of those invited") % {"count": few if turnout.stopped is None else turnout.stopped},
     )
     if not judged:
@@ -216,8 +216,8 @@ def _list_result_lines(answers: DelphiAnswers, judged: list[JudgedItem], turnout
         for judged_item in judged
         if judged_item.item.settled_in
     ]
-    yield Line(_("Items that left the next round, and in which they were settled"), ", ".join(settled))
+    yield Line(_("Settled proposals, with the round that settled them"), ", ".join(settled))
     moving = [str(judged_item.item.number) for judged_item in judged if judged_item.is_stable is False]
-    yield Line(_("Items whose answers still moved"), ", ".join(moving) or _("No item."))
+    yield Line(_("Proposals whose answers were still changing"), ", ".join(moving) or _("No item."))
     fragile = [str(judged_item.item.number) for judged_item in judged if judged_item.is_fragile]
-    yield Line(_("Verdicts that those who left could change"), ", ".join(fragile) or _("No verdict."))
+    yield Line(_("Verdicts that dropouts could change"), ", ".join(fragile) or _("No verdict."))

@@ -165,7 +165,7 @@ def get_stop_reason(consultation: Consultation) -> str:
         )
         return message % {"count": stop.rounds_at_most}
     if stop.when_stable and _is_every_item_stable(consultation):
-        return _("The rule stops when every result is steady, and they are.")
+        return _("The rule stops when all results are stable, and they are.")
     return ""
 
 

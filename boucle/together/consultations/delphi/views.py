@@ -147,7 +147,7 @@ def _load_item_results_or_404(
 def _list_dispersion_measures(judged: JudgedItem) -> Iterator[tuple[str, str]]:
     summary, interval = judged.last.item.summary, judged.last.item.interval
     yield _("Opinions, and “no opinion”"), f"{summary.n} ; {summary.no_opinion}"
-    yield _("Lowest and highest mark"), f"{format_number(summary.min)} ; {format_number(summary.max)}"
+    yield _("Lowest and highest score"), f"{format_number(summary.min)} ; {format_number(summary.max)}"
     yield _("Quartiles"), f"{format_number(summary.q1)} ; {format_number(summary.median)} ; {format_number(summary.q3)}"
     if interval is not None:
         yield (
@@ -157,7 +157,7 @@ def _list_dispersion_measures(judged: JudgedItem) -> Iterator[tuple[str, str]]:
     yield _("Width of the middle half (IQR)"), format_number(summary.iqr)
     yield _("Mean and standard deviation"), f"{format_number(summary.mean)} ; {format_number(summary.sd)}"
     yield _("Coefficient of variation"), format_number(summary.coefficient_of_variation)
-    yield _("Share of the commonest mark"), format_share(summary.commonest_share)
+    yield _("Share of the most common score"), format_share(summary.commonest_share)
     if summary.ipras is not None:
         yield (
             _("RAND/UCLA: spread between percentiles 30 and 70, and what is allowed (IPRAS)"),
@@ -170,8 +170,8 @@ def _list_stability_measures(judged: JudgedItem) -> Iterator[tuple[str, str]]:
     if stability is None:
         return
     yield _("People who answered twice, and changed"), f"{stability.n} ; {stability.changed}"
-    yield _("Change of the histogram"), format_share(stability.histogram)
+    yield _("Change in the histogram"), format_share(stability.histogram)
     yield _("Weighted kappa between the rounds"), format_number(stability.kappa)
     yield _("Wilcoxon's test, p (proves no stability)"), format_number(stability.wilcoxon_p)
     yield _("McNemar's test, p (proves no stability)"), format_number(stability.mcnemar_p)
-    yield _("Change of the coefficient of variation"), format_number(stability.coefficient_change)
+    yield _("Change in the coefficient of variation"), format_number(stability.coefficient_change)

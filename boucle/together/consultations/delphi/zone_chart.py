@@ -26,8 +26,8 @@ def build_zones_figure(answers: DelphiAnswers, judged: JudgedItem) -> Figure | N
     return Figure(
         key=f"zones-{number}",
         headline=_format_zones_headline(judged),
-        reading=_("Share of the marks: %(zones)s.") % {"zones": ", ".join(filter(None, names))},
-        title=_("Share of the marks by zone, proposal %(number)s") % {"number": number},
+        reading=_("Share of responses: %(zones)s.") % {"zones": ", ".join(filter(None, names))},
+        title=_("Share of responses by zone, proposal %(number)s") % {"number": number},
         description=" ".join(f"{row.name}: {row.label}." for row in rows),
         picture=ZoneChart(
             rows,
@@ -119,15 +119,15 @@ def _format_range(ratings: list[float]) -> str:
 def _format_zones_headline(judged: JudgedItem) -> str:
     impact = judged.dropout_impact
     if impact is None:
-        return _("How the marks share out")
+        return _("Distribution of responses")
     if impact.holds:
-        return _("With those who left, the verdict would be the same")
+        return _("Including dropouts, the verdict would be the same")
     if impact.is_worst:
-        return _("If those who left stood at the other end, the verdict would be another one")
-    return _("With those who left, the verdict would be another one")
+        return _("With dropouts at the opposite extreme, the verdict would change")
+    return _("Including dropouts, the verdict would change")
 
 
 def _build_zones_table(number: int, rows: list[Row], names: tuple[str, str, str]) -> Table:
     head = [_("Round"), *(name or "–" for name in names), _("Opinions")]
     cells = [[row.name, *(str(count) for count in row.counts), str(sum(row.counts))] for row in rows]
-    return Table(_("Proposal %(number)s, people.") % {"number": number}, head, cells)
+    return Table(_("Proposal %(number)s, counts.") % {"number": number}, head, cells)

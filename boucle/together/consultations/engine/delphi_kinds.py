@@ -45,7 +45,7 @@ def choice(answers: Iterable[str | None], options: Sequence[str], rule: Rule) ->
     tallies = Counter(answer for answer in given if answer is not None)
     unknown = sorted(set(tallies) - set(options))
     if unknown:
-        raise TranslatableError(gettext_noop("“%(answer)s” is no option of the question."), answer=unknown[0])
+        raise TranslatableError(gettext_noop("“%(answer)s” is not an option for this question."), answer=unknown[0])
     n, counts = tallies.total(), {option: tallies[option] for option in options}
     most = max(counts.values(), default=0)
     commonest = tuple(option for option in counts if counts[option] == most) if n else ()
@@ -68,7 +68,7 @@ def ranking(rows: Iterable[Sequence[float | None]]) -> Ranking:
     """
     given = [[np.nan if rank is None else rank for rank in row] for row in rows]
     if len({len(row) for row in given}) > 1:
-        raise TranslatableError(gettext_noop("Every ranking has a place for each thing to be ranked."))
+        raise TranslatableError(gettext_noop("Each ranking must have a position for every item."))
     ranks = np.array(given, dtype=np.float64).reshape(len(given), len(given[0]) if given else 0)
     ranks = ranks[~np.isnan(ranks).all(axis=1)]
     tied = agreement.rank_with_ties(np.where(np.isnan(ranks), np.inf, ranks))

@@ -123,9 +123,9 @@ def _parse_seventy_fifteen(reader: ObjectParser, scale: Range) -> SeventyFifteen
     )
     part.reject_unknown_keys()
     if parsed.high[0] <= parsed.low[1]:
-        part.fail("high", gettext_noop("“%(key)s” is wholly above “low”."))
+        part.fail("high", gettext_noop("“%(key)s” must be entirely above “low”."))
     if parsed.in_at_least < parsed.out_below:
-        part.fail("in_at_least", gettext_noop("“%(key)s” is not less than “out_below”."))
+        part.fail("in_at_least", gettext_noop("“%(key)s” cannot be less than “out_below”."))
     return parsed
 
 
@@ -135,7 +135,7 @@ def _parse_band(part: ObjectParser, name: str, default: Range, scale: Range) -> 
         return default
     low, high = part.get_range(name)
     if low < scale[0] or high > scale[1]:
-        part.fail(name, gettext_noop("“%(key)s” leaves the scale."))
+        part.fail(name, gettext_noop("“%(key)s” is outside the scale."))
     return low, high
 
 
@@ -177,10 +177,10 @@ def _parse_drop(reader: ObjectParser) -> frozenset[Verdict]:
 
 def _check_consistency(reader: ObjectParser, rule: Rule) -> None:
     if rule.ipras and rule.scale != RAND_SCALE:
-        reader.fail("ipras", gettext_noop("“%(key)s” holds on the scale [1, 9] only."))
+        reader.fail("ipras", gettext_noop("“%(key)s” only applies to the scale [1, 9]."))
     low, high = rule.median_at_most, rule.median_at_least
     if low is not None and high is not None and low >= high:
-        message = gettext_noop("“%(key)s” is less than “agreement.median_at_least”.")
+        message = gettext_noop("“%(key)s” must be less than “agreement.median_at_least”.")
         reader.fail("disagreement.median_at_most", message)
     if not (rule.has_consensus_condition or reader.has("choice_share_at_least")):
         message = gettext_noop("“%(key)s” is missing: the condition under which people agree, as in “iqr_at_most”: 3.")

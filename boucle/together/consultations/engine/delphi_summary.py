@@ -80,7 +80,7 @@ def summarize(values: Answers, rule: Rule) -> Summary:
 def check_scale(opinions: SortedOpinions, rule: Rule) -> None:
     if opinions.size and not rule.scale[0] <= opinions[0] <= opinions[-1] <= rule.scale[1]:
         low, high = (f"{end:g}" for end in rule.scale)
-        raise TranslatableError(gettext_noop("An answer lies between %(low)s and %(high)s."), low=low, high=high)
+        raise TranslatableError(gettext_noop("An answer must be between %(low)s and %(high)s."), low=low, high=high)
 
 
 def _compute_quantiles(opinions: SortedOpinions, shares: Sequence[float], rule: Rule) -> list[float]:

@@ -18,12 +18,12 @@ POINT_TYPES = ("cumulative", "scoring")
 ORDINAL = "ordinal"
 VOTE_TYPES = (*APPROVAL_TYPES, *POINT_TYPES, ORDINAL)
 
-UNKNOWN_VOTE_TYPE = _("META, “vote_type”: “%(value)s” is not a known way to vote. Known: %(known)s.")
+UNKNOWN_VOTE_TYPE = _("META, “vote_type”: “%(value)s” is not a known vote type. Known: %(known)s.")
 NO_BUDGET = _("META has no line “budget”.")
 UNKNOWN_PROJECT = _("%(section)s, line %(line)s: no project is called “%(value)s”.")
 POINTS_MISMATCH = _("%(section)s, line %(line)s: %(given)s points for %(needed)s projects.")
 TOO_MANY_RANKED = _("%(section)s, line %(line)s: %(given)s projects are ranked, “max_length” allows %(allowed)s.")
-COUNT_MISMATCH = _("META, “%(key)s” says %(said)s, the file has %(found)s: it was cut short, or changed.")
+COUNT_MISMATCH = _("META, “%(key)s” declares %(said)s, the file has %(found)s: it was truncated or changed.")
 
 
 @dataclass(frozen=True)

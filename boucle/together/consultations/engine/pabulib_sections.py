@@ -18,8 +18,8 @@ SECTION_MISSING = _("The section %(section)s is missing: a line that holds this 
 MALFORMED_ROW = _("%(section)s, line %(line)s: more cells than columns, or a quotation mark that is not closed.")
 COLUMN_MISSING = _("%(section)s, line %(line)s: the column “%(column)s” is missing from the first line of the section.")
 EMPTY_CELL = _("%(section)s, line %(line)s: “%(column)s” is empty.")
-DUPLICATE_VALUE = _("%(section)s, line %(line)s: “%(value)s” is there twice.")
-INVALID_NUMBER = _("%(section)s, line %(line)s: “%(value)s” is not a number that can stand there.")
+DUPLICATE_VALUE = _("%(section)s, line %(line)s: “%(value)s” appears twice.")
+INVALID_NUMBER = _("%(section)s, line %(line)s: “%(value)s” is not a valid number here.")
 
 META_HEADER = re.compile(r"^\"?key\"?([;,\t])\"?value\"?", re.IGNORECASE | re.MULTILINE)
 Row = tuple[int, dict[str, str]]

@@ -53,7 +53,7 @@ def to_array(values: Answers) -> NDArray[np.float64]:
     """Convert answers to an array with NaN for "no opinion". Raise TranslatableError for an infinite value."""
     answers = np.array([np.nan if value is None else value for value in values], dtype=np.float64)
     if np.isinf(answers).any():
-        raise TranslatableError(gettext_noop("An answer is a finite number."))
+        raise TranslatableError(gettext_noop("An answer must be a finite number."))
     return answers
 
 

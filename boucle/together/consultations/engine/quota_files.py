@@ -15,7 +15,7 @@ COLUMN_ALIASES: Mapping[str, str] = {
     "au moins": "min", "maximum": "max", "au plus": "max", "identifiant": "id", "numero": "id", "n": "id", "code": "id",
 }  # fmt: skip
 MISSING_COLUMN = _("“%(name)s”: the column “%(column)s” is missing from the first line.")
-MALFORMED_ROW = _("“%(name)s”, line %(line)s: a quotation mark is opened and never closed, or cells are too many.")
+MALFORMED_ROW = _("“%(name)s”, line %(line)s: a quotation mark is never closed, or there are too many cells.")
 
 
 Rows = Iterator[tuple[int, dict[str, str]]]

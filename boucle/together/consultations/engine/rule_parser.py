@@ -37,19 +37,19 @@ class ObjectParser:
     def get_positive_int(self, name: str, default: int) -> int:
         value = self.get_value(name, default)
         if not isinstance(value, int) or isinstance(value, bool) or value < 1:
-            self.fail(name, gettext_noop("“%(key)s” is a whole number, 1 or more."))
+            self.fail(name, gettext_noop("“%(key)s” must be a whole number, 1 or more."))
         return value
 
     def get_bool(self, name: str) -> bool:
         value = self.get_value(name, False)
         if not isinstance(value, bool):
-            self.fail(name, gettext_noop("“%(key)s” is true or false."))
+            self.fail(name, gettext_noop("“%(key)s” must be true or false."))
         return bool(value)
 
     def get_range(self, name: str) -> tuple[float, float]:
         value = self.get_value(name)
         if not (isinstance(value, list | tuple) and len(value) == 2 and all(map(_is_number, value))):
-            self.fail(name, gettext_noop("“%(key)s” is a list of two numbers, the lower first: [1, 9]."))
+            self.fail(name, gettext_noop("“%(key)s” must be a list of two numbers, the lower first: [1, 9]."))
         if value[0] >= value[1]:
             self.fail(name, gettext_noop("“%(key)s” is reversed or empty: the lower number comes first, as in [1, 9]."))
         return float(value[0]), float(value[1])
@@ -57,19 +57,19 @@ class ObjectParser:
     def get_choice(self, name: str, choices: Sequence[str], default: str) -> str:
         value = self.get_value(name, default)
         if value not in choices:
-            self.fail(name, gettext_noop("“%(key)s” is one of: %(choices)s."), choices=", ".join(choices))
+            self.fail(name, gettext_noop("“%(key)s” must be one of: %(choices)s."), choices=", ".join(choices))
         return str(value)
 
     def get_object(self, name: str) -> "ObjectParser":
         value = self.get_value(name, {})
         if not isinstance(value, Mapping):
-            self.fail(name, gettext_noop("“%(key)s” is a JSON object: names and values between braces."))
+            self.fail(name, gettext_noop("“%(key)s” must be a JSON object: names and values between braces."))
         return ObjectParser(value, f"{self.path}{name}.")
 
     def reject_unknown_keys(self) -> None:
         unknown = sorted(str(name) for name in self.values if name not in self.known)
         if unknown:
-            message = gettext_noop("“%(key)s” is no key of the rule. Known here: %(known)s.")
+            message = gettext_noop("“%(key)s” is not a key of the rule. Known here: %(known)s.")
             self.fail(unknown[0], message, known=", ".join(self.known))
 
     def fail(self, name: str, message: str, **values: object) -> NoReturn:
@@ -82,7 +82,7 @@ def _is_number(value: Any) -> bool:
 
 def _get_number_error(low: float, high: float) -> str:
     if isfinite(low) and isfinite(high):
-        return gettext_noop("“%(key)s” is a number from %(low)s to %(high)s.")
+        return gettext_noop("“%(key)s” must be a number from %(low)s to %(high)s.")
     if isfinite(low):
-        return gettext_noop("“%(key)s” is a number, %(low)s or more.")
-    return gettext_noop("“%(key)s” is a number.")
+        return gettext_noop("“%(key)s” must be a number, %(low)s or more.")
+    return gettext_noop("“%(key)s” must be a number.")

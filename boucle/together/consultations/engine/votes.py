@@ -14,9 +14,9 @@ from boucle.together.consultations.engine import errors
 
 AGREE, PASS, DISAGREE = VOTE_VALUES = 1, 0, -1
 NOT_SEEN = -128
-LENGTH_MISMATCH = errors.gettext_noop("Every vote has a participant, a statement, a value and a moment.")
+LENGTH_MISMATCH = errors.gettext_noop("Every vote has a participant, a statement, a value and a timestamp.")
 INVALID_VALUE = errors.gettext_noop("Vote %(number)s is “%(value)s”: a vote is 1, 0 or -1.")
-INVALID_TIMESTAMP = errors.gettext_noop("The moment of vote %(number)s is no number.")
+INVALID_TIMESTAMP = errors.gettext_noop("The timestamp of vote %(number)s is not a number.")
 MAX_ID_SPARSITY = 8  # ids spread more thinly than this are sorted, instead of indexed in a table
 
 Id: TypeAlias = int | str

@@ -10,7 +10,7 @@ COLUMNS = (
     Column("method", _("delphi, opinions, budget, consent or vote"), attrgetter("consultation.method")),
     Column(
         "access",
-        _("panel: whoever is invited; mail: whoever has an address; public: everybody"),
+        _("panel: by invitation; mail: anyone with an email address; public: everybody"),
         attrgetter("consultation.access"),
     ),
     Column("stage", _("open, between two rounds, closed or decided"), attrgetter("consultation.stage")),
@@ -20,7 +20,7 @@ COLUMNS = (
 )
 LABELS = {
     "title": _("Title"),
-    "text": _("What it is about"),
+    "text": _("Subject"),
     "territory": _("Territory"),
     "theme": _("Theme"),
     "language": _("Language"),

@@ -21,7 +21,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('contribution', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, primary_key=True, related_name='consultation', serialize=False, to='lifecycle.contribution')),
                 ('method', models.CharField(choices=[('delphi', 'Delphi'), ('opinions', 'opinion map'), ('budget', 'dots and budget'), ('consent', 'consent'), ('vote', 'vote')], max_length=8)),
-                ('access', models.CharField(choices=[('panel', 'whoever is invited'), ('public', 'everybody')], default='panel', max_length=6)),
+                ('access', models.CharField(choices=[('panel', "by invitation"), ('public', "the audience")], default='panel', max_length=6)),
                 ('stage', models.CharField(choices=[('draft', 'in preparation'), ('open', 'open'), ('between', 'between two rounds'), ('closed', 'closed'), ('decided', 'decided')], default='draft', max_length=7)),
                 ('step', models.CharField(blank=True, choices=[('clarify', 'clarification'), ('react', 'reactions'), ('object', 'objections'), ('integrate', 'integration'), ('decide', 'decision')], max_length=9)),
                 ('rule', models.JSONField(default=dict)),
@@ -42,7 +42,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['-pk'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('access__in', ['panel', 'public']), ('method__in', ['delphi', 'opinions', 'budget', 'consent', 'vote']), ('stage__in', ['draft', 'open', 'between', 'closed', 'decided'])), name='consultation_words_known', violation_error_message='A consultation has a known method, access and stage.'), models.CheckConstraint(condition=models.Q(('minimum_cell__gte', 3)), name='consultation_cell_hides', violation_error_message='Groups of fewer than three people are never shown.'), models.CheckConstraint(condition=models.Q(('stage', 'draft'), models.Q(('rule_locked_at__isnull', False), models.Q(('rule_hash', ''), _negated=True)), _connector='OR'), name='consultation_rule_before_round', violation_error_message='The rule of decision is locked before the first round.'), models.CheckConstraint(condition=models.Q(models.Q(('stage__in', ['closed', 'decided']), _negated=True), ('closed_at__isnull', False), _connector='OR'), name='consultation_closed_dated', violation_error_message='What is closed has a date.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('access__in', ['panel', 'public']), ('method__in', ['delphi', 'opinions', 'budget', 'consent', 'vote']), ('stage__in', ['draft', 'open', 'between', 'closed', 'decided'])), name='consultation_words_known', violation_error_message='A consultation has a known method, access and stage.'), models.CheckConstraint(condition=models.Q(('minimum_cell__gte', 3)), name='consultation_cell_hides', violation_error_message='Groups of fewer than three people are never shown.'), models.CheckConstraint(condition=models.Q(('stage', 'draft'), models.Q(('rule_locked_at__isnull', False), models.Q(('rule_hash', ''), _negated=True)), _connector='OR'), name='consultation_rule_before_round', violation_error_message="The decision rule is locked before the first round."), models.CheckConstraint(condition=models.Q(models.Q(('stage__in', ['closed', 'decided']), _negated=True), ('closed_at__isnull', False), _connector='OR'), name='consultation_closed_dated', violation_error_message="Anything closed must have a date.")],
             },
         ),
         migrations.CreateModel(
@@ -133,7 +133,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['item__number'],
-                'constraints': [models.CheckConstraint(condition=models.Q(('reason', ''), _negated=True), name='outcome_reasoned', violation_error_message='Say why, for what is kept and for what is not.')],
+                'constraints': [models.CheckConstraint(condition=models.Q(('reason', ''), _negated=True), name='outcome_reasoned', violation_error_message="Enter a reason, both for what is selected and for what is not.")],
             },
         ),
         migrations.CreateModel(
@@ -312,7 +312,7 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('reason', models.CharField(max_length=1000)),
                 ('amendment', models.CharField(blank=True, max_length=2000)),
-                ('fate', models.CharField(choices=[('raised', 'raised'), ('integrated', 'integrated into the proposal'), ('lifted', 'lifted by whoever raised it'), ('upheld', 'upheld: it stops the proposal')], default='raised', max_length=10)),
+                ('fate', models.CharField(choices=[('raised', 'raised'), ('integrated', 'integrated into the proposal'), ('lifted', "lifted by its author"), ('upheld', 'upheld: it stops the proposal')], default='raised', max_length=10)),
                 ('resolution', models.CharField(blank=True, max_length=1000)),
                 ('consultation', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='objections', to='consultations.consultation')),
                 ('resolved_in', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='integrated', to='consultations.version')),
@@ -358,7 +358,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='item',
-            constraint=models.CheckConstraint(condition=models.Q(('type__in', ['open', 'scale', 'estimate', 'choice', 'ranking', 'placement', 'statement', 'option', 'proposal'])), name='item_type_known', violation_error_message='This type of question is not known.'),
+            constraint=models.CheckConstraint(condition=models.Q(('type__in', ['open', 'scale', 'estimate', 'choice', 'ranking', 'placement', 'statement', 'option', 'proposal'])), name='item_type_known', violation_error_message="Unknown question type."),
         ),
         migrations.AddConstraint(
             model_name='answer',
@@ -366,10 +366,10 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='sheet',
-            constraint=models.UniqueConstraint(fields=('voice', 'round'), name='sheet_once', violation_error_message='This person already answers this round.'),
+            constraint=models.UniqueConstraint(fields=('voice', 'round'), name='sheet_once', violation_error_message="This person is already responding to this round."),
         ),
         migrations.AddConstraint(
             model_name='sheet',
-            constraint=models.CheckConstraint(condition=models.Q(('is_sent', False), models.Q(('receipt', ''), _negated=True), _connector='OR'), name='sheet_sent_receipt', violation_error_message='What is sent has a receipt.'),
+            constraint=models.CheckConstraint(condition=models.Q(('is_sent', False), models.Q(('receipt', ''), _negated=True), _connector='OR'), name='sheet_sent_receipt', violation_error_message="Every submission has a receipt."),
         ),
     ]

@@ -34,7 +34,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='panellist',
-            constraint=models.CheckConstraint(condition=models.Q(('is_struck', False), ('left_on__isnull', False), _connector='OR'), name='panellist_struck_left', violation_error_message='Whoever is struck from the panel has left it.'),
+            constraint=models.CheckConstraint(condition=models.Q(('is_struck', False), ('left_on__isnull', False), _connector='OR'), name='panellist_struck_left', violation_error_message="Anyone removed from the panel has left it."),
         ),
         migrations.AddField(
             model_name='turnout',

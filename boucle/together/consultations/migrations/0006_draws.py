@@ -39,7 +39,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['-id'],
-                'constraints': [models.UniqueConstraint(fields=('consultation', 'digest'), name='draw_once', violation_error_message='This draw was asked for already.'), models.CheckConstraint(condition=models.Q(('state__in', ['waiting', 'running', 'done', 'impossible'])), name='draw_state_known', violation_error_message='This state of a draw is not known.'), models.CheckConstraint(condition=models.Q(models.Q(('state__in', ['done', 'impossible']), _negated=True), ('finished_at__isnull', False), _connector='OR'), name='draw_finished_dated', violation_error_message='A draw that is finished has a date.')],
+                'constraints': [models.UniqueConstraint(fields=('consultation', 'digest'), name='draw_once', violation_error_message="This draw has already been requested."), models.CheckConstraint(condition=models.Q(('state__in', ['waiting', 'running', 'done', 'impossible'])), name='draw_state_known', violation_error_message="Unknown draw state."), models.CheckConstraint(condition=models.Q(models.Q(('state__in', ['done', 'impossible']), _negated=True), ('finished_at__isnull', False), _connector='OR'), name='draw_finished_dated', violation_error_message='A draw that is finished has a date.')],
             },
         ),
     ]

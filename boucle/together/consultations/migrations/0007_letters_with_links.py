@@ -81,7 +81,7 @@ class Migration(migrations.Migration):
                     models.UniqueConstraint(
                         fields=("consultation", "user"),
                         name="coder_once",
-                        violation_error_message="This person reads the answers already.",
+                        violation_error_message="This person already has access to the answers.",
                     )
                 ],
             },
@@ -103,9 +103,9 @@ class Migration(migrations.Migration):
             name="access",
             field=models.CharField(
                 choices=[
-                    ("panel", "whoever is invited"),
-                    ("mail", "everybody who has an e-mail address"),
-                    ("public", "everybody"),
+                    ("panel", "by invitation"),
+                    ("mail", "anyone with an email address"),
+                    ("public", "the audience"),
                 ],
                 default="panel",
                 max_length=6,

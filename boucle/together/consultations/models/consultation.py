@@ -54,12 +54,12 @@ class Consultation(models.Model):
                 condition=models.Q(stage=Stage.DRAFT)
                 | (models.Q(rule_locked_at__isnull=False) & ~models.Q(rule_hash="")),
                 name="consultation_rule_before_round",
-                violation_error_message=_("The rule of decision is locked before the first round."),
+                violation_error_message=_("The decision rule is locked before the first round."),
             ),
             models.CheckConstraint(
                 condition=~models.Q(stage__in=[Stage.CLOSED, Stage.DECIDED]) | models.Q(closed_at__isnull=False),
                 name="consultation_closed_dated",
-                violation_error_message=_("What is closed has a date."),
+                violation_error_message=_("Anything closed must have a date."),
             ),
         ]
 
@@ -89,7 +89,7 @@ class Coder(models.Model):
             models.UniqueConstraint(
                 fields=["consultation", "user"],
                 name="coder_once",
-                violation_error_message=_("This person reads the answers already."),
+                violation_error_message=_("This person already has access to the answers."),
             )
         ]
 

@@ -34,7 +34,7 @@ class Outcome(models.Model):
             models.CheckConstraint(
                 condition=~models.Q(reason=""),
                 name="outcome_reasoned",
-                violation_error_message=_("Say why, for what is kept and for what is not."),
+                violation_error_message=_("Enter a reason, both for what is selected and for what is not."),
             )
         ]
 

@@ -43,12 +43,12 @@ class Draw(models.Model):
             models.UniqueConstraint(
                 fields=["consultation", "digest"],
                 name="draw_once",
-                violation_error_message=_("This draw was asked for already."),
+                violation_error_message=_("This draw has already been requested."),
             ),
             models.CheckConstraint(
                 condition=models.Q(state__in=DrawState.values),
                 name="draw_state_known",
-                violation_error_message=_("This state of a draw is not known."),
+                violation_error_message=_("Unknown draw state."),
             ),
             models.CheckConstraint(
                 condition=~models.Q(state__in=[DrawState.DONE, DrawState.IMPOSSIBLE])

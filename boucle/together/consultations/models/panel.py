@@ -33,7 +33,7 @@ class Panellist(models.Model):
             models.CheckConstraint(
                 condition=models.Q(is_struck=False) | models.Q(left_on__isnull=False),
                 name="panellist_struck_left",
-                violation_error_message=_("Whoever is struck from the panel has left it."),
+                violation_error_message=_("Anyone removed from the panel has left it."),
             )
         ]
 

@@ -66,12 +66,12 @@ class Ballot(models.Model):
             models.UniqueConstraint(
                 fields=["voice", "round"],
                 name="sheet_once",
-                violation_error_message=_("This person already answers this round."),
+                violation_error_message=_("This person is already responding to this round."),
             ),
             models.CheckConstraint(
                 condition=models.Q(is_sent=False) | ~models.Q(receipt=""),
                 name="sheet_sent_receipt",
-                violation_error_message=_("What is sent has a receipt."),
+                violation_error_message=_("Every submission has a receipt."),
             ),
         ]
 

@@ -77,7 +77,7 @@ class Item(models.Model):
             models.CheckConstraint(
                 condition=Q(type__in=ItemType.values),
                 name="item_type_known",
-                violation_error_message=_("This type of question is not known."),
+                violation_error_message=_("Unknown question type."),
             ),
         ]
 

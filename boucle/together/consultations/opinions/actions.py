@@ -41,10 +41,10 @@ def submit_statement(
     """
     rules.check_not_closed(consultation)
     if not consultation.is_open_to_statements:
-        raise NotAllowedError(_("This consultation takes no new statements."))
+        raise NotAllowedError(_("This consultation is not accepting new statements."))
     line = core_text.clean_line(text)
     if not line or len(line) > MAX_STATEMENT_LENGTH:
-        raise NotAllowedError(_("Say one idea in one sentence of 120 characters at most."))
+        raise NotAllowedError(_("Express one idea in one sentence of up to 120 characters."))
     content = {"title": line, "text": "", "consultation": consultation.contribution.reference}
     return lifecycle_actions.propose(
         kind="statement",
@@ -130,7 +130,7 @@ def name_group(
 
 def _check_group_name(name: str, sentence: str) -> None:
     if not name:
-        raise NotAllowedError(_("Give the group a name."))
+        raise NotAllowedError(_("Enter the group name."))
     if len(name) > MAX_NAME_LENGTH:
         raise NotAllowedError(_("Shorten the name: %(most)s characters at most.") % {"most": MAX_NAME_LENGTH})
     if len(sentence) > MAX_SENTENCE_LENGTH:

@@ -113,7 +113,7 @@ def _build_cloud(opinion_map: OpinionMap, group: int, rows: NDArray[np.int64]) -
 def _format_map_headline(opinion_map: OpinionMap) -> str:
     if not opinion_map.clustering.count:
         return _("%(people)s, no clear groups") % {"people": formatting.format_people_count(opinion_map.people)}
-    template = _("%(people)s, %(count)s ways of seeing it")
+    template = _("%(people)s, %(count)s viewpoints")
     return template % {
         "people": formatting.format_people_count(opinion_map.people),
         "count": formatting.spell_out(opinion_map.clustering.count),
@@ -129,7 +129,9 @@ def _explain_map(opinion_map: OpinionMap) -> str:
         "share": formatting.format_percentage(sum(opinion_map.clustering.axes.shares)),
     }
     if opinion_map.people > MAX_POINTS:
-        text += " " + _("%(count)s points are drawn, by lot.") % {"count": formatting.format_integer(MAX_POINTS)}
+        text += " " + _("%(count)s points are shown, sampled at random.") % {
+            "count": formatting.format_integer(MAX_POINTS)
+        }
     return text
 
 

@@ -20,7 +20,7 @@ class GroupNameForm(forms.Form):
     seen = forms.CharField(widget=forms.HiddenInput)
     name = forms.CharField(
         label=pgettext_lazy("group", "Name"),
-        help_text=gettext_lazy("What its people would say of themselves."),
+        help_text=gettext_lazy("How its members would describe themselves."),
         max_length=MAX_NAME_LENGTH,
     )
     sentence = forms.CharField(label=gettext_lazy("In one sentence"), max_length=MAX_SENTENCE_LENGTH, required=False)

@@ -31,7 +31,7 @@ def describe_group_count(count: int) -> str:
 
 def _describe_bridging_statements(bridging: list[StatementChart]) -> str:
     if not bridging:
-        return _("No statement joins them yet.")
+        return _("No statement unites them yet.")
     message = ngettext(
         "Yet they agree on one thing: “%(first)s”",
         "Yet they agree on %(count)s things, beginning with: “%(first)s”",
@@ -52,7 +52,7 @@ def explain_no_groups(opinion_map: OpinionMap) -> str:
             "No clear groups: a few people stand apart, fewer than %(smallest)s, and they are not shown by themselves."
         ),
         Why.NOT_APART: _("No clear groups: opinions form one cloud, and any border would cut through it."),
-        Why.NOT_STABLE: _("No clear groups: other people like these would have given other groups."),
+        Why.NOT_STABLE: _("No clear groups: a similar set of people would have given different groups."),
     }
     return sentences[opinion_map.clustering.why or Why.FEW_PEOPLE] % values
 
@@ -107,7 +107,7 @@ def _describe_unstable_group(opinion_map: OpinionMap, group: int) -> str:
 
 def describe_sample(turnout: public.PublicTurnout) -> str:
     """Return a warning that participants are self-selected, followed by a comparison with the population."""
-    sentences = [_("This is not a poll: participants chose themselves.")]
+    sentences = [_("This is not a poll: participants are self-selected.")]
     if turnout.population and turnout.respondents:
         share = formatting.format_small_percentage(turnout.respondents / turnout.population)
         message = _("%(people)s took part, of %(population)s who live here: %(share)s.")
@@ -136,7 +136,7 @@ def _describe_skewed_groups(turnout: public.PublicTurnout) -> list[str]:
 
 def describe_own_position(opinion_map: OpinionMap, position: OwnPosition | None) -> str:
     if position is None:
-        return _("You have not voted yet, or your votes are not in this map yet: it is made again every few seconds.")
+        return _("You have not voted yet, or your votes are not on this map yet: it is refreshed every few seconds.")
     votes = ngettext("You voted on %(count)s statement", "You voted on %(count)s statements", position.seen)
     voted = votes % {"count": formatting.format_integer(position.seen)}
     if position.group < 0:

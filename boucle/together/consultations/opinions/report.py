@@ -29,9 +29,9 @@ def build_opinions_report(consultation: Consultation) -> Report:
     data = _load_map_data(consultation) if turnout.respondents >= consultation.minimum_cell else None
     opinion_map = data.opinion_map if data is not None else None
     source = _(
-        "We know of no reporting standard for opinion maps. In our own words, after what the makers of Polis say of "
-        "their method (Small et al., Recerca 26, 2021). What the platform knows is filled in; what it cannot know is "
-        "said to be missing."
+        "We know of no reporting standard for opinion maps. Checklist adapted from the description of Polis by its "
+        "authors (Small et al., Recerca 26, 2021). Information known to the platform is pre-filled; the rest is "
+        "marked as missing."
     )
     lines = _list_checklist_lines(consultation, turnout, opinion_map)
     return report.build_report(consultation, _build_sections(consultation, turnout, data), source, lines)
@@ -54,7 +54,7 @@ def _build_sections(
     yield from sections.list_intro_sections(consultation)
     yield sections.build_turnout_section(consultation, turnout, labels.describe_sample(turnout))
     if data is None:
-        yield Section(_("What came out"), sections.get_too_few_note())
+        yield Section(_("Results"), sections.get_too_few_note())
     else:
         yield _build_outcome_section(data)
         yield from _build_group_sections(data) if data.opinion_map.clustering.count else _build_majority_sections(data)
@@ -79,14 +79,14 @@ def _build_outcome_section(data: MapData) -> Section:
         if opinion_map.clustering.count
         else None
     )
-    return Section(_("What came out"), (*sections.get_provisional_note(data.consultation), *sentences), table)
+    return Section(_("Results"), (*sections.get_provisional_note(data.consultation), *sentences), table)
 
 
 def _build_group_sections(data: MapData) -> Iterator[Section]:
     bridging_table = charts.build_bridging_table(data.opinion_map, data.items)
-    none = _("No statement has most of every group on the same side. Whoever knows one may submit it.")
+    none = _("No statement has a majority of every group on the same side. If you know one, submit it.")
     yield Section(
-        _("What joins the groups"),
+        _("Points of agreement between groups"),
         () if bridging_table else (none,),
         sections.to_report_table(bridging_table) if bridging_table else None,
     )
@@ -108,7 +108,7 @@ def _build_majority_sections(data: MapData) -> Iterator[Section]:
         (_quote_statement(statement), *_list_labels(statement))
         for statement in charts.build_majority_charts(data.opinion_map, data.items)
     )
-    message = _("Statements on which most of everybody stand on the same side.")
+    message = _("Statements on which the majority is on the same side.")
     none = _("No statement has most people on the same side yet.")
     table = Table("", (_("Statement"), _("Everybody")), rows) if rows else None
     yield Section(_("What most people share"), (message if rows else none,), table)
@@ -126,17 +126,17 @@ def _build_stability_section(data: MapData) -> Section:
     stability = stability_chart.build_stability_figure(data.opinion_map)
     cautions = labels.list_caveats(data.opinion_map)
     if stability is None:
-        message = _("Nobody was drawn again by lot: how steady groups would be is not known.")
-        return Section(_("How sure it is"), (message, *cautions))
+        message = _("No resampling was done: the stability of any groups is unknown.")
+        return Section(_("Certainty"), (message, *cautions))
     return Section(
-        _("How sure it is"),
+        _("Certainty"),
         (f"{stability.headline}. {stability.reading}", *cautions),
         sections.to_report_table(stability.table),
     )
 
 
 def _build_recompute_section(data: MapData) -> Section:
-    message = _("The votes without names, the program and the seed give the same map on your computer, to the point.")
+    message = _("The anonymous votes, the program and the seed give exactly the same map on your computer.")
     files = (
         (_("Last votes, CSV"), "votes_csv"),
         (_("All votes, CSV"), "all_votes_csv"),
@@ -154,7 +154,7 @@ def _list_checklist_lines(
     yield from checklist.list_first_lines(consultation)
     yield from _list_statement_lines(consultation)
     yield from checklist.list_people_lines(consultation, turnout)
-    yield Line(_("Who came, against who lives there"), labels.describe_sample(turnout))
+    yield Line(_("Participants compared with the population"), labels.describe_sample(turnout))
     yield checklist.build_dates_line(consultation)
     yield checklist.build_rule_line(consultation)
     if opinion_map is not None:
@@ -185,11 +185,11 @@ def _list_statement_lines(consultation: Consultation) -> Iterator[Line]:
     withdrawn = formatting.format_integer(consultation.items.filter(is_withdrawn=True).count())
     yield Line(_("Statements set aside by moderation"), withdrawn)
     order = _("One at a time: new ones and those that divide come more often, and everybody may see them all.")
-    yield Line(_("In which order statements were shown"), order)
+    yield Line(_("Order in which statements were shown"), order)
 
 
 def _list_count_lines(opinion_map: OpinionMap) -> Iterator[Line]:
-    yield Line(_("How many people, statements and votes"), labels.format_map_counts(opinion_map))
+    yield Line(_("Number of people, statements and votes"), labels.format_map_counts(opinion_map))
     values = formatting.format_integers(last=float(np.sum(opinion_map.totals.seen)), cast=opinion_map.cast)
     both = _("%(last)s last votes, which count, of %(cast)s cast: changing one's mind is allowed.") % values
     yield Line(_("Both counts: last votes, and every vote"), both)
@@ -216,5 +216,5 @@ def _list_group_lines(opinion_map: OpinionMap) -> Iterator[Line]:
     stability = stability_chart.build_stability_figure(opinion_map)
     yield Line(_("Stability of the groups"), f"{stability.headline}. {stability.reading}" if stability else "")
     drawn = _("Seed %(seed)s; the order of the votes changes nothing.") % {"seed": opinion_map.limits.seed}
-    yield Line(_("What was left to chance"), drawn)
-    yield Line(_("The smallest group that may be shown"), formatting.format_people_count(opinion_map.limits.smallest))
+    yield Line(_("Role of chance"), drawn)
+    yield Line(_("Minimum size of a displayed group"), formatting.format_people_count(opinion_map.limits.smallest))

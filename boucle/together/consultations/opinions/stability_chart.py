@@ -15,7 +15,7 @@ def build_stability_figure(opinion_map: OpinionMap) -> Figure | None:
     chosen_count = opinion_map.clustering.count
     stacks = [
         Stack(
-            _("%(count)s groups, kept") % {"count": score.count}
+            _("%(count)s groups, selected") % {"count": score.count}
             if score.count == chosen_count
             else _format_group_count(score.count),
             [score.reproduced],
@@ -26,8 +26,8 @@ def build_stability_figure(opinion_map: OpinionMap) -> Figure | None:
         for score in opinion_map.bootstrap.group_counts
     ]
     method_note = _(
-        "The map is made again %(draws)s times with participants drawn by lot, and we look whether the same groups "
-        "come back."
+        "The map is recomputed %(draws)s times with randomly sampled participants, to see whether the same groups "
+        "recur."
     )
     return Figure(
         key="tirages",
@@ -54,7 +54,7 @@ def _format_stability_headline(opinion_map: OpinionMap) -> str:
         None,
     )
     if held is None:
-        return _("No number of groups is kept")
+        return _("No grouping is selected")
     name = formatting.spell_out(opinion_map.clustering.count)
     values = {"groups": name[:1].upper() + name[1:], "share": formatting.format_percentage(held)}
     return _("%(groups)s groups hold in %(share)s of the draws") % values

@@ -45,7 +45,7 @@ def invite_person(
     rules.check_facilitate(consultation, user)
     rules.check_not_closed(consultation)
     if not details:
-        raise NotAllowedError(_("Give a name, or an email address."))
+        raise NotAllowedError(_("Enter a name or an email address."))
     candidates = _list_candidates(consultation, details, group)
     for panellist in candidates:
         if _claim_panellist(panellist, details.name):
@@ -88,7 +88,7 @@ def sign_up(*, consultation: Consultation, email: str, group: Group | None = Non
     """
     locked = setup_consultation.lock_consultation(consultation)
     if locked.access != Access.MAIL:
-        raise NotAllowedError(_("This consultation is for the people who were invited: type your code."))
+        raise NotAllowedError(_("This consultation is by invitation only: enter your code."))
     validators.require_open_round(lookups.find_open_round(locked))
     details = ContactDetails(email=email)
     panellists = _list_candidates(locked, details, group)

@@ -70,12 +70,14 @@ def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedP
         people = [_parse_person(row, columns) for row in table.rows]
     except files.UnreadableFileError as error:
         if error.code == "columns":
-            raise InvalidListError(_("The first line names at least two columns, such as name and email.")) from error
+            raise InvalidListError(
+                _("The first row must name at least two columns, such as name and email.")
+            ) from error
         raise InvalidListError(_(error.message) % error.values) from error
     if len(people) > MAX_ROWS:
-        raise InvalidListError(_("This list has more than %(most)s rows: cut it in two.") % {"most": MAX_ROWS})
+        raise InvalidListError(_("This list has more than %(most)s rows: split it.") % {"most": MAX_ROWS})
     if not people:
-        raise InvalidListError(_("The list has a first line and nobody under it."))
+        raise InvalidListError(_("The list contains only the header row."))
     if notes is not None:
         notes += [_(note.message) % note.values for note in table.notes]
         if unused := [column for column in table.columns if column not in columns.values()]:
@@ -121,7 +123,7 @@ def _list_row_errors(row: files.Row, person: ListedPerson) -> Iterator[str]:
     for column, cell in row.cells.items():
         is_refusal = CONSENT_COLUMN.search(files.normalize_header(column)) and REFUSAL.match(text.fold(cell))
         if is_refusal or WITHDRAWAL.search(text.fold(cell)) or statuses.mentions_death(cell):
-            yield _("The column “%(column)s” says no.") % {"column": column[:60]}
+            yield _("The column “%(column)s” indicates a refusal.") % {"column": column[:60]}
     if not (person.name or person.email):
         yield _("Neither a name nor an email address.")
     if len(person.name) > MAX_NAME_LENGTH or len(person.group) > MAX_GROUP_LENGTH:

@@ -33,7 +33,7 @@ MAX_SEED = 2**31 - 1  # limit of the database column
 
 def _validate_file_size(file: Any) -> None:
     if file.size > MAX_FILE_BYTES:
-        raise ValidationError(_("This file weighs more than 2 MB: cut it in two."))
+        raise ValidationError(_("This file is larger than 2 MB: split it."))
 
 
 class GroupField(forms.ModelChoiceField):  # type: ignore[type-arg]  # no type argument at run time
@@ -45,7 +45,7 @@ class GroupField(forms.ModelChoiceField):  # type: ignore[type-arg]  # no type a
 class InviteForm(forms.Form):
     name = forms.CharField(label=pgettext_lazy("person", "Name"), max_length=80, required=False)
     email = forms.EmailField(
-        label=gettext_lazy("E-mail address"),
+        label=gettext_lazy("Email address"),
         help_text=gettext_lazy("Without one, the invitation is a letter on paper."),
         required=False,
     )
@@ -60,7 +60,7 @@ class InviteForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         data = super().clean() or self.cleaned_data
         if not self.errors and not (data.get("name") or data.get("email")):
-            self.add_error("name", _("Give a name, or an email address."))
+            self.add_error("name", _("Enter a name or an email address."))
         return data
 
     def build_contact_details(self) -> ContactDetails:
@@ -86,20 +86,20 @@ class ImportPeopleForm(forms.Form):
         if not self.errors and not (data.get("text", "").strip() or data.get("file")):
             self.add_error("text", _("Paste a list, or choose a file."))
         if data.get("file") and data["file"].size > MAX_FILE_BYTES:
-            self.add_error("file", _("This file weighs more than 2 MB: cut it in two."))
+            self.add_error("file", _("This file is larger than 2 MB: split it."))
         return data
 
 
 class GroupForm(forms.Form):
     name = forms.CharField(label=gettext_lazy("Group"), max_length=80)
     population = forms.IntegerField(
-        label=gettext_lazy("How many there are in the territory"), min_value=1, max_value=10**9, required=False
+        label=gettext_lazy("Number in the territory"), min_value=1, max_value=10**9, required=False
     )
 
 
 class DrawForm(forms.Form):
     pool = forms.FileField(
-        label=gettext_lazy("Who can be drawn (pool.csv)"),
+        label=gettext_lazy("Pool for the draw (pool.csv)"),
         help_text=gettext_lazy("Columns: id, then one for each category; name and email to invite."),
         widget=forms.FileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
         validators=[_validate_file_size],
@@ -118,7 +118,7 @@ class DrawForm(forms.Form):
     )
     size = forms.IntegerField(
         label=gettext_lazy("People to draw"),
-        help_text=gettext_lazy("Empty: the middle of what the quotas allow."),
+        help_text=gettext_lazy("Leave blank for the midpoint of what the quotas allow."),
         min_value=1,
         max_value=2000,
         required=False,
@@ -216,7 +216,7 @@ def add_group(request: HttpRequest, reference: str) -> HttpResponseBase:
     if form_actions.run_form_action(
         form, lambda: setup_consultation.add_group(consultation=consultation, user=user, **form.cleaned_data)
     ):
-        messages.success(request, _("The group is there."))
+        messages.success(request, _("Group created."))
         return layout.redirect_to_route("panel", consultation)
     return _render_panel(request, consultation, user, group_form=form)
 
@@ -265,7 +265,7 @@ def remove_panellist(request: HttpRequest, reference: str, number: int) -> HttpR
     """Remove a person from the panel; their answers remain."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     panellist = get_object_or_404(turnout.list_panel(consultation, None), pk=number)
-    message = _("They receive no more emails. What they sent stays.")
+    message = _("This person will receive no more emails. Their answers are kept.")
     form_actions.run_with_message(request, message, lambda: actions.remove_panellist(panellist=panellist, user=user))
     return layout.redirect_to_route("panel", consultation)
 

@@ -62,7 +62,7 @@ def get_published_or_404(request: HttpRequest, reference: str, *methods: Method)
     if not can_read_results(consultation, request):
         raise ForbiddenError(_("Results stay hidden until the close."))
     if not is_open_data(consultation):
-        raise ForbiddenError(_("This is an exercise: its data never leaves."))
+        raise ForbiddenError(_("This is an exercise: its data is never exported."))
     return consultation
 
 
@@ -75,7 +75,7 @@ def check_closed(consultation: Consultation) -> None:
 def check_min_respondents(consultation: Consultation, people: int) -> None:
     """Raise ForbiddenError if so few took part that pseudonymized data would still identify them."""
     if people < consultation.minimum_cell:
-        message = _("Fewer than %(count)s people took part: what they said is not given away.")
+        message = _("Fewer than %(count)s people took part: their answers are not disclosed.")
         raise ForbiddenError(message % {"count": consultation.minimum_cell})
 
 

@@ -19,14 +19,14 @@ def list_first_lines(consultation: Consultation) -> Iterator[Line]:
         _("The title names the method"), f"{consultation.contribution.title} ({consultation.get_method_display()})"
     )
     yield Line(_("The question, and why it is asked"), documents_engine.to_plain_text(consultation.contribution.text))
-    yield Line(_("Why this method and not another one"), "")
+    yield Line(_("Rationale for the method"), "")
     values = {"day": report.format_date(consultation.rule_locked_at), "hash": consultation.rule_hash[:12]}
     yield Line(_("A protocol written beforehand"), _("The rule, locked on %(day)s, hash %(hash)s…") % values)
 
 
 def list_people_lines(consultation: Consultation, turnout: public.PublicTurnout) -> Iterator[Line]:
     yield build_access_line(consultation, turnout.invited, len(turnout.groups))
-    yield Line(_("How people heard of it, and who was looked for"), "")
+    yield Line(_("Publicity and recruitment of participants"), "")
     yield build_population_line(turnout.population)
     yield build_anonymity_line(consultation)
 
@@ -37,18 +37,18 @@ def build_access_line(consultation: Consultation, invited: int, group_count: int
     if consultation.access == Access.MAIL:
         return Line(_("Who could take part"), _("Everybody with an email address. One answer for each address."))
     if not group_count:
-        return Line(_("Who was invited"), _("%(count)s people.") % {"count": format_number(invited)})
+        return Line(_("People invited"), _("%(count)s people.") % {"count": format_number(invited)})
     values = {"count": format_number(invited), "families": group_count}
-    return Line(_("Who was invited"), _("%(count)s people, in %(families)s groups.") % values)
+    return Line(_("People invited"), _("%(count)s people, in %(families)s groups.") % values)
 
 
 def build_population_line(people: int | None) -> Line:
-    message = _("%(count)s people live there; the group does not stand for them.") % {"count": format_number(people)}
-    return Line(_("The group against the population"), message if people else "")
+    message = _("%(count)s people live there; the group does not represent them.") % {"count": format_number(people)}
+    return Line(_("The group compared with the population"), message if people else "")
 
 
 def build_anonymity_line(consultation: Consultation) -> Line:
-    anonymous = _("Participants know nothing of each other, and nobody can join a name to an answer.")
+    anonymous = _("Participants know nothing about each other, and nobody can link a name to an answer.")
     keyed = _("Participants know nothing of each other; the facilitator keeps a key.")
     return Line(_("Anonymity"), anonymous if consultation.is_anonymous else keyed)
 
@@ -67,17 +67,15 @@ def format_round_dates(consultation_round: Round) -> str:
 
 
 def build_rule_line(consultation: Consultation) -> Line:
-    return Line(_("What decides, said beforehand"), " ".join(rule_text.describe_rule(consultation)))
+    return Line(_("Predefined decision rule"), " ".join(rule_text.describe_rule(consultation)))
 
 
 def list_suppression_lines(consultation: Consultation) -> Iterator[Line]:
-    yield Line(_("What is hidden"), _("Groups of fewer than %(count)s people.") % {"count": consultation.minimum_cell})
+    yield Line(_("Hidden data"), _("Groups of fewer than %(count)s people.") % {"count": consultation.minimum_cell})
     until = (
-        _("Results stayed hidden until the close.")
-        if consultation.is_hidden
-        else _("Results could be read on the way.")
+        _("Results stayed hidden until the close.") if consultation.is_hidden else _("Results were visible throughout.")
     )
-    yield Line(_("What people saw before the close"), until)
+    yield Line(_("Information visible before closing"), until)
 
 
 def build_protocol_deviations_line() -> Line:
@@ -86,6 +84,6 @@ def build_protocol_deviations_line() -> Line:
 
 def list_last_lines(published: str) -> Iterator[Line]:
     """Yield the checklist lines on limitations, funding and open data. `published` describes the downloads."""
-    yield Line(_("Limits, as those who took part see them"), "")
-    yield Line(_("Who paid"), "")
-    yield Line(_("Data that anybody can compute again"), published)
+    yield Line(_("Limitations, as seen by participants"), "")
+    yield Line(_("Funding"), "")
+    yield Line(_("Data that anybody can recompute"), published)

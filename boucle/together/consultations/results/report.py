@@ -96,15 +96,15 @@ def _get_pdf_labels() -> dict[str, str]:
     return {
         "language": (translation.get_language() or "fr")[:2],
         "origin": settings.ORIGIN,
-        "checklist": _("Checklist of the method"),
-        "topic": _("What a report should say"),
+        "checklist": _("Method checklist"),
+        "topic": _("Expected report sections"),
         "said": _("What the data say"),
         "unsaid": get_missing_label(),
     }
 
 
 def get_missing_label() -> str:
-    return _("Not in the data: whoever facilitates has to say it.")
+    return _("Not in the data: to be completed by the facilitator.")
 
 
 def render_pdf(report: Report) -> bytes:

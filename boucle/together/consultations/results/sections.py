@@ -17,7 +17,7 @@ from boucle.together.consultations.setup import rule_text
 
 
 def list_intro_sections(consultation: Consultation) -> Iterator[Section]:
-    yield Section(_("What was asked"), report.split_paragraphs(consultation.contribution.text))
+    yield Section(_("Questions asked"), report.split_paragraphs(consultation.contribution.text))
     yield Section(_("The rule"), (*rule_text.describe_rule(consultation), _describe_rule_lock(consultation)))
 
 
@@ -82,23 +82,21 @@ def describe_turnout(turnout: public.PublicTurnout) -> str:
             "population": formatting.format_integer(turnout.population),
             "share": formatting.format_small_percentage(turnout.respondents / turnout.population),
         }
-        return _("%(people)s, of %(population)s whom it concerns: %(share)s.") % values
+        return _("%(people)s, of %(population)s concerned: %(share)s.") % values
     return f"{values['people']}."
 
 
 def get_full_count_note() -> str:
-    return _("It is a count, not a sample: nothing is estimated. Whoever did not vote is not in it.")
+    return _("This is a count, not a sample: nothing is estimated. Non-voters are not included.")
 
 
 def get_receipts_note(consultation: Consultation) -> tuple[str, ...]:
-    message = _(
-        "Each ballot has a receipt, and the list is published: anybody finds theirs, or says that it is missing."
-    )
+    message = _("Each ballot has a receipt, and the list is published: anybody can find theirs or report it missing.")
     return (message,) if consultation.is_over else ()
 
 
 def get_provisional_note(consultation: Consultation) -> tuple[str, ...]:
-    return () if consultation.is_over else (_("Provisional: people still vote."),)
+    return () if consultation.is_over else (_("Provisional: voting is still open."),)
 
 
 def get_too_few_note() -> tuple[str, ...]:
@@ -117,12 +115,13 @@ def list_decision_sections(consultation: Consultation) -> Iterator[Section]:
         return
     outcomes = decisions_queries.list_outcomes(consultation)
     rows = [
-        (outcome.item.text, _("kept") if outcome.is_kept else _("not kept"), outcome.reason) for outcome in outcomes
+        (outcome.item.text, _("selected") if outcome.is_kept else _("not selected"), outcome.reason)
+        for outcome in outcomes
     ]
     values = {"day": report.format_date(decision.decided_at), "review": date_format(decision.review_on, "j F Y")}
-    dates = _("Decided on %(day)s; looked at again on %(review)s.") % values
+    dates = _("Decided on %(day)s; review on %(review)s.") % values
     table = Table("", (_("Proposal"), _("Decision"), _("Reason")), tuple(rows)) if rows else None
-    yield Section(_("What was decided"), (*report.split_paragraphs(decision.text), dates), table)
+    yield Section(_("Decision"), (*report.split_paragraphs(decision.text), dates), table)
 
 
 def build_recompute_section(
@@ -132,11 +131,11 @@ def build_recompute_section(
 
     These are `files`, given as (label, URL name) pairs, plus the rule and any receipts.
     """
-    listed = [*files, (_("The rule, to the byte"), "rule_json")]
+    listed = [*files, (_("Exact text of the rule"), "rule_json")]
     if consultation.is_over and consultation.rounds.filter(sheets__is_sent=True).exists():
         listed.append((_("The receipts: is my ballot in the count?"), "receipts_json"))
     downloads = tuple(
         File(name, reverse(f"consultations:{url_name}", args=[consultation.contribution.reference]))
         for name, url_name in listed
     )
-    return Section(_("Compute it again"), sentences, command=command, files=downloads)
+    return Section(_("Recompute"), sentences, command=command, files=downloads)

@@ -45,13 +45,13 @@ def get_next_step(consultation: Consultation, rounds: Sequence[Round]) -> Facili
             _("It is decided"), text if _can_notify_participants(consultation) else _("The decision is published.")
         )
     if consultation.stage == Stage.CLOSED:
-        said = _("Say what is kept, what is not, and why. Each contributor is notified.")
+        said = _("State what is accepted, what is not, and why. Each contributor is notified.")
         if not _can_notify_participants(consultation):
-            said = _("Say what is kept, what is not, and why.")
+            said = _("State what is accepted, what is not, and why.")
         return FacilitatorStep(_("Decide"), said, "decision", _("Write the decision"))
     if consultation.method == Method.CONSENT:
         text = _("The proposal, its questions, its objections and its steps are on one page.")
-        return FacilitatorStep(_("Lead the proposal"), text, "consent_desk", _("To the proposal"))
+        return FacilitatorStep(_("Lead the proposal"), text, "consent_desk", _("View the proposal"))
     if consultation.opened_at is None:
         return _get_setup_step(consultation, rounds)
     return _get_running_step(consultation, rounds)
@@ -65,7 +65,7 @@ def _can_notify_participants(consultation: Consultation) -> bool:
 def _get_setup_step(consultation: Consultation, rounds: Sequence[Round]) -> FacilitatorStep:
     if not consultation.items.exists():
         return FacilitatorStep(
-            _("Write what is asked"),
+            _("Write the questions"),
             _("One idea per line. You can still change it until it is asked."),
             "items",
             _("Write"),
@@ -74,10 +74,10 @@ def _get_setup_step(consultation: Consultation, rounds: Sequence[Round]) -> Faci
         text = _("Two people at least. Each receives a private link by email, or a letter with a code.")
         return FacilitatorStep(_("Invite people"), text, "panel", _("Invite"))
     if not rounds:
-        text = _("Choose what it asks and until when. Read the rule once more: it is locked when the round opens.")
+        text = _("Choose its questions and deadline. Check the rule again: it is locked when the round opens.")
         return FacilitatorStep(_("Plan the first round"), text, "rounds", _("Plan"))
     text = _("Opening locks the rule, publishes the consultation and takes the first answers.")
-    return FacilitatorStep(_("Open the first round"), text, "rounds", _("To the rounds"))
+    return FacilitatorStep(_("Open the first round"), text, "rounds", _("View the rounds"))
 
 
 def _get_running_step(consultation: Consultation, rounds: Sequence[Round]) -> FacilitatorStep:
@@ -85,24 +85,26 @@ def _get_running_step(consultation: Consultation, rounds: Sequence[Round]) -> Fa
         (consultation_round.number for consultation_round in rounds if consultation_round.opened_at), default=0
     )
     if consultation.stage == Stage.OPEN:
-        text = _("Answers come in. Remind those who are late, type the paper ballots, then close the round.")
+        text = _("Answers are coming in. Send reminders, enter the paper ballots, then close the round.")
         if not _can_notify_participants(consultation):
-            text = _("Answers come in. Type the paper ballots, then close the round.")
-        return FacilitatorStep(_("Round %(number)s is open") % {"number": number}, text, "rounds", _("To the rounds"))
+            text = _("Answers are coming in. Enter the paper ballots, then close the round.")
+        return FacilitatorStep(_("Round %(number)s is open") % {"number": number}, text, "rounds", _("View the rounds"))
     stop_reason = verdicts.get_stop_reason(consultation)
     if stop_reason:
         text = _("%(why)s Closing shows the results to everybody.") % {"why": stop_reason}
         return FacilitatorStep(_("Close the consultation"), text, "close", _("Close and show the results"))
     if any(consultation_round.opened_at is None for consultation_round in rounds):
         text = _("It is planned: read it over, then open it.")
-        return FacilitatorStep(_("Open round %(number)s") % {"number": number + 1}, text, "rounds", _("To the rounds"))
+        return FacilitatorStep(
+            _("Open round %(number)s") % {"number": number + 1}, text, "rounds", _("View the rounds")
+        )
     if _needs_coding(consultation, rounds):
-        text = _("People answered in their own words. Make proposals out of them: the next round asks these.")
-        return FacilitatorStep(_("Read the open answers"), text, "coding", _("To the answers"))
+        text = _("Participants gave free-text answers. Turn them into proposals for the next round.")
+        return FacilitatorStep(_("Read the open answers"), text, "coding", _("View the answers"))
     if consultation.method == Method.DELPHI:
         text = _("Read the results so far, ask again what is not settled, or close the consultation.")
         return FacilitatorStep(
-            _("Prepare round %(number)s, or close") % {"number": number + 1}, text, "rounds", _("To the rounds")
+            _("Prepare round %(number)s, or close") % {"number": number + 1}, text, "rounds", _("View the rounds")
         )
     return FacilitatorStep(
         _("Close the consultation"),
@@ -127,15 +129,15 @@ def list_setup_checks(consultation: Consultation, rounds: Sequence[Round]) -> li
     checks: list[SetupCheck] = []
     if consultation.method != Method.CONSENT:
         count = consultation.items.count()
-        label = ngettext("%(count)s thing to ask", "%(count)s things to ask", count) % {"count": count}
+        label = ngettext("%(count)s question to ask", "%(count)s questions to ask", count) % {"count": count}
         checks.append(SetupCheck(label, count > 0, "items"))
-    checks.append(SetupCheck(_("a rule of decision, locked by the first round"), bool(consultation.rule), "rule"))
+    checks.append(SetupCheck(_("a decision rule, locked by the first round"), bool(consultation.rule), "rule"))
     if consultation.access == Access.PANEL:
         count = consultation.panel.filter(left_on=None).count()
         label = ngettext("%(count)s person invited", "%(count)s people invited", count) % {"count": count}
         checks.append(SetupCheck(label, count >= lookups.MIN_PANEL_SIZE, "panel"))
     if consultation.method != Method.CONSENT:
-        checks.append(SetupCheck(_("a first round, with its end"), bool(rounds), "rounds"))
+        checks.append(SetupCheck(_("a first round, with its end date"), bool(rounds), "rounds"))
     return checks
 
 

@@ -36,26 +36,28 @@ class LocalDateTimeField(forms.DateTimeField):
 
 class DeadlineForm(forms.Form):
     closes_at = LocalDateTimeField(
-        label=gettext_lazy("Takes answers until"), help_text=gettext_lazy("Empty: until you close it.")
+        label=gettext_lazy("Response deadline"), help_text=gettext_lazy("Leave blank to close it manually.")
     )
 
     def clean_closes_at(self) -> Any:
         deadline = self.cleaned_data["closes_at"]
         if deadline is not None and deadline <= clock.now():
-            raise ValidationError(_("This end is already past: choose a later one."))
+            raise ValidationError(_("This end date has passed: choose a later one."))
         return deadline
 
 
 class RoundForm(DeadlineForm):
-    items = forms.MultipleChoiceField(label=gettext_lazy("What it asks"), widget=forms.CheckboxSelectMultiple)
+    items = forms.MultipleChoiceField(
+        label=gettext_lazy("Questions in this round"), widget=forms.CheckboxSelectMultiple
+    )
     introduction = forms.CharField(
-        label=gettext_lazy("What people read first"),
+        label=gettext_lazy("Introductory text"),
         max_length=4000,
         required=False,
         widget=forms.Textarea(attrs={"rows": 4}),
     )
     opens_at = LocalDateTimeField(
-        label=gettext_lazy("Opens by itself on"), help_text=gettext_lazy("Empty: when you press the button.")
+        label=gettext_lazy("Opens automatically on"), help_text=gettext_lazy("Leave blank to open it manually.")
     )
     field_order = ("items", "introduction", "opens_at", "closes_at")
 
@@ -65,7 +67,7 @@ class RoundForm(DeadlineForm):
         field = self.fields["items"]
         assert isinstance(field, forms.MultipleChoiceField)
         field.choices = [(key, f"{item.number}. {item.text}") for key, item in self.rows.items()]
-        field.error_messages["required"] = _("A round asks at least one thing.")
+        field.error_messages["required"] = _("A round must have at least one question.")
 
     def clean(self) -> dict[str, Any]:
         data = super().clean() or self.cleaned_data
@@ -182,7 +184,7 @@ def close_round(request: HttpRequest, reference: str, number: int) -> HttpRespon
     """Close the open round."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = get_object_or_404(consultation.rounds, number=number)
-    message = _("Round %(number)s is closed: it takes no more answers.") % {"number": number}
+    message = _("Round %(number)s is closed: it no longer accepts answers.") % {"number": number}
     form_actions.run_with_message(request, message, lambda: rounds.close_round(round=round_, by=Principal(user=user)))
     return layout.redirect_to_route("rounds", consultation)
 

@@ -79,12 +79,12 @@ def _check_vote_rule(rule: Mapping[str, Any]) -> None:
 def _check_known_keys(rule: Mapping[str, Any], names: set[str]) -> None:
     unknown = sorted(set(rule) - names)
     if unknown:
-        raise NotAllowedError(_("The rule does not know “%(name)s”.") % {"name": unknown[0]})
+        raise NotAllowedError(_("Unknown name in the rule: “%(name)s”.") % {"name": unknown[0]})
 
 
 def _check_choice(rule: Mapping[str, Any], name: str, values: Any) -> None:
     if rule.get(name) not in values:
-        raise NotAllowedError(_("“%(name)s” is one of: %(values)s.") % {"name": name, "values": ", ".join(values)})
+        raise NotAllowedError(_("“%(name)s” must be one of: %(values)s.") % {"name": name, "values": ", ".join(values)})
 
 
 def _check_integer(rule: Mapping[str, Any], name: str, low: int, high: int, *, is_required: bool = False) -> None:
@@ -92,7 +92,7 @@ def _check_integer(rule: Mapping[str, Any], name: str, low: int, high: int, *, i
     if value is None and not is_required:
         return
     if not isinstance(value, int) or isinstance(value, bool) or not low <= value <= high:
-        message = _("“%(name)s” is a whole number from %(low)s to %(high)s.")
+        message = _("“%(name)s” must be a whole number from %(low)s to %(high)s.")
         raise NotAllowedError(message % {"name": name, "low": low, "high": high})
 
 

@@ -38,7 +38,7 @@ def _format_share_params(share: float) -> dict[str, str]:
 
 def _describe_delphi_rule(rule: Rule) -> Iterator[str]:
     low, high = rule.get("scale", (1, 9))
-    yield _("Each proposal gets a mark from %(low)s to %(high)s, or “no opinion”.") % {
+    yield _("Each proposal gets a score from %(low)s to %(high)s, or “no opinion”.") % {
         "low": _format_number(low),
         "high": _format_number(high),
     }
@@ -49,7 +49,7 @@ def _describe_delphi_rule(rule: Rule) -> Iterator[str]:
     yield _("With fewer than %(count)s opinions there is no verdict.") % _format_count_params(
         rule.get("minimum_answers", 2)
     )
-    yield _("A proposal that is settled is not asked again. Agreement, stability and who left are reported separately.")
+    yield _("A settled proposal is not asked again. Agreement, stability and dropouts are reported separately.")
     yield from _describe_stop_rule(rule.get("stop") or {"rounds_at_most": 3})
 
 
@@ -59,20 +59,20 @@ def _describe_stop_rule(stop: Rule) -> Iterator[str]:
             "There is %(count)s round at most.", "There are %(count)s rounds at most.", stop["rounds_at_most"]
         ) % _format_count_params(stop["rounds_at_most"])
     if stop.get("when_stable"):
-        yield _("It stops earlier when every result is steady.")
+        yield _("It stops early when all results are stable.")
 
 
 def _describe_dispersion_rule(consensus: Rule) -> Iterator[str]:
     if consensus.get("iqr_at_most") is not None:
         yield _(
-            "The group agrees with itself when the middle half of its marks spans %(count)s at most."
+            "There is consensus when the middle half of the scores spans at most %(count)s points."
         ) % _format_count_params(consensus["iqr_at_most"])
     if consensus.get("sd_at_most") is not None:
-        yield _("The standard deviation of the marks is %(count)s at most.") % _format_count_params(
+        yield _("The standard deviation of the scores is at most %(count)s.") % _format_count_params(
             consensus["sd_at_most"]
         )
     if consensus.get("share_at_least") is not None:
-        yield _("At least %(share)s %% give the commonest mark.") % _format_share_params(consensus["share_at_least"])
+        yield _("At least %(share)s %% give the most common score.") % _format_share_params(consensus["share_at_least"])
 
 
 def _describe_extra_conditions(rule: Rule) -> Iterator[str]:
@@ -83,10 +83,10 @@ def _describe_extra_conditions(rule: Rule) -> Iterator[str]:
             "least": _format_number(100 * seventy.get("out_below", 0.15)),
         }
         yield (
-            _("At least %(most)s %% give a high mark, and fewer than %(least)s %% a low one; or the reverse.") % shares
+            _("At least %(most)s %% give a high score, and fewer than %(least)s %% a low one; or the reverse.") % shares
         )
     if rule.get("ipras"):
-        yield _("The marks do not split in two camps, by the test of RAND/UCLA (IPRAS).")
+        yield _("The scores do not split into two camps, by the RAND/UCLA test (IPRAS).")
     if rule.get("coefficient_of_variation"):
         yield _("The coefficient of variation is %(count)s at most.") % _format_count_params(
             rule["coefficient_of_variation"]["at_most"]
@@ -96,11 +96,11 @@ def _describe_extra_conditions(rule: Rule) -> Iterator[str]:
 def _describe_median_thresholds(rule: Rule) -> Iterator[str]:
     agreement, disagreement = rule.get("agreement"), rule.get("disagreement")
     if agreement:
-        yield _("It is for a proposal when half of the marks reach %(count)s or more.") % _format_count_params(
+        yield _("The group supports a proposal when half of the scores are %(count)s or more.") % _format_count_params(
             agreement["median_at_least"]
         )
     if disagreement:
-        yield _("It is against it when half of the marks are %(count)s or less.") % _format_count_params(
+        yield _("It opposes it when half of the scores are %(count)s or less.") % _format_count_params(
             disagreement["median_at_most"]
         )
 
@@ -108,11 +108,11 @@ def _describe_median_thresholds(rule: Rule) -> Iterator[str]:
 def _describe_stability_rule(stability: Rule) -> Iterator[str]:
     if stability.get("histogram_below") is not None:
         yield _(
-            "A result is steady when less than %(share)s %% of the marks move between two rounds."
+            "A result is stable when less than %(share)s %% of the scores change between two rounds."
         ) % _format_share_params(stability["histogram_below"])
     if stability.get("kappa_at_least") is not None:
         yield _(
-            "A result is steady when people agree with their former selves: kappa of %(count)s or more."
+            "A result is stable when each person’s answers are consistent between rounds: kappa of %(count)s or more."
         ) % _format_count_params(stability["kappa_at_least"])
 
 
@@ -121,10 +121,8 @@ def _describe_opinions_rule(rule: Rule) -> Iterator[str]:
     yield _("Whoever answers %(count)s statements or more is placed on the map.") % _format_count_params(
         rule.get("minimum_votes", 7)
     )
-    yield _("No group of opinions has fewer than %(count)s people.") % _format_count_params(
-        rule.get("minimum_group", 5)
-    )
-    yield _("“No clear groups” is a possible result. The map decides nothing: it shows what divides and what joins.")
+    yield _("No opinion group has fewer than %(count)s people.") % _format_count_params(rule.get("minimum_group", 5))
+    yield _("“No clear groups” is a possible result. The map decides nothing: it shows what divides and what unites.")
 
 
 def _describe_dots(count: int) -> str:
@@ -148,15 +146,17 @@ def _describe_budget_rule(rule: Rule) -> Iterator[str]:
         yield _("At most %(count)s of them go to one line.") % _format_count_params(rule["per_item"])
     yield _describe_allocation_rule(rule)
     if rule.get("minimum_votes"):
-        yield _("Nothing is kept with fewer than %(count)s votes.") % _format_count_params(rule["minimum_votes"])
-    yield _("A ballot on paper counts as one on a screen.")
+        yield _("Nothing is selected with fewer than %(count)s votes.") % _format_count_params(rule["minimum_votes"])
+    yield _("A paper ballot counts the same as an online one.")
 
 
 def _describe_allocation_rule(rule: Rule) -> str:
     if rule["allocation"] == "most-votes":
         winners = rule.get("winners", 1)
         message = ngettext(
-            "The line with the most votes is kept.", "The %(count)s lines with the most votes are kept.", winners
+            "The line with the most votes is selected.",
+            "The %(count)s lines with the most votes are selected.",
+            winners,
         )
         return message % _format_count_params(winners)
     money = _format_count_params(rule.get("budget", 0))
@@ -169,21 +169,19 @@ def _describe_allocation_rule(rule: Rule) -> str:
 
 def _describe_consent_rule(rule: Rule) -> Iterator[str]:
     yield _("A proposal passes when nobody says no: not everybody has to love it, nobody may be harmed by it.")
-    yield _("An objection has a reason. It is taken into the text, lifted by whoever raised it, or upheld.")
+    yield _("An objection has a reason. It is integrated into the text, lifted by its author, or upheld.")
     yield _("An objection that is upheld stops the proposal.")
     if rule.get("quorum_share"):
-        yield _("At least %(share)s %% of those invited must answer: silence is no consent.") % {
+        yield _("At least %(share)s %% of those invited must answer: silence is not consent.") % {
             "share": rule["quorum_share"]
         }
-    yield _("What is decided is looked at again after %(count)s months.") % _format_count_params(
-        rule.get("review_months", 12)
-    )
+    yield _("The decision is reviewed after %(count)s months.") % _format_count_params(rule.get("review_months", 12))
 
 
 MAJORITY_DESCRIPTIONS: dict[str, Callable[[], str]] = {
-    "simple": lambda: _("It passes with more yes than no. Who abstains is not counted."),
-    "absolute": lambda: _("It passes with more than half of the yes and no together."),
-    "two-thirds": lambda: _("It passes with two thirds of the yes and no together."),
+    "simple": lambda: _("It passes with more yes than no votes. Abstentions are not counted."),
+    "absolute": lambda: _("It passes with more than half of the yes and no votes."),
+    "two-thirds": lambda: _("It passes with two thirds of the yes and no votes."),
 }
 
 

@@ -196,9 +196,7 @@ def _explain_choice(result: ChoiceResult) -> str:
         return template % {"names": names, "count": count}
     template = _("%(name)s comes first, with %(count)s of %(people)s.")
     if result.quorum.met and not result.is_chosen:
-        template = _(
-            "%(name)s comes first, with %(count)s of %(people)s: too few for the majority that the rule asks for."
-        )
+        template = _("%(name)s comes first, with %(count)s of %(people)s: too few for the majority the rule requires.")
     return template % {"name": names, "count": count, "people": people}
 
 

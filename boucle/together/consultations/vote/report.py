@@ -25,9 +25,9 @@ def build_vote_report(consultation: Consultation) -> Report:
     turnout = public.get_public_turnout(consultation)
     paper_count = sum(cast_vote.is_paper for cast_vote in cast)
     source = _(
-        "We know of no reporting standard for such votes. In our own words, after the questions that any count has to "
-        "answer: who may vote, how secret it is, what decides. What the platform knows is filled in; what it cannot "
-        "know is said to be missing."
+        "We know of no reporting standard for such votes. Checklist based on the questions any count must answer: who"
+        " votes, how secretly, under which rule. Information known to the platform is pre-filled; the rest is marked "
+        "as missing."
     )
     lines = _list_checklist_lines(consultation, turnout, summaries, paper_count)
     return report.build_report(consultation, _build_sections(consultation, turnout, summaries, too_few), source, lines)
@@ -39,13 +39,13 @@ def _build_sections(
     yield from sections.list_intro_sections(consultation)
     yield sections.build_turnout_section(consultation, turnout)
     if too_few:
-        yield Section(_("What came out"), sections.get_too_few_note())
+        yield Section(_("Results"), sections.get_too_few_note())
     elif not summaries:
-        yield Section(_("What came out"), (_("Nothing was put to the vote."),))
+        yield Section(_("Results"), (_("Nothing was put to the vote."),))
     for summary in summaries:
         yield from _build_question_sections(consultation, summary)
     if summaries:
-        yield Section(_("How sure it is"), (sections.get_full_count_note(), *sections.get_receipts_note(consultation)))
+        yield Section(_("Certainty"), (sections.get_full_count_note(), *sections.get_receipts_note(consultation)))
     yield from sections.list_decision_sections(consultation)
     if not too_few:
         yield _build_recompute_section(consultation)
@@ -66,7 +66,7 @@ def _build_question_sections(consultation: Consultation, summary: VoteSummary) -
         rows = tuple(
             (
                 _get_rule_label(rule_verdict),
-                _("It passes") if rule_verdict.passes else _("It does not pass"),
+                _("Proposal adopted") if rule_verdict.passes else _("Proposal rejected"),
                 rule_verdict.why,
             )
             for rule_verdict in summary.rules
@@ -83,9 +83,7 @@ def _format_title(summary: VoteSummary, title: str) -> str:
 
 
 def _get_rule_label(rule_verdict: charts.RuleVerdict) -> str:
-    return (
-        _("%(rule)s (the rule written)") % {"rule": rule_verdict.name} if rule_verdict.is_binding else rule_verdict.name
-    )
+    return _("%(rule)s (the set rule)") % {"rule": rule_verdict.name} if rule_verdict.is_binding else rule_verdict.name
 
 
 def _build_recompute_section(consultation: Consultation) -> Section:
@@ -118,18 +116,18 @@ def _list_secrecy_lines(turnout: public.PublicTurnout, paper_count: int) -> Iter
     yield Line(_("Turnout"), describe_turnout(turnout))
     yield Line(_("One person, one ballot"), _("One code, one ballot; it can be changed until the close."))
     receipt = _(
-        "Each ballot has a receipt, listed at the close: it proves that a ballot was counted, not what it holds."
+        "Each ballot has a receipt, published at the close: it proves that the ballot was counted, not what it says."
     )
     yield Line(_("Receipt"), receipt)
-    entered = _("%(count)s typed in by whoever facilitates.") % {"count": formatting.format_integer(paper_count)}
-    yield Line(_("Ballots on paper"), entered if paper_count else _("No ballot on paper."))
-    yield Line(_("Who watched the count"), "")
+    entered = _("%(count)s, entered by the facilitator.") % {"count": formatting.format_integer(paper_count)}
+    yield Line(_("Ballots on paper"), entered if paper_count else _("No paper ballots."))
+    yield Line(_("Who observed the count"), "")
 
 
 def _list_rule_lines(consultation: Consultation, turnout: public.PublicTurnout) -> Iterator[Line]:
     yield checklist.build_rule_line(consultation)
     needed = results.compute_quorum(consultation, turnout.respondents, results.count_electorate(consultation)).needed
-    quorum = _("%(count)s people must vote; whoever abstains counts.") % {"count": formatting.format_integer(needed)}
+    quorum = _("%(count)s people must vote; abstentions count.") % {"count": formatting.format_integer(needed)}
     yield Line(_("Quorum"), quorum if needed else _("No quorum."))
     abstention = _("Whoever says neither yes nor no counts for the quorum, and not for the majority.")
     yield Line(_("Abstention"), abstention)

@@ -46,40 +46,41 @@ def _build_description_field(label: Any, hint: Any) -> LineField:
 
 class ProfileForm(PlaceForm):
     who = forms.ChoiceField(
-        label=gettext_lazy("You present"),
+        label=gettext_lazy("You are registering"),
         choices=[(ORGANISATION, gettext_lazy("an organisation, a team, a group")), (PERSON, gettext_lazy("yourself"))],
         widget=forms.RadioSelect,
-        error_messages={"required": gettext_lazy("Say whether you present an organisation or yourself.")},
+        error_messages={"required": gettext_lazy("Select whether you are registering an organisation or yourself.")},
     )
     title = LineField(
-        label=gettext_lazy("The name that is shown"),
+        label=gettext_lazy("Name shown"),
         help_text=gettext_lazy("The organisation’s, or the one under which you agree to appear: a pseudonym will do."),
         max_length=120,
-        error_messages={"required": gettext_lazy("Write the name that is to be shown.")},
+        error_messages={"required": gettext_lazy("Enter the name to display.")},
     )
     role = forms.ChoiceField(
-        label=gettext_lazy("From which place do you speak?"),
+        label=gettext_lazy("Type of actor"),
         choices=[("", "—"), *Role.choices],
-        error_messages={"required": gettext_lazy("Choose the closest role of the list.")},
+        error_messages={"required": gettext_lazy("Select the closest match from the list.")},
     )
     text = TextField(
         label=gettext_lazy("In a few lines"),
         help_text=gettext_lazy("What you do, with whom. No telephone and no email here: this text is public."),
         max_length=2000,
         widget=textarea(4),
-        error_messages={"required": gettext_lazy("Say in a few words who you are.")},
+        error_messages={"required": gettext_lazy("Introduce yourself in a few words.")},
     )
     knows = _build_description_field(gettext_lazy("What you know"), gettext_lazy("What others may ask you about."))
-    knows_themes = ThemesField(label=gettext_lazy("On which themes do you know something?"), required=False)
+    knows_themes = ThemesField(label=gettext_lazy("Which themes do you know about?"), required=False)
     seeks = _build_description_field(
-        gettext_lazy("What you seek"), gettext_lazy("A question, a place to study, data, hands, somebody to talk to.")
+        gettext_lazy("What you are looking for"),
+        gettext_lazy("An answer, a study site, data, helpers, somebody to talk to."),
     )
-    seeks_themes = ThemesField(label=gettext_lazy("On which themes do you seek?"), required=False)
+    seeks_themes = ThemesField(label=gettext_lazy("Which themes are you looking for help with?"), required=False)
     offers = _build_description_field(
-        gettext_lazy("What you offer"), gettext_lazy("A place to study, a measure, a training, a room, your time.")
+        gettext_lazy("What you offer"), gettext_lazy("A study site, a measurement, training, a room, your time.")
     )
     offers_themes = ThemesField(label=gettext_lazy("On which themes do you offer something?"), required=False)
-    link = URLField(label=gettext_lazy("Web page, shown"), required=False, max_length=300)
+    link = URLField(label=gettext_lazy("Public web page"), required=False, max_length=300)
     language = forms.CharField(required=False, max_length=5, widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, territory: Territory, situation: Situation | None = None, **options: Any) -> None:
@@ -97,7 +98,7 @@ class ProfileForm(PlaceForm):
                 (slug, names[slug]) for slug in self.initial.get(name) or () if slug in names.keys() - dict(top_level)
             ]
             field.choices, field.known = [*top_level, *selected], frozenset(names)
-            field.error_messages["invalid_choice"] = _("A theme is unknown here: choose among those of the list.")
+            field.error_messages["invalid_choice"] = _("Unknown theme: select from the list.")
 
     def clean(self) -> dict[str, Any]:
         form_data: dict[str, Any] = super().clean() or self.cleaned_data
@@ -105,14 +106,16 @@ class ProfileForm(PlaceForm):
         if form_data.get("who") == PERSON:
             self.check_person(form_data)
         if not self.errors and not any(form_data.get(name) for name in (*Side.values, *THEME_FIELD_BY_SIDE.values())):
-            self.add_error("knows", _("Say at least one thing that you know, seek or offer: people find you by it."))
+            self.add_error("knows", _("Enter at least one skill, need or offer, so people can find you."))
         return form_data
 
     def check_person(self, form_data: dict[str, Any]) -> None:
         """Add a form error if a person gives an address or a point, because homes must never appear on the map."""
         if form_data.get("address") or form_data.get("lat") is not None:
             name = "address" if form_data.get("address") else "point"
-            self.add_error(name, _("A person is shown by their commune only. Empty this, or present an organisation."))
+            self.add_error(
+                name, _("For a person, only the commune is shown. Clear this field, or register an organisation.")
+            )
 
     def content(self) -> dict[str, Any]:
         form_data = self.cleaned_data
@@ -148,13 +151,13 @@ def build_initial(content: dict[str, Any], territory: Territory) -> dict[str, An
 class ActorForm(ProfileForm):
     agrees = forms.BooleanField(
         label=gettext_lazy(
-            "I agree that what I write here is shown in the directory. I can take it back at any time, and everything"
-            " goes at once."
+            "I agree to this information being published in the directory. I can withdraw my consent at any time: my "
+            "page is removed immediately."
         ),
         required=False,
     )
     is_shared = forms.BooleanField(
-        label=gettext_lazy("I agree, besides, that it is published as open data, which anybody may copy."),
+        label=gettext_lazy("I also agree to its publication as open data, which anybody may copy."),
         required=False,
     )
 
@@ -169,13 +172,13 @@ class ActorForm(ProfileForm):
 
 class SubmitActorForm(AddressChoiceForm, ActorForm, GuardedForm):
     email = EmailField(
-        label=gettext_lazy("Your email, kept private"),
+        label=gettext_lazy("Your email (private)"),
         help_text=gettext_lazy("To be notified of the outcome, and to be introduced to others. Never shown."),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
     phone = PhoneField(
-        label=gettext_lazy("Your telephone, kept private"),
+        label=gettext_lazy("Your phone number (private)"),
         help_text=gettext_lazy("For the referents only."),
         required=False,
     )

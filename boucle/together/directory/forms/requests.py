@@ -20,7 +20,7 @@ class MeetingRequestForm(GuardedForm):
         ),
         max_length=1000,
         widget=textarea(6),
-        error_messages={"required": gettext_lazy("Write a few words: they decide by them.")},
+        error_messages={"required": gettext_lazy("Enter a short introduction.")},
     )
 
 
@@ -42,7 +42,7 @@ class TieRequestForm(GuardedForm):
 class PrivateLinkForm(forms.Form):
     link = LineField(
         label=gettext_lazy("Your private link"),
-        help_text=gettext_lazy("It was shown when you presented yourself, and sent to your email."),
+        help_text=gettext_lazy("It was shown when you registered, and sent to your email address."),
         max_length=300,
         error_messages={"required": gettext_lazy("Paste your private link here.")},
     )

@@ -62,7 +62,7 @@ def group_theme_names_by_actor(ids: Iterable[int]) -> dict[int, dict[str, list[s
 
 
 def list_profile_facets(actor: Any, themes: dict[str, list[str]]) -> list[ProfileFacet]:
-    labels = {Side.KNOWS: _("Knows"), Side.SEEKS: _("Seeks"), Side.OFFERS: _("Offers")}
+    labels = {Side.KNOWS: _("Skills"), Side.SEEKS: _("Needs"), Side.OFFERS: _("Offers")}
     facets = [ProfileFacet(side, labels[side], getattr(actor, side.value), themes.get(side, [])) for side in Side]
     return [facet for facet in facets if facet.text or facet.themes]
 

@@ -17,8 +17,8 @@ from boucle.together.directory.queries.listing import ProfileFacet
 RESTORABLE_STATES = frozenset({State.WITHDRAWN, State.ARCHIVED})
 # Declined and expired requests look the same, so that nobody has to justify declining.
 STATUS_LABELS = {
-    RequestStatus.ASKED: _("waits for an answer"),
-    RequestStatus.ACCEPTED: _("you both said yes"),
+    RequestStatus.ASKED: _("awaiting a reply"),
+    RequestStatus.ACCEPTED: _("introduction accepted"),
     RequestStatus.DECLINED: _("nothing came of it"),
     RequestStatus.EXPIRED: _("nothing came of it"),
     RequestStatus.ENDED: _("ended"),

@@ -61,7 +61,7 @@ def start_meeting_request(request: HttpRequest, reference: str) -> HttpResponseB
     if form.is_valid():
         if lookups.find_by_contribution(lifecycle_queries.find_by_secret(form.secret)) is not None:
             return redirect("directory:ask_to_meet", form.secret, actor.contribution.reference)
-        form.add_error("link", _("This link opens nothing. Copy it whole, as it was shown or emailed to you."))
+        form.add_error("link", _("This link is not valid. Copy it in full, as it was shown or emailed to you."))
     own_actors = [
         candidate
         for candidate in lookups.list_user_actors(current_user.get_member_or_none(request))

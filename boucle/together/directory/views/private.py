@@ -37,7 +37,7 @@ class ActorPages(ContributionPages):
         "ask": "directory/contribution/ask.html",
     }
     mine, yours = gettext_lazy("my private page"), gettext_lazy("your page")
-    arrived = gettext_lazy("Thank you, your page has arrived")
+    arrived = gettext_lazy("Thank you, we have received your page")
     what_follows = gettext_lazy("A referent reads it; then everybody finds you in the directory.")
 
     def find(self, request: HttpRequest, secret: str) -> Actor | None:

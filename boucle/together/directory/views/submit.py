@@ -35,5 +35,5 @@ def submit_actor(request: HttpRequest, slug: str) -> HttpResponseBase:
             follow=PAGES.build_private_path,
         )
 
-    context = {"title": _("Present yourself"), "back": reverse("directory:list", args=[territory.slug])}
+    context = {"title": _("Introduce yourself"), "back": reverse("directory:list", args=[territory.slug])}
     return PAGES.handle_proposal(request, form, save, {**context, "back_label": _("Back to the directory")})

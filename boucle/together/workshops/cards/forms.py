@@ -30,21 +30,21 @@ class ProjectForm(SharedForm):
     """A project sheet as participants fill it in. `card` is the sheet, the card that it is about, or None."""
 
     title = LineField(
-        label=_("Name of the project"), max_length=2000, error_messages={"required": _("Give the project a name.")}
+        label=_("Name of the project"), max_length=2000, error_messages={"required": _("Enter a project name.")}
     )
     carrier = LineField(
         label=_("Project owner"),
         help_text=_("A role that somebody holds: “Technical services”, “Residents of the north bank”."),
         max_length=60,
         required=False,
-        error_messages={"required": _("Say who owns the project.")},
+        error_messages={"required": _("Enter the project owner.")},
     )
     due_on = DateField(
         label=_("Deadline"),
         required=False,
         error_messages={
-            "required": _("Give a date, even a rough one."),
-            "invalid": _("Write a day, such as 31/03/2027."),
+            "required": _("Enter a date, even an approximate one."),
+            "invalid": _("Enter a date, such as 31/03/2027."),
         },
     )
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)

@@ -41,7 +41,7 @@ def card_detail(request: HttpRequest, reference: str, number: int) -> HttpRespon
         raise Http404
     form = _build_sheet_form(request, board, card, user) if card.step.way == StepType.MODELS else None
     if form is not None and form_actions.run_form_action(form, lambda: _save_sheet(form, card, user)):
-        messages.success(request, _("It is saved."))
+        messages.success(request, _("Your changes are saved."))
         return redirect(access.build_dashboard_url(workshop, card.step.number))
     context = steps_context.build_step_context(board, card.step) | {
         "card": card,

@@ -110,7 +110,10 @@ FORMATS: dict[str, Format] = {
     ),
     "scenario": Format(
         _("Play a scenario"),
-        _("An evening, phase by phase: each role says what it knows, does and tells, then everybody looks back."),
+        _(
+            "An evening, phase by phase: each role says what it knows, what it does and who it informs, then "
+            "everybody looks back."
+        ),
         (
             FormatStep("roles"),
             _build_phase(
@@ -120,13 +123,13 @@ FORMATS: dict[str, Format] = {
             ),
             _build_phase(
                 _("Worsening"),
-                _("19:10. Telephones go silent, one network after the other."),
+                _("19:10. Phones go silent, one network after another."),
                 _("19:40. A message goes round: “the tap water is poisoned”. It is false."),
             ),
             _build_phase(
                 _("Prolonged crisis"),
                 _("21:00. The power will not be back before the morning. Outside it is 2 °C."),
-                _("22:15. Somebody who breathes with a machine at home has one hour of battery left."),
+                _("22:15. Somebody on a ventilator at home has one hour of battery left."),
             ),
             FormatStep("debrief"),
             FormatStep("choose", (5,)),

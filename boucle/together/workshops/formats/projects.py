@@ -19,12 +19,12 @@ class ProjectField:
 
 PROJECT_FIELDS = (
     ProjectField("specific", _("Specific"), _("What exactly changes, and where?")),
-    ProjectField("measurable", _("Measurable"), _("By what will we see that it is done?")),
+    ProjectField("measurable", _("Measurable"), _("How will we know it is done?")),
     ProjectField("adapted", _("Adapted"), _("Why does it suit this place and these people?")),
-    ProjectField("realistic", _("Realistic"), _("With what means, and what is already there?")),
+    ProjectField("realistic", _("Realistic"), _("With what resources, and what is already there?")),
     ProjectField("timed", _("Time-bound"), _("What is the first step, and when?")),
     ProjectField("individual", _("Individualised"), _("Who needs it done in another way?")),
     ProjectField("equitable", _("Equitable"), _("Who could be forgotten, or pay more than others?")),
-    ProjectField("solidary", _("Solidary"), _("Who helps whom?")),
+    ProjectField("solidary", _("Supportive"), _("Who helps whom?")),
 )
 MAX_FIELD_LENGTH = 4000

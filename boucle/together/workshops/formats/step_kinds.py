@@ -25,7 +25,7 @@ class StepKind:
         return self.way in TYPES_WITH_INPUTS
 
 
-CRITERIA = (_("Stakes"), _("Actors"), _("Principles"), _("Dynamics of change"), _("Pluses"), _("Minuses"))
+CRITERIA = (_("Stakes"), _("Actors"), _("Principles"), _("Dynamics of change"), _("Advantages"), _("Disadvantages"))
 
 
 STEP_KINDS: dict[str, StepKind] = {
@@ -55,7 +55,7 @@ STEP_KINDS: dict[str, StepKind] = {
         StepType.REWRITE,
         _("From a burning question to a powerful one"),
         _("Rephrase the question until it calls for action: it is open, blames nobody and has several answers."),
-        _("Three ways on: who else could ask this? What if the “not” went away? How would we see that it is answered?"),
+        _("Three prompts: who else could ask this? What if the “not” went away? How would we know it is answered?"),
         30,
     ),
     "mirror": StepKind(
@@ -76,7 +76,7 @@ STEP_KINDS: dict[str, StepKind] = {
     ),
     "means": StepKind(
         StepType.GRID,
-        _("Objectives, means, proposals"),
+        _("Objectives, resources, proposals"),
         _("Say where you want to arrive, with what, and what you propose to do first."),
         _("A proposal begins with a verb."),
         30,
@@ -147,7 +147,7 @@ STEP_KINDS: dict[str, StepKind] = {
         _("Read what has just happened. For your role: what do you know, what do you do, whom do you tell?"),
         _("Reveal the next event when a table has settled, not by the clock. Note what nobody did."),
         20,
-        (_("What we know"), _("What we do"), _("Whom we tell"), _("What is missing")),
+        (_("What we know"), _("What we do"), _("Whom we tell"), _("Unmet needs")),
     ),
     "turns": StepKind(
         StepType.TURNS,
@@ -169,7 +169,7 @@ STEP_KINDS: dict[str, StepKind] = {
     "worst": StepKind(
         StepType.CARDS,
         _("The worst idea"),
-        _("How could we make sure that it fails? Write the worst ideas, then turn each into its contrary."),
+        _("How could we make sure it fails? Write the worst ideas, then turn each into its opposite."),
         _("Laughing is part of it. The second column is the one that counts."),
         20,
         (_("Worst ideas"), _("Reversed ideas")),

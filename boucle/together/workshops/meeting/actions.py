@@ -43,9 +43,9 @@ def propose_date(*, workshop: Workshop, user: User, starts_at: datetime) -> Prop
     """Add a date; idempotent. Raise NotAllowedError if it is past or there are too many."""
     locked = lock_workshop(workshop, user)
     if starts_at <= clock.now():
-        raise NotAllowedError(_("This date is past: choose one to come."))
+        raise NotAllowedError(_("This date has passed: choose a future one."))
     if locked.dates.count() >= MAX_DATES:
-        raise NotAllowedError(_("There are %(number)d dates already: take one out first.") % {"number": MAX_DATES})
+        raise NotAllowedError(_("There are already %(number)d dates: remove one first.") % {"number": MAX_DATES})
     return ProposedDate.objects.get_or_create(workshop=locked, starts_at=starts_at)[0]
 
 

@@ -30,8 +30,8 @@ class DateForm(forms.Form):
     starts_at = DateTimeField(
         label=gettext_lazy("A date to propose"),
         error_messages={
-            "required": gettext_lazy("Choose a day and an hour."),
-            "invalid": gettext_lazy("Write a day and an hour, such as 28/11/2026 09:00."),
+            "required": gettext_lazy("Select a date and time."),
+            "invalid": gettext_lazy("Enter a date and time, such as 28/11/2026 09:00."),
         },
     )
 
@@ -44,7 +44,7 @@ def prepare_meeting(request: HttpRequest, reference: str) -> HttpResponseBase:
     form = DateForm(request.POST if "starts_at" in request.POST else None)
     action = next((item for name, item in ACTIONS_BY_BUTTON.items() if name in request.POST), None)
     if action is not None:
-        form_actions.run_with_message(request, _("It is saved."), lambda: action(request, workshop, user))
+        form_actions.run_with_message(request, _("Your changes are saved."), lambda: action(request, workshop, user))
         return redirect(request.path)
     if form_actions.run_form_action(
         form,

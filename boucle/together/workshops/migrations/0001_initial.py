@@ -115,7 +115,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['id'],
-                'constraints': [models.UniqueConstraint(fields=('step', 'card', 'participant'), name='workshop_mark_once'), models.UniqueConstraint(condition=models.Q(('participant__isnull', True)), fields=('step', 'card'), name='workshop_hands_once'), models.CheckConstraint(condition=models.Q(models.Q(('x__isnull', True), ('y__isnull', True)), models.Q(('x__lte', 100), ('y__lte', 100)), _connector='OR'), name='workshop_mark_on_plane', violation_error_message='This place is outside the plane.')],
+                'constraints': [models.UniqueConstraint(fields=('step', 'card', 'participant'), name='workshop_mark_once'), models.UniqueConstraint(condition=models.Q(('participant__isnull', True)), fields=('step', 'card'), name='workshop_hands_once'), models.CheckConstraint(condition=models.Q(models.Q(('x__isnull', True), ('y__isnull', True)), models.Q(('x__lte', 100), ('y__lte', 100)), _connector='OR'), name='workshop_mark_on_plane', violation_error_message="This position is outside the axes.")],
             },
         ),
         migrations.AddConstraint(
@@ -128,7 +128,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='workshop',
-            constraint=models.CheckConstraint(condition=models.Q(models.Q(('stage', 'ended'), _negated=True), ('ended_at__isnull', False), _connector='OR'), name='workshop_ended_dated', violation_error_message='What is over has a date.'),
+            constraint=models.CheckConstraint(condition=models.Q(models.Q(('stage', 'ended'), _negated=True), ('ended_at__isnull', False), _connector='OR'), name='workshop_ended_dated', violation_error_message="Anything finished must have a date."),
         ),
         migrations.AddConstraint(
             model_name='step',

@@ -227,7 +227,7 @@ class Migration(migrations.Migration):
                     )
                 ),
                 name="workshop_step_way_known",
-                violation_error_message="This type of step is not known.",
+                violation_error_message="Unknown step type.",
             ),
         ),
         migrations.AddConstraint(

@@ -74,7 +74,7 @@ def enter_code(request: HttpRequest) -> HttpResponseBase:
         return redirect("workshops:take_part", workshop.code)
     message = ""
     if request.method == "POST":
-        message = _("No workshop has this code. It has four characters, such as K7Q2: look at the wall once more.")
+        message = _("No workshop has this code. Check its four characters (such as K7Q2) on the screen in the room.")
     context = {"submitted_text": value[:20], "error_message": message}
     return render(request, "workshops/people/enter_code.html", context, status=422 if message else 200)
 

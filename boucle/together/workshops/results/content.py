@@ -9,12 +9,12 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.registry import Column
 
 COLUMNS = (
-    Column("held_at", _("when people meet, UTC"), attrgetter("workshop.held_at")),
+    Column("held_at", _("workshop date, UTC"), attrgetter("workshop.held_at")),
     Column("ended_at", _("over, UTC"), attrgetter("workshop.ended_at")),
 )
 LABELS = {
     "title": _("Title"),
-    "text": _("What it is about"),
+    "text": _("Subject"),
     "territory": _("Territory"),
     "theme": _("Theme"),
     "language": _("Language"),

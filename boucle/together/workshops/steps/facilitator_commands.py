@@ -93,7 +93,7 @@ def _hand_over(command: commands.Command) -> str:
     other = _find_account(command)
     steps_workshop.hand_over(workshop=command.workshop, user=_get_user(command), to=other)
     command.workshop.facilitator = other
-    return _("%(name)s facilitates from now on.") % {"name": other.name or other.email}
+    return _("%(name)s is now the facilitator.") % {"name": other.name or other.email}
 
 
 def _share(command: commands.Command) -> str:

@@ -49,7 +49,9 @@ class LinesField(forms.CharField):
 
 
 class DetailsForm(forms.Form):
-    title = LineField(label=_("Title"), max_length=120, error_messages={"required": _("Give the workshop a title.")})
+    title = LineField(
+        label=_("Title"), max_length=120, error_messages={"required": _("Enter a title for the workshop.")}
+    )
     text = TextField(
         label=_("Who is invited, and how contributions will be used"),
         max_length=4000,
@@ -59,7 +61,7 @@ class DetailsForm(forms.Form):
     held_at = DateTimeField(
         label=_("Date of the workshop"),
         required=False,
-        error_messages={"invalid": _("Write a day and an hour, such as 28/11/2026 09:00.")},
+        error_messages={"invalid": _("Enter a date and time, such as 28/11/2026 09:00.")},
     )
     where = forms.CharField(label=_("Venue"), max_length=200, required=False)
 
@@ -82,7 +84,7 @@ class StepForm(forms.Form):
     """A step's texts and timing, and the settings of its type."""
 
     title = LineField(
-        label=_("Name of the step"), max_length=120, error_messages={"required": _("Give the step a name.")}
+        label=_("Name of the step"), max_length=120, error_messages={"required": _("Enter a name for the step.")}
     )
     instruction = TextField(label=_("Instruction"), max_length=2000, widget=textarea(4), required=False)
     help = TextField(label=_("Facilitator’s notes"), max_length=2000, widget=textarea(3), required=False)

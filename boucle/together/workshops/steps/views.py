@@ -83,7 +83,7 @@ def edit_workshop(request: HttpRequest, reference: str) -> HttpResponseBase:
     if form_actions.run_form_action(
         form, lambda: steps_workshop.update_workshop(workshop=workshop, user=user, **form.cleaned_data)
     ):
-        messages.success(request, _("It is saved."))
+        messages.success(request, _("Your changes are saved."))
         return redirect("workshops:lead", reference)
     context = {
         "workshop": workshop,
@@ -157,7 +157,7 @@ def edit_step(request: HttpRequest, reference: str, number: int) -> HttpResponse
         return redirect(access.build_dashboard_url(workshop, step.table.breakout.number if step.table else number))
     form = forms.StepForm(form_actions.get_post_data(request), board=board, step=step)
     if form_actions.run_form_action(form, lambda: editing.update_step(step=step, user=user, **form.get_changes())):
-        messages.success(request, _("It is saved."))
+        messages.success(request, _("Your changes are saved."))
         return redirect(access.build_dashboard_url(workshop, number))
     context = {"workshop": workshop, "step": step, "form": form, "title": step.title, "back_step": number}
     context["delete_label"] = "" if step.began_at else _("Delete this step")

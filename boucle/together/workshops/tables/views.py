@@ -73,7 +73,7 @@ def edit_table(request: HttpRequest, reference: str, number: int) -> HttpRespons
     if form_actions.run_form_action(
         form, lambda: actions.update_table(table=table, user=user, details=actions.TableDetails(**form.cleaned_data))
     ):
-        messages.success(request, _("It is saved."))
+        messages.success(request, _("Your changes are saved."))
         return redirect(back_url)
     context = {
         "workshop": workshop,

@@ -96,14 +96,14 @@ def test_an_invalid_service_is_skipped_with_its_reason() -> None:
         ("b,a,all,,,1,-1,,,", "“-1” is no number of hours, 0 or more, in the column “autonomy_min”."),
         ("b,a,all,,,1,2,3,,", "The likely autonomy lies between the least and the most: 1 does not."),
         ("b,a,all,,,4,2,3,,", "The likely autonomy lies between the least and the most: 4 does not."),
-        ("b,a,all,,,,2,3,,", "A least or a most autonomy needs a likely one in the column “autonomy”."),
+        ("b,a,all,,,,2,3,,", "A minimum or maximum autonomy needs a likely value in the column “autonomy”."),
         ("b,a,all,,,,,,2,", "“2” is no probability, from 0 to 1."),
         ("b,a,all,,,,,,often,", "“often” is no probability, from 0 to 1."),
         ("b,a,all,,,1,,,,-3", "“-3” is no number of hours, 0 or more, in the column “refill”."),
         ("b,a,some,,,,,,,", "“” is no number of suppliers, 1 or more, in the column “k”."),
         ("b,a,some,1.5,,,,,,", "“1.5” is no number of suppliers, 1 or more, in the column “k”."),
         ("b,a,some,2,,,,,,", "The gate needs 2 suppliers and has 1: its rows are set aside."),
-        ("c,a,all,,,,,,,", "This dependency is there twice: the first row counts."),
+        ("c,a,all,,,,,,,", "This dependency is a duplicate: the first row is used."),
     ],
 )
 def test_an_invalid_dependency_is_skipped_with_its_reason(row: str, reason: str) -> None:
@@ -126,7 +126,7 @@ def test_a_quote_that_is_never_closed_costs_one_row() -> None:
     found = read('id,name,people\na,"Départ, Gare",1\nb,"Plaine,2\nc,,3\n', "service,supplier\n")
     assert found.services.ids == ["a", "c"]
     assert found.services.names == ["Départ, Gare", "c"]
-    assert list_problems(found.problems["services"]) == [(3, "A quotation mark that is not closed.")]
+    assert list_problems(found.problems["services"]) == [(3, "A quotation mark is not closed.")]
 
 
 def test_a_file_without_its_columns_is_refused() -> None:
@@ -186,7 +186,7 @@ def test_an_invalid_outage_is_skipped_with_its_reason() -> None:
         (2, "No service has the id “z”."),
         (3, "No service is in the tranche “Z”."),
         (4, "The row names neither a service nor a tranche."),
-        (5, "The row names a service and a tranche: one of the two."),
+        (5, "The row names both a service and a tranche: keep only one."),
         (6, "“” is no hour, 0 or more, counted from the start."),
         (7, "“-1” is no hour, 0 or more, counted from the start."),
         (8, "“3” is no hour after the beginning of the outage."),

@@ -57,7 +57,7 @@ def test_no_votes_give_an_empty_matrix() -> None:
         (([1], [1], [2], [0]), "Vote 1 is “2”: a vote is 1, 0 or -1."),
         (([1, 1], [1, 2], [1, float("nan")], [0, 0]), "Vote 2 is “nan”: a vote is 1, 0 or -1."),
         (([1], [1], [1], [float("inf")]), "The moment of vote 1 is no number."),
-        (([1, 2], [1], [1], [1]), "Every vote has a participant, a statement, a value and a moment."),
+        (([1, 2], [1], [1], [1]), "Every vote has a participant, a statement, a value and a timestamp."),
     ],
 )
 def test_a_line_that_is_no_vote_is_refused_with_its_number(columns: tuple[list[int], ...], sentence: str) -> None:

@@ -88,25 +88,26 @@ def _add_french_spaces(value: Any) -> Any:
 def _get_static_labels() -> dict[str, Any]:
     return {
         "language": (translation.get_language() or "fr")[:2],
-        "printed": _("Set on %(day)s") % {"day": formats.date_format(timezone.localtime(clock.now()), "DATE_FORMAT")},
-        "scan": _("The page of this worksheet, where its review is written afterwards:"),
+        "printed": _("Generated on %(day)s")
+        % {"day": formats.date_format(timezone.localtime(clock.now()), "DATE_FORMAT")},
+        "scan": _("This worksheet’s page, for entering the review afterwards:"),
         "exercise": _("Exercise"),
         "known": [
             _("Event"),
-            _("Day and hours"),
+            _("Date and times"),
             pgettext("debrief", "Place"),
-            _("Who facilitates"),
-            _("Who writes"),
-            _("How many people"),
+            _("Facilitation"),
+            _("Note-taker"),
+            _("Number of participants"),
         ],
         "roles": _("Who does what"),
-        "course": _("How it goes"),
+        "course": _("Agenda"),
         "course_head": [pgettext("debrief", "From"), pgettext("duration", "Time"), _("What"), _("Who")],
         "facts": _("The event in figures"),
-        "leaves": _("What leaves this room"),
-        "leaves_head": [_("What was learnt"), _("What is recommended"), _("Who"), _("By when")],
-        "meter": _("How much can it be trusted? Tick what is true."),
-        "source": _("After the guide for after action reviews of the World Health Organization (2019)."),
+        "leaves": _("Session outcomes"),
+        "leaves_head": [_("Lessons identified"), _("Recommendation"), _("Who"), _("Deadline")],
+        "meter": _("Reliability: tick the criteria met."),
+        "source": _("Based on the World Health Organization’s guidance for after action reviews (2019)."),
     }
 
 

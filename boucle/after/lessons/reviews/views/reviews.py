@@ -32,28 +32,31 @@ MAX_PEOPLE = 5000
 
 class ReviewForm(EventChoiceForm):
     format = forms.ChoiceField(
-        label=gettext_lazy("Which format"),
+        label=gettext_lazy("Review format"),
         choices=ReviewFormat.choices,
         widget=forms.RadioSelect,
-        error_messages={"required": gettext_lazy("Say which format it had.")},
+        error_messages={"required": gettext_lazy("Select the review format.")},
     )
-    event = build_event_field(gettext_lazy("About which event"))
-    held_on = DateField(label=gettext_lazy("Day when it was held"), initial=clock.today)
+    event = build_event_field(gettext_lazy("Related event"))
+    held_on = DateField(label=gettext_lazy("Review date"), initial=clock.today)
     people = forms.IntegerField(
-        label=gettext_lazy("How many people took part"), min_value=0, max_value=MAX_PEOPLE, initial=0
+        label=gettext_lazy("Number of participants"), min_value=0, max_value=MAX_PEOPLE, initial=0
     )
     kept = TextField(
-        label=gettext_lazy("What goes well, and must be kept"), max_length=4000, required=False, widget=textarea(3)
+        label=gettext_lazy("What is going well and should continue"),
+        max_length=4000,
+        required=False,
+        widget=textarea(3),
     )
     changed = TextField(
-        label=gettext_lazy("What changes, or is to be learnt"),
-        help_text=gettext_lazy("One line each. Roles and services, nobody’s name."),
+        label=gettext_lazy("Changes or lessons to learn"),
+        help_text=gettext_lazy("One per line. Roles and services, no names."),
         max_length=4000,
         widget=textarea(4),
-        error_messages={"required": gettext_lazy("Say what changes, or what is to be learnt.")},
+        error_messages={"required": gettext_lazy("Enter what changes or what should be learnt.")},
     )
     answers = forms.MultipleChoiceField(
-        label=gettext_lazy("How much can it be trusted? Tick what is true."),
+        label=gettext_lazy("Reliability: tick the criteria met."),
         choices=VALIDITY_QUESTIONS,
         widget=forms.CheckboxSelectMultiple,
         required=False,
@@ -114,8 +117,8 @@ def create_review(request: HttpRequest, slug: str) -> HttpResponseBase:
         return redirect("lessons:review", layout.set_nearest_page_context(request, place).slug, created[0].pk)
     form_page = base.FormPage(
         title=_("Write a review"),
-        lede=_("What was held, what it changes, and how much it can be trusted. Everybody reads it."),
-        button=_("Write it down"),
+        lede=_("The review, its outcomes and its reliability. It will be public."),
+        button=_("Save"),
         back=reverse("lessons:kept", args=[place.slug]),
     )
     return base.render_form(request, form, form_page, {"place": place})

@@ -46,7 +46,7 @@ def record_change(
     if target == Target.SECTION:
         fields |= _clean_section_fields(section, revisions)
     elif not fields["words"] or not fields["evidence"]:
-        raise NotAllowedError(_("Say what changed, and what proves it: a report, an invoice, an attendance sheet."))
+        raise NotAllowedError(_("Enter what changed and the evidence: a report, an invoice, an attendance sheet."))
     return _get_or_create_change(locked, user, fields)
 
 
@@ -74,7 +74,7 @@ def _set_changed_on_if_empty(lesson: Lesson, on: date) -> None:
 def _clean_section_fields(section: Contribution | None, revisions: tuple[int, int] | None) -> dict[str, Any]:
     """Validate two ordered revisions of a section and return the change's fields. Revision 0 means a new section."""
     if section is None or section.kind != "section" or revisions is None:
-        raise NotAllowedError(_("Choose the section, and what it was before and after."))
+        raise NotAllowedError(_("Select the section and its versions before and after."))
     before, after = revisions
     existing = set(section.revisions.filter(number__in=revisions, is_waiting=False).values_list("number", flat=True))
     if before >= after or existing | {0} != {0, before, after}:
@@ -114,7 +114,7 @@ def record_check(
     stages.check_can_verify(locked, clean_evidence)
     clean_measure = text.clean_line(measure)[:120]
     if (before is None) != (after is None) or bool(clean_measure) != (before is not None):
-        raise NotAllowedError(_("A figure needs its name, and its value before and after."))
+        raise NotAllowedError(_("An indicator needs a name, a value before and a value after."))
     created = Check.objects.create(
         lesson=locked,
         method=Method(method),

@@ -30,7 +30,7 @@ def add_recommendation(*, lesson: Lesson, user: User, text: str) -> Recommendati
     stages.check_stage(locked, (Stage.OBSERVED, Stage.ANALYSED))
     cleaned = core_text.clean(text)[:MAX_TEXT_LENGTH]
     if not cleaned:
-        raise NotAllowedError(_("Say what is recommended."))
+        raise NotAllowedError(_("Enter the recommendation."))
     created, _new = Recommendation.objects.get_or_create(
         lesson=locked, text=cleaned, defaults={"at": clock.now(), "by": user}
     )
@@ -54,13 +54,13 @@ def decide_lesson(
         core_text.clean(words),
     )
     if not given:
-        raise NotAllowedError(_("Say why: a decision without its reason is not published."))
+        raise NotAllowedError(_("Enter a reason: a decision cannot be published without one."))
     if not clean_body:
-        raise NotAllowedError(_("Say who decides: a council, a service, a person in charge by their function."))
+        raise NotAllowedError(_("Enter the decision-maker: a council, a service or a person’s job title."))
     if verdict == Verdict.AMENDED and not cleaned:
-        raise NotAllowedError(_("Say what is decided in the place of what was recommended."))
+        raise NotAllowedError(_("Enter what was decided instead of the recommendation."))
     if on is not None and on > clock.today():
-        raise NotAllowedError(_("This day is still to come: write the decision once it is taken."))
+        raise NotAllowedError(_("This date is in the future: record the decision once it is taken."))
     target = Stage.REFUSED if verdict == Verdict.REFUSED else Stage.DECIDED
     stages.check_transition(locked, target)
     created = Decision.objects.create(
@@ -99,7 +99,7 @@ def add_task(
     locked = stages.lock_lesson(lesson, user)
     stages.check_can_add_task(locked)
     if due_at is None:
-        raise NotAllowedError(_("Say by when: an action without a date waits for ever."))
+        raise NotAllowedError(_("Enter a deadline."))
     origin = locked.contribution
     draft = tasks_actions.TaskDraft(
         title=title, role=role, owner=owner, due_at=due_at, detail=detail, means=means, origin=origin, form_key=form_key

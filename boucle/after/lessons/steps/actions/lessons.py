@@ -52,7 +52,7 @@ def create_lesson(
     raw = text.clean(raw)[:MAX_RAW_LENGTH]
     title = text.clean_line(title) or documents_engine.summarize(raw, TITLE_LENGTH)
     if not title:
-        raise NotAllowedError(_("Say in a few words what was seen."))
+        raise NotAllowedError(_("Briefly describe the observation."))
     created = lifecycle_actions.propose(
         kind="lesson",
         territory=territory,
@@ -97,7 +97,7 @@ def revise_lesson(
     locked = stages.lock_lesson(lesson, user)
     stages.check_correction_reason(locked, text.clean(why))
     if not text.clean(str(content.get("happened", locked.happened))):
-        raise NotAllowedError(_("Say what happened: the rest comes from there."))
+        raise NotAllowedError(_("Describe what happened first."))
     by = lifecycle_rules.Principal(user=user)
     contribution = lifecycle_actions.revise(
         contribution=locked.contribution, content=content, by=by, note=text.clean(why), seen=seen
@@ -116,7 +116,7 @@ def publish_lesson(*, lesson: Lesson, user: User) -> Lesson:
     """Publish a lesson and notify its witnesses. Raise NotAllowedError if it has not been analysed."""
     locked = stages.lock_lesson(lesson, user)
     if locked.stage == Stage.OBSERVED:
-        raise NotAllowedError(_("Say what was expected, what happened and why first: then everybody can read it."))
+        raise NotAllowedError(_("Before publishing, describe what was expected, what happened and why."))
     if not locked.contribution.is_public:
         lifecycle_actions.publish(contribution=locked.contribution, by=lifecycle_rules.Principal(user=user))
     stages.invalidate_pages(locked)
@@ -133,8 +133,8 @@ def publish_error(*, lesson: Lesson, user: User, words: str, is_error: bool = Tr
     """
     content = {"is_error": is_error, "error_words": text.clean(words)}
     if is_error and not content["error_words"]:
-        raise NotAllowedError(_("An error that is published says what happened and what was understood."))
-    why = _("Put in the register of errors.") if is_error else _("Taken out of the register of errors.")
+        raise NotAllowedError(_("A published error must say what happened and what was learnt."))
+    why = _("Added to the error register.") if is_error else _("Removed from the error register.")
     return publish_lesson(lesson=revise_lesson(lesson=lesson, user=user, content=content, why=why), user=user)
 
 
@@ -156,7 +156,9 @@ def set_review(*, lesson: Lesson, user: User, review: Review) -> Lesson:
     """Set or replace the review that raised a lesson. Raise for a review from an unrelated territory."""
     locked = stages.lock_lesson(lesson, user)
     if reviews_queries.find_review(locked.contribution.territory, review.pk) is None:
-        raise NotAllowedError(_("This review was held elsewhere: choose one of this place, around it or in it."))
+        raise NotAllowedError(
+            _("This review was held elsewhere: select one from this territory, or one around or within it.")
+        )
     locked.review = review
     locked.save(update_fields=["review"])
     territories_actions.bump_revisions(territory_ids={locked.contribution.territory_id, review.territory_id})
@@ -167,5 +169,5 @@ def set_review(*, lesson: Lesson, user: User, review: Review) -> Lesson:
 def reopen_lesson(*, lesson: Lesson, user: User, why: str) -> Lesson:
     locked = stages.lock_lesson(lesson, user)
     if not text.clean(why):
-        raise NotAllowedError(_("Say why it is taken up again."))
+        raise NotAllowedError(_("Enter the reason for reopening."))
     return stages.move_lesson(locked, Stage.ANALYSED, user, why)

@@ -75,7 +75,7 @@ def invalidate_pages(lesson: Lesson) -> None:
 def check_transition(lesson: Lesson, target: Stage) -> None:
     if not transitions.is_allowed(Stage(lesson.stage), target):
         raise NotAllowedError(
-            _("This lesson is “%(source)s”: from there it cannot become “%(target)s”.")
+            _("This lesson is “%(source)s”: it cannot move to “%(target)s”.")
             % {"source": lesson.get_stage_display().lower(), "target": target.label.lower()}
         )
 
@@ -83,21 +83,20 @@ def check_transition(lesson: Lesson, target: Stage) -> None:
 def check_stage(lesson: Lesson, stages: Collection[Stage]) -> None:
     if lesson.stage not in stages:
         raise NotAllowedError(
-            _("This lesson is “%(stage)s”: this cannot be done to it now.")
-            % {"stage": lesson.get_stage_display().lower()}
+            _("This lesson is “%(stage)s”: you cannot do this now.") % {"stage": lesson.get_stage_display().lower()}
         )
 
 
 def check_can_add_task(lesson: Lesson) -> None:
     if lesson.stage in (Stage.OBSERVED, Stage.ANALYSED):
-        raise NotAllowedError(_("Have it decided first: an action answers a decision."))
+        raise NotAllowedError(_("Submit it for a decision first: an action follows from a decision."))
     check_stage(lesson, (Stage.DECIDED, Stage.UNDER_WAY))
 
 
 def check_correction_reason(lesson: Lesson, why: str) -> None:
     """Require a reason for editing a public lesson that has ended. Raise NotAllowedError if there is none."""
     if lesson.stage in FINAL_STAGES and lesson.contribution.is_public and not why:
-        raise NotAllowedError(_("This lesson has ended: say why its text changes. Everybody reads the reason."))
+        raise NotAllowedError(_("This lesson is closed: enter the reason for the change. It will be public."))
 
 
 def check_can_mark_done(lesson: Lesson) -> None:
@@ -117,12 +116,12 @@ def check_can_mark_done(lesson: Lesson) -> None:
     if TaskStatus.DONE not in statuses:
         raise NotAllowedError(_("None of its actions was done: nothing can have changed."))
     if lesson.changed_on is None:
-        raise NotAllowedError(_("Write what changed first: a section of a plan, a rule, a training or equipment."))
+        raise NotAllowedError(_("Record the change first: a plan section, a rule, training or equipment."))
 
 
 def check_can_verify(lesson: Lesson, evidence: str) -> None:
     if not evidence:
-        raise NotAllowedError(_("Say what shows it: a lesson closes only on evidence."))
+        raise NotAllowedError(_("Enter the evidence: it is required to close a lesson."))
     if lesson.stage != Stage.DONE:
         raise NotAllowedError(_("A lesson is checked once its actions are done and something has changed."))
 
@@ -130,7 +129,7 @@ def check_can_verify(lesson: Lesson, evidence: str) -> None:
 def check_no_cycle(source: Contribution, target: Contribution) -> None:
     """Reject a "learnt from" link that would create a cycle."""
     if source.pk == target.pk:
-        raise NotAllowedError(_("A lesson is not learnt from itself."))
+        raise NotAllowedError(_("A lesson cannot be its own source."))
     seen: set[int] = set()
     frontier = {target.pk}
     while frontier:

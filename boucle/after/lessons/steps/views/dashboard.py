@@ -68,9 +68,9 @@ def create_lesson(request: HttpRequest, slug: str) -> HttpResponseBase:
     if form_actions.run_form_action(form, lambda: created.append(_save_new_lesson(place, user, form, chosen, review))):
         return redirect("lessons:lesson", created[0].contribution.reference)
     form_page = base.FormPage(
-        title=_("A lesson begins"),
-        lede=_("What surprised, good or bad. The staff reads it; everybody reads what you understand of it later."),
-        button=_("Write it down"),
+        title=_("New lesson"),
+        lede=_("What was surprising, good or bad. This text is for staff only; your analysis will be public."),
+        button=_("Save"),
         back=reverse("lessons:kept", args=[place.slug]),
     )
     return base.render_form(
@@ -115,12 +115,12 @@ def enter_testimony(request: HttpRequest, slug: str) -> HttpResponseBase:
     options: dict[str, Any] = {"events": lookups.list_events(place), "places": views.get_place_names(place)}
     form = StaffTestimonyForm(form_actions.get_post_data(request), initial={"key": uuid4()}, **options)
     if form_actions.run_form_action(form, lambda: _save_entered_testimony(place, user, form)):
-        messages.success(request, _("The testimony is written: a referent publishes it if it may be quoted."))
+        messages.success(request, _("Testimony saved: a referent will publish it if it may be quoted."))
         return redirect("lessons:kept", place.slug)
     form_page = base.FormPage(
-        title=_("Write a testimony for somebody"),
+        title=_("Enter a testimony for someone else"),
         lede=_("By telephone, or from paper. Read it back to them; ask whether they may be quoted."),
-        button=_("Write it down"),
+        button=_("Save"),
         back=reverse("lessons:kept", args=[place.slug]),
     )
     return base.render_form(request, form, form_page, {"place": place}, "enter")
@@ -157,11 +157,11 @@ def edit_embargo(request: HttpRequest, reference: str) -> HttpResponseBase:
         testimonies_actions.set_embargo(testimony=testimony, user=user, is_inquired=is_inquired, until=until)
 
     if form_actions.run_form_action(form, save):
-        messages.success(request, _("It is saved."))
+        messages.success(request, _("Your changes are saved."))
         return redirect("lessons:testimony", reference)
     form_page = base.FormPage(
         title=_("Embargo"),
-        lede=_("An inquiry comes first. What is public already is taken out of sight at once."),
+        lede=_("The inquiry comes first. Anything already public is hidden immediately."),
         button=_("Save"),
         back=reverse("lessons:testimony", args=[reference]),
     )

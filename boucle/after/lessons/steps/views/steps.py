@@ -51,7 +51,7 @@ def _handle_step_form(
     """Show a step's form; if it is valid, call `action(lesson=, user=, **cleaned_data)` and redirect to the lesson."""
     url, user = reverse("lessons:lesson", args=[lesson.contribution.reference]), current_user.get_member(request)
     if form_actions.run_form_action(form, lambda: action(lesson=lesson, user=user, **form.cleaned_data)):
-        messages.success(request, _("It is written."))
+        messages.success(request, _("Your changes are saved."))
         return redirect(url)
     place = territories_queries.find_nearest_open(lesson.contribution.territory)
     context = {"lesson": lesson, "place": place, **extra_context}
@@ -79,7 +79,7 @@ def analyse_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     initial |= {name: getattr(lesson, name) for name in ANALYSIS_FIELDS}
     has_ended = contribution.is_public and not lesson.is_open
     form = AnalyseForm(form_actions.get_post_data(request), initial=initial, has_ended=has_ended)
-    labels = (_("Understand"), _("Four questions. A cause that can be changed, not a culprit."), _("Write it down"))
+    labels = (_("Understand"), _("Four questions. A cause that can be changed, not someone to blame."), _("Save"))
     extra_context = {
         "raw": lesson.raw,
         "facts": facts.get_event_facts(lesson.event),
@@ -99,7 +99,7 @@ def _save_analysis(lesson: Lesson, user: User, theme: Theme | None, reason: str 
 def publish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Publish a lesson."""
     lesson, user = base.get_managed_lesson(request, reference)
-    message = _("Everybody reads it from now on, with each step to come.")
+    message = _("It is now public, as its next steps will be.")
     return _handle_step_button(request, lesson, message, lambda: lessons.publish_lesson(lesson=lesson, user=user))
 
 
@@ -113,8 +113,8 @@ def publish_error(request: HttpRequest, reference: str) -> HttpResponseBase:
     )
     labels = (
         _("Publish an error"),
-        _("A service that says where it was wrong lets the others not be. Everybody reads it in the register."),
-        _("Publish it"),
+        _("A service that admits an error helps others avoid it. It will be published in the register."),
+        _("Publish the error"),
     )
     return _handle_step_form(request, lesson, form, _save_error, labels)
 
@@ -136,8 +136,8 @@ def link_lesson_source(request: HttpRequest, reference: str) -> HttpResponseBase
     form = LinkSourceForm(form_actions.get_post_data(request), reviews=nearby, initial={"review": lesson.review_id})
     labels = (
         _("Learnt from"),
-        _("What taught it. A circle is refused: a lesson cannot explain itself."),
-        _("Join them"),
+        _("The source of the lesson. Circular references are rejected."),
+        _("Link the source"),
     )
     return _handle_step_form(request, lesson, form, _save_source_links, labels)
 
@@ -146,7 +146,7 @@ def link_lesson_source(request: HttpRequest, reference: str) -> HttpResponseBase
 def _save_source_links(lesson: Lesson, user: User, reference: str = "", review: Review | None = None) -> None:
     source = lifecycle_queries.find_by_reference(reference) if reference else None
     if reference and source is None:
-        raise NotAllowedError(_("No testimony and no lesson has the reference “%(asked)s”.") % {"asked": reference})
+        raise NotAllowedError(_("No testimony or lesson has the reference “%(asked)s”.") % {"asked": reference})
     if source is not None:
         lessons.link_source(lesson=lesson, user=user, source=source)
     if review is not None:
@@ -159,7 +159,11 @@ def reopen_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Reopen a verified or refused lesson."""
     lesson, _user = base.get_managed_lesson(request, reference)
     form = ReopenForm(form_actions.get_post_data(request))
-    labels = (_("Take it up again"), _("It came back, or the reason has fallen. Everybody reads why."), _("Take it up"))
+    labels = (
+        _("Resume"),
+        _("The problem has recurred, or the reason for rejection no longer applies. Your explanation is public."),
+        _("Reopen this lesson"),
+    )
     return _handle_step_form(request, lesson, form, lessons.reopen_lesson, labels)
 
 
@@ -169,7 +173,11 @@ def create_recommendation(request: HttpRequest, reference: str) -> HttpResponseB
     """Add a recommendation to a lesson."""
     lesson, _user = base.get_managed_lesson(request, reference)
     form = RecommendForm(form_actions.get_post_data(request))
-    labels = (_("Recommend"), _("What should be done about it. Those who decide answer each one."), _("Recommend it"))
+    labels = (
+        _("Recommend"),
+        _("The proposed next steps. Decision-makers respond to each recommendation."),
+        _("Save recommendation"),
+    )
     return _handle_step_form(request, lesson, form, decisions.add_recommendation, labels)
 
 
@@ -181,7 +189,7 @@ def create_decision(request: HttpRequest, reference: str) -> HttpResponseBase:
     form = DecideForm(form_actions.get_post_data(request))
     labels = (
         _("The decision"),
-        _("Accepted, amended or refused: everybody reads the reason."),
+        _("Accepted, amended or refused: the reason is public."),
         _("Write the decision"),
     )
     recommendations = {"recommendations": list(lesson.recommendations.all())}
@@ -197,8 +205,8 @@ def create_task(request: HttpRequest, reference: str) -> HttpResponseBase:
     form = TaskForm(form_actions.get_post_data(request), people=people, initial={"key": uuid4()})
     labels = (
         _("An action"),
-        _("What somebody does about it, by a date. Whoever it is given to finds it."),
-        _("Give it"),
+        _("An action and its deadline. The owner will see it in their actions."),
+        _("Assign"),
     )
     return _handle_step_form(request, lesson, form, partial(_save_task, request), labels)
 
@@ -206,7 +214,7 @@ def create_task(request: HttpRequest, reference: str) -> HttpResponseBase:
 def _save_task(request: HttpRequest, *, due: date, key: UUID | None, **fields: Any) -> None:
     task = decisions.add_task(due_at=timezone.make_aware(datetime.combine(due, END_OF_DAY)), form_key=key, **fields)
     if task.owner is None and not task.entrusted.exists():
-        unknown = _("No address is known for “%(role)s”: nobody was written to. Inform them yourself.")
+        unknown = _("There is no address for “%(role)s”: no email was sent. Inform them yourself.")
         messages.warning(request, unknown % {"role": task.role})
 
 
@@ -219,8 +227,8 @@ def create_change(request: HttpRequest, reference: str) -> HttpResponseBase:
     form = ChangeForm(form_actions.get_post_data(request), versions=sections, since=lesson.observed_on)
     labels = (
         _("What changed"),
-        _("Change the section in its plan first; here you say from which version to which."),
-        _("Write it down"),
+        _("Edit the section in its plan first, then select the versions before and after here."),
+        _("Save"),
     )
     extra_context = {
         "sections": [
@@ -235,7 +243,7 @@ def create_change(request: HttpRequest, reference: str) -> HttpResponseBase:
 def finish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Mark a lesson as done and ready to be verified."""
     lesson, user = base.get_managed_lesson(request, reference)
-    message = _("All is done: what remains is to check that it holds.")
+    message = _("All actions are complete: their effectiveness still needs checking.")
     return _handle_step_button(request, lesson, message, lambda: changes.mark_done(lesson=lesson, user=user))
 
 
@@ -245,5 +253,5 @@ def verify_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Record whether a lesson's change holds, which closes the lesson or sends it back to its tasks."""
     lesson, _user = base.get_managed_lesson(request, reference)
     form = CheckForm(form_actions.get_post_data(request), events=lookups.list_events(lesson.contribution.territory))
-    labels = (_("Does it hold?"), _("A lesson closes only on evidence."), _("Write the check"))
+    labels = (_("Is it effective?"), _("A lesson can only be closed with evidence."), _("Save verification"))
     return _handle_step_form(request, lesson, form, changes.record_check, labels)

@@ -31,8 +31,8 @@ class ArticlePages(ContributionPages):
     room = "library"
     templates = {"propose": "library/contribution/propose.html", "revise": "library/contribution/revise.html"}
     mine, yours = gettext_lazy("my article"), gettext_lazy("your article")
-    arrived = gettext_lazy("Thank you, your article has arrived")
-    what_follows = gettext_lazy("A referent reads it; then everybody finds it in the library.")
+    arrived = gettext_lazy("Thank you, we have received your article")
+    what_follows = gettext_lazy("A referent will read it; it will then be available to everyone in the library.")
 
     def find(self, request: HttpRequest, secret: str) -> Article | None:
         article = lookups.find_contribution_article(lifecycle_queries.find_by_secret(secret))
@@ -101,7 +101,7 @@ def propose_for_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
     if notebook is None or not notebook.is_open:
         raise Http404
     layout.set_nearest_page_context(request, notebook.territory)
-    context = {"title": _("Propose an article for it"), "back": reverse("library:notebook", args=[slug])}
+    context = {"title": _("Suggest an article for this notebook"), "back": reverse("library:notebook", args=[slug])}
     context["back_label"] = notebook.title
     return _handle_proposal_form(request, notebook.territory, {}, context, notebook=notebook)
 

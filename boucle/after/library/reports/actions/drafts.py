@@ -32,7 +32,7 @@ def create_draft(*, territory: Territory, user: User, words: str, form_key: UUID
     report = report_parser.parse_report(words)
     if not report.sessions:
         raise NotAllowedError(
-            _("No session was found: each begins with a line such as “SESSION 1 – Its theme”. Nothing was kept.")
+            _("No session was found: each begins with a line such as “SESSION 1 – Its theme”. Nothing was saved.")
         )
     found = report_articles.assign_keys(report.as_json())
     return Draft.objects.create(
@@ -80,7 +80,7 @@ def discard_draft(*, draft: Draft, user: User) -> None:
     accounts_rules.check_coordinate(user, draft.territory_id)
     locked = select_drafts().select_for_update(of=("self",)).filter(pk=draft.pk).first()
     if locked is not None and locked.is_waiting:
-        raise NotAllowedError(_("It is being published: throw it away once it is in the library."))
+        raise NotAllowedError(_("It is being published: delete it once it is in the library."))
     if locked is not None:
         locked.delete()
 

@@ -68,7 +68,7 @@ def publish_next_session(*, draft_id: int) -> int:
     if draft is None:
         return 0
     if draft.asked_by is None:
-        return_to_review(draft_id=draft_id, problem=_("Whoever asked has no account here any more: publish it again."))
+        return_to_review(draft_id=draft_id, problem=_("The requester no longer has an account here: publish again."))
         return 0
     before = draft.written
     try:
@@ -76,7 +76,7 @@ def publish_next_session(*, draft_id: int) -> int:
             accounts_rules.check_coordinate(draft.asked_by, draft.territory_id)
             _publish_session(draft, draft.asked_by)
     except (rules.NotAllowedError, rules.ForbiddenError, PermissionDenied) as error:
-        return_to_review(draft_id=draft_id, problem=str(error) or _("Whoever asked may no longer decide here."))
+        return_to_review(draft_id=draft_id, problem=str(error) or _("The requester can no longer make decisions here."))
         return 0
     return draft.written - before
 
@@ -101,20 +101,17 @@ def _lock_queued_draft(draft_id: int) -> Draft | None:
 def _validate_draft(draft: Draft) -> None:
     undated = [session["title"] for session in draft.found["sessions"] if not session["date"]]
     if undated:
-        raise rules.NotAllowedError(_("Say on which day it was held: %(titles)s.") % {"titles": " ; ".join(undated)})
+        raise rules.NotAllowedError(_("Enter its date: %(titles)s.") % {"titles": " ; ".join(undated)})
     for article in report_articles.build_import_plan(draft.found, _build_placeholders()).articles:
         if len(article.text) > MAX_TEXT_LENGTH:
             raise rules.NotAllowedError(
-                _(
-                    "“%(title)s” is longer than an article may be (8,000 characters): set it aside, or import it in two"
-                    " parts."
-                )
+                _("“%(title)s” is too long for an article (8,000 characters): exclude it, or import it in two parts.")
                 % {"title": article.title[:MAX_TITLE_LENGTH]}
             )
 
 
 def _build_placeholders() -> report_articles.Placeholders:
-    return report_articles.Placeholders(_("somebody present"), _("[address removed]"), _("speaker"))
+    return report_articles.Placeholders(_("an attendee"), _("[address removed]"), _("speaker"))
 
 
 def _publish_session(draft: Draft, user: User) -> None:

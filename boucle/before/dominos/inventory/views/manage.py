@@ -42,7 +42,7 @@ def create_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
     if form_actions.run_form_action(
         form, lambda: created.append(actions.create_inventory(territory=place, user=user, **form.cleaned_data))
     ):
-        messages.success(request, _("It is created. Nobody else sees it before you open it."))
+        messages.success(request, _("Inventory created. It stays private until you make it public."))
         return access.redirect_to("keep", created[0])
     return render(
         request, "dominos/manage/new.html", {"place": place, "form": form}, status=form_actions.get_form_status(form)
@@ -62,7 +62,7 @@ def inventory_dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
             inventory=inventory, user=user, **{name: form.cleaned_data[name] for name in ("name", "introduction")}
         ),
     ):
-        messages.success(request, _("It is saved."))
+        messages.success(request, _("Your changes are saved."))
         return access.redirect_to("keep", inventory)
     town = queries.get_town(inventory, is_whole=True)
     supplied = {dependency.service_id for dependency in town.needs}
@@ -98,7 +98,7 @@ def open_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
         )
     form_actions.run_with_message(
         request,
-        _("It is open: everybody reads its open services and runs."),
+        _("The inventory is public: everyone can see its non-confidential services and runs."),
         lambda: actions.open_to_public(inventory=inventory, user=user),
     )
     return access.redirect_to("keep", inventory)
@@ -111,7 +111,7 @@ def close_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
     inventory, user = access.get_managed_inventory(request, slug)
     form_actions.run_with_message(
         request,
-        _("It is closed again: only the crisis staff reads it. Nothing is lost."),
+        _("The inventory is private: only the crisis team can access it. Nothing is deleted."),
         lambda: actions.close_to_public(inventory=inventory, user=user),
     )
     return access.redirect_to("keep", inventory)
@@ -143,7 +143,7 @@ def create_service(request: HttpRequest, slug: str) -> HttpResponseBase:
         form_actions.get_post_data(request), inventory=inventory, initial=forms.build_typical_initial(kind)
     )
     if form_actions.run_form_action(form, lambda: _save_service(form, user)):
-        messages.success(request, _("It is added. What does it depend on?"))
+        messages.success(request, _("Added. What does it depend on?"))
         return access.redirect_to("needs", inventory, form.cleaned_data["code"])
     context = {"form": form, "kinds": Kind.choices, "kind": kind}
     return access.render_manage_page(request, inventory, "service", context, status=form_actions.get_form_status(form))
@@ -157,7 +157,7 @@ def edit_service(request: HttpRequest, slug: str, code: str) -> HttpResponseBase
     service = _get_service_or_404(inventory, code)
     form = forms.ServiceForm(form_actions.get_post_data(request), inventory=inventory, service=service)
     if form_actions.run_form_action(form, lambda: _save_service(form, user)):
-        messages.success(request, _("It is saved."))
+        messages.success(request, _("Your changes are saved."))
         return access.redirect_to("needs", inventory, service.code)
     return access.render_manage_page(
         request,
@@ -186,7 +186,7 @@ def edit_dependencies(request: HttpRequest, slug: str, code: str) -> HttpRespons
             **form.get_model_fields(),
         ),
     ):
-        messages.success(request, _("It is saved."))
+        messages.success(request, _("Your changes are saved."))
         return access.redirect_to("needs", inventory, service.code)
     dependencies = list(service.needs.select_related("supplier").order_by("pk"))
     histories = queries.group_sources_by_dependency(dependencies)
@@ -207,9 +207,7 @@ def delete_service(request: HttpRequest, slug: str, code: str) -> HttpResponseBa
     """Delete a service and its dependencies."""
     inventory, user = access.get_managed_inventory(request, slug)
     service = _get_service_or_404(inventory, code)
-    form_actions.run_with_message(
-        request, _("It is removed."), lambda: actions.delete_service(service=service, user=user)
-    )
+    form_actions.run_with_message(request, _("Removed."), lambda: actions.delete_service(service=service, user=user))
     return access.redirect_to("keep_services", inventory)
 
 
@@ -222,7 +220,7 @@ def delete_dependency(request: HttpRequest, slug: str, pk: int) -> HttpResponseB
         Dependency.objects.select_related("service__inventory"), pk=pk, service__inventory=inventory
     )
     form_actions.run_with_message(
-        request, _("It is removed."), lambda: actions.delete_dependency(dependency=dependency, user=user)
+        request, _("Removed."), lambda: actions.delete_dependency(dependency=dependency, user=user)
     )
     return access.redirect_to("needs", inventory, dependency.service.code)
 
@@ -237,7 +235,7 @@ def library_rules(request: HttpRequest, slug: str) -> HttpResponseBase:
     codes = [code for code in parameters.getlist("rule") if code in {rule.code for rule in rules}]
     if request.method == "POST":
         count = apply_rules(inventory=inventory, user=user, codes=codes)
-        message = ngettext("%(count)s dependency is written.", "%(count)s dependencies are written.", count)
+        message = ngettext("%(count)s dependency added.", "%(count)s dependencies added.", count)
         messages.success(request, message % {"count": formatting.format_number(count)})
         return access.redirect_to("library", inventory)
     additions = preview_rules(inventory, [rule for rule in rules if rule.code in codes])

@@ -75,7 +75,9 @@ def _parse_natural(text: str) -> int:
 def _parse_horizon(text: str) -> int:
     found = cells.parse_hour(text) * 60
     if not 1 <= found <= MAX_HORIZON_MINUTES:
-        raise ArgumentTypeError(_("“%(value)s” is no number of hours, from a minute to ten years.") % {"value": text})
+        raise ArgumentTypeError(
+            _("“%(value)s” is not a number of hours, from a minute to ten years.") % {"value": text}
+        )
     return round(found)
 
 

@@ -95,7 +95,7 @@ def _save_inject(inject: Inject, fields: dict[str, Any]) -> Inject:
         setattr(inject, name, text.clean_line(getattr(inject, name))[:max_length])
     inject.text = text.clean(inject.text)[:MAX_TEXT_LENGTH]
     if not inject.title:
-        raise NotAllowedError(_("Say in a few words what happens."))
+        raise NotAllowedError(_("Briefly describe the event."))
     inject.save()
     return inject
 
@@ -132,7 +132,7 @@ def activate_scenario(
     start = starts_at or clock.now()
     _validate_activation(nature, start)
     if nature != Nature.REAL and not queries.list_active_measures(scenario).exists():  # a real crisis cannot wait
-        raise NotAllowedError(_("This scenario holds no measure: choose what is to be done first."))
+        raise NotAllowedError(_("This scenario has no measures: select what needs doing first."))
     situation = moderation_situation.activate(
         territory=plan.territory,
         by=user,
@@ -173,7 +173,7 @@ def activate_cell(
 
 def _format_activation(activation: Activation, tasks: list[Task]) -> str:
     if activation.scenario is None:
-        return _("Crisis cell activated, without a scenario.")
+        return _("Crisis team activated, without a scenario.")
     text = _("%(plan)s activated, scenario “%(scenario)s”. Tasks:")
     text %= {"plan": activation.scenario.plan.name, "scenario": activation.scenario.name}
     return "\n".join([text, *(f"– {task.title} ({task.role})" for task in tasks)])
@@ -181,7 +181,7 @@ def _format_activation(activation: Activation, tasks: list[Task]) -> str:
 
 def _validate_activation(nature: Nature, start: datetime) -> None:
     if nature not in ALLOWED_NATURES:
-        raise NotAllowedError(_("Say whether it is an exercise, real or planned."))
+        raise NotAllowedError(_("Select whether it is an exercise, a real situation or a planned event."))
     if abs(start - clock.now()) > MAX_START_OFFSET:
         raise NotAllowedError(_("The start is more than a year away: check its year."))
 
@@ -292,7 +292,7 @@ def save_debrief(*, activation: Activation, user: User, seen: str | None = None,
         return debrief  # a resubmitted form
     if seen is not None and seen != get_debrief_version(Debrief.objects.filter(activation=locked).first()):
         raise NotAllowedError(
-            _("Somebody wrote this debrief since you opened this page. Read it again; what you wrote is still below.")
+            _("This debrief has changed since you opened this page. Read it again; your text is kept below.")
         )
     _validate_debrief(locked, debrief)
     debrief.written_at, debrief.written_by = clock.now(), user
@@ -310,9 +310,9 @@ def get_debrief_version(debrief: Debrief | None) -> str:
 
 def _validate_debrief(activation: Activation, debrief: Debrief) -> None:
     if not debrief.expected or not debrief.happened:
-        raise NotAllowedError(_("Say what was expected, and what happened."))
+        raise NotAllowedError(_("Describe what was expected and what happened."))
     if not timezone.localdate(activation.started_at) <= debrief.held_on <= clock.today():
-        raise NotAllowedError(_("The debrief was held between the day it began and today: check its date."))
+        raise NotAllowedError(_("The debrief date must be between the start of the activation and today."))
 
 
 @transaction.atomic

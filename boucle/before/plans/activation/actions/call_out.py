@@ -151,7 +151,7 @@ def carry_over_answers(activation: Activation, recipients: Sequence[Recipient]) 
     )
     present = [each for each in earlier if each.is_available]
     with translation.override(settings.LANGUAGE_CODE):
-        message = _("Another crisis has started: %(situation)s. You are already in the cell: no need to reply.")
+        message = _("Another crisis has started: %(situation)s. You are already in the team: no need to reply.")
     for recipient in recipients:
         same = next((each for each in present if _is_same_person(each, recipient, country)), None)
         if same is not None and recipient.call_at and not recipient.reached_at:
@@ -197,7 +197,7 @@ def _format_call(recipient: Recipient, replaced: Recipient | None, mobiles: list
     is_link_only = not is_real and _select_called(mobiles).filter(IS_REAL).exists()
     parts = [
         "" if is_real else _("EXERCISE."),
-        _("Crisis cell activated: %(situation)s.") % {"situation": situation.name},
+        _("Crisis team activated: %(situation)s.") % {"situation": situation.name},
         _("You are asked to replace: %(function)s.") % {"function": replaced} if replaced else "",
         _("Do not reply by SMS. Answer here:")
         if is_link_only

@@ -75,13 +75,13 @@ def _normalize_title(title: str) -> str:
 
 def _validate_exercise(plan: Plan, title: str, on: date, scenario: Scenario | None) -> None:
     if not title:
-        raise NotAllowedError(_("Give the exercise a title."))
+        raise NotAllowedError(_("Enter the exercise title."))
     if on < clock.today():
-        raise NotAllowedError(_("This day is over: an exercise is planned for today or a later day."))
+        raise NotAllowedError(_("This date is in the past: select today or a later date."))
     if on > clock.today() + relativedelta(years=MAX_YEARS_AHEAD):
         raise NotAllowedError(_("This day is more than ten years away: check its year."))
     if scenario is not None and scenario.plan_id != plan.pk:
-        raise NotAllowedError(_("This scenario is of another plan."))
+        raise NotAllowedError(_("This scenario belongs to another plan."))
 
 
 @transaction.atomic
@@ -148,7 +148,7 @@ def _validate_unique_exercise(plan: Plan, title: str, on: date) -> None:
 
 def _create_lesson_scenario(plan: Plan, user: User, title: str, lessons: Sequence[PastLesson]) -> Scenario:
     lesson_list = "\n".join(f"- {past_lesson.title}" for past_lesson in lessons)
-    introduction = "\n\n".join((_("What was learnt and is still open, put to the test:"), lesson_list))
+    introduction = "\n\n".join((_("Open lessons to test:"), lesson_list))
     measures = _list_affected_measures(plan, [past_lesson.contribution for past_lesson in lessons])
     created = scenarios.create_scenario(plan=plan, user=user, name=title, measures=measures, introduction=introduction)
     for number, past_lesson in enumerate(lessons):

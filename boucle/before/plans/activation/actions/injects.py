@@ -31,7 +31,7 @@ def play_inject(*, activation: Activation, inject: Inject, user: User, seen: str
     locked = lock_activation(activation)
     rules.check_playable(locked)
     if inject.scenario_id != locked.scenario_id or inject.is_retired:
-        raise NotAllowedError(_("This inject is not of this scenario any more."))
+        raise NotAllowedError(_("This inject is no longer in this scenario."))
     return _deliver_inject(locked, inject, user, seen)
 
 
@@ -91,9 +91,9 @@ def create_injects(*, scenario: Scenario, user: User, timed: list[tuple[int, eng
     """
     plans_rules.check_manage(scenario.plan, user)
     if not timed:
-        raise NotAllowedError(_("Nothing happened between these two moments: choose others."))
+        raise NotAllowedError(_("No events in this period: select another."))
     if len(timed) > MAX_INJECTS:
-        raise NotAllowedError(_("More than %(most)d events: choose a shorter part.") % {"most": MAX_INJECTS})
+        raise NotAllowedError(_("More than %(most)d events: select a shorter period.") % {"most": MAX_INJECTS})
     activations.lock_scenario(scenario)
     existing = set(queries.list_injects(scenario).values_list("minutes", "title"))
     new = []

@@ -62,7 +62,7 @@ def update_scenario(
         if _is_same_scenario(reloaded, name, chosen, fields):
             return reloaded  # duplicate submission
         raise NotAllowedError(
-            _("Somebody changed this scenario since you opened this page. Read it again; yours is still below.")
+            _("This scenario has changed since you opened this page. Read it again; your text is kept below.")
         )
     reloaded.version += 1
     return _save_scenario(reloaded, name, chosen, fields)
@@ -86,7 +86,7 @@ def lock_plan(plan: Plan) -> Plan:
 def _save_scenario(scenario: Scenario, name: str, measures: Iterable[Measure], fields: dict[str, Any]) -> Scenario:
     scenario.name = text.clean_line(name)[:MAX_NAME_LENGTH]
     if not scenario.name:
-        raise NotAllowedError(_("Give the scenario a name: what happens, and where."))
+        raise NotAllowedError(_("Enter the scenario name: the event and its location."))
     if Scenario.objects.filter(plan=scenario.plan, name=scenario.name).exclude(pk=scenario.pk).exists():
         raise NotAllowedError(_("This plan already has a scenario with this name."))
     for field in OPTIONAL_FIELDS:
@@ -96,7 +96,7 @@ def _save_scenario(scenario: Scenario, name: str, measures: Iterable[Measure], f
     chosen = list(measures)
     plan_measure_ids = set(Measure.objects.filter(section__plan=scenario.plan).values_list("pk", flat=True))
     if any(measure.pk not in plan_measure_ids for measure in chosen):
-        raise NotAllowedError(_("A measure of another plan cannot be taken: copy it into a section of this one."))
+        raise NotAllowedError(_("This measure belongs to another plan: copy it into a section of this one."))
     scenario.save()
     scenario.measures.set(chosen)
     return scenario

@@ -32,10 +32,10 @@ def send_stand_down(*, activation: Activation, user: User) -> None:
     elsewhere = list(expected.filter(call_out.IS_REAL, activation__in=call_out.select_running()))
     with translation.override(settings.LANGUAGE_CODE):
         unreached = [each for each in recipients if not _notify(each, activation, elsewhere)]
-        entry = _("Stand-down message queued for the crisis cell. Recipients: %(count)d.")
+        entry = _("Stand-down message queued for the crisis team. Recipients: %(count)d.")
         lines = [entry % {"count": len(recipients) - len(unreached)}]
         if unreached:
-            lines.append(_("To tell by phone: %(people)s.") % {"people": ", ".join(map(str, unreached))})
+            lines.append(_("To notify by phone: %(people)s.") % {"people": ", ".join(map(str, unreached))})
     action_recorded.send(sender=None, situation=activation.situation, text=" ".join(lines), user=user)
 
 
@@ -58,7 +58,7 @@ def _notify(recipient: Recipient, activation: Activation, elsewhere: list[Recipi
     """Queue one person's messages. Return False if they have neither a usable mobile nor an email address."""
     situation, batch = activation.situation, _get_batch(activation)
     prefix = "" if situation.nature in PUBLIC_NATURES else f"{_('EXERCISE.')} "
-    subject = prefix + _("Crisis cell stood down: %(situation)s.") % {"situation": situation.name}
+    subject = prefix + _("Crisis team stood down: %(situation)s.") % {"situation": situation.name}
     own = _list_identifiers(recipient, situation.territory.country)
     other = next((each for each in elsewhere if own & _list_identifiers(each, situation.territory.country)), None)
     message = f"{subject} " + (

@@ -41,19 +41,19 @@ MAX_UPLOAD_BYTES = 5_000_000
 class ChronologyForm(forms.Form):
     file = files_forms.SpreadsheetField(
         max_bytes=MAX_UPLOAD_BYTES,
-        label=gettext_lazy("The file"),
-        help_text=gettext_lazy("A line for each event: its day, its hour, what happened; where, and who says so."),
+        label=gettext_lazy("File"),
+        help_text=gettext_lazy("One row per event: date, time, event, place and source."),
         error_messages={"required": gettext_lazy("Choose a file.")},
     )
     minutes = forms.IntegerField(
-        label=gettext_lazy("Played in how many minutes"),
+        label=gettext_lazy("Playing time (minutes)"),
         min_value=10,
         max_value=MAX_EXERCISE_MINUTES,
         initial=DEFAULT_MINUTES,
     )
     begins_at = DateTimeField(
         label=gettext_lazy("From"),
-        help_text=gettext_lazy("Empty: the two days in which most happened."),
+        help_text=gettext_lazy("Empty: the two days with the most events."),
         required=False,
     )
     ends_at = DateTimeField(label=gettext_lazy("Until"), required=False)
@@ -78,7 +78,7 @@ def upload_chronology(request: HttpRequest, slug: str, number: int) -> HttpRespo
 def _import_chronology(scenario: Scenario, user: User, cleaned: dict[str, Any]) -> int:
     events = parse_events(cleaned["file"], cleaned["file"].name)
     if not any(event.at for event in events):
-        raise NotAllowedError(_("No line has a day that can be read: write it as 14/07/2021."))
+        raise NotAllowedError(_("No row has a valid date: use the format 14/07/2021."))
     start, end = engine.find_busiest_window(events)
     if cleaned["begins_at"]:
         start = cleaned["begins_at"].replace(tzinfo=None)

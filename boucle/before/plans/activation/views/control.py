@@ -55,7 +55,7 @@ def record_reaction(request: HttpRequest, number: int, inject: int) -> HttpRespo
     text, user = request.POST.get("seen", ""), current_user.get_member(request)
     form_actions.run_with_message(
         request,
-        _("It is saved."),
+        _("Your changes are saved."),
         lambda: injects.save_observation(played=played_inject, user=user, seen=text),
     )
     return redirect(reverse("plans:conduct", args=[activation.pk]) + f"#inject-{inject}")
@@ -67,7 +67,7 @@ def toggle_autoplay(request: HttpRequest, number: int) -> HttpResponseBase:
     """Switch automatic playing of injects on or off."""
     activation, user = activations.get_managed_activation(request, number), current_user.get_member(request)
     alone = request.POST.get("alone") == "1"
-    message = _("Each inject arrives at its minute.") if alone else _("Injects wait for you again.")
+    message = _("Injects are played automatically.") if alone else _("Injects are played manually again.")
     form_actions.run_with_message(
         request, message, lambda: injects.set_autoplay(activation=activation, user=user, alone=alone)
     )

@@ -36,20 +36,20 @@ MAX_TITLE_LENGTH = 110  # leaves room for a numeric suffix
 class ExerciseForm(forms.Form):
     title = LineField(
         label=gettext_lazy("Title of the exercise"),
-        help_text=gettext_lazy("What is tried, with whom: “A cold evening, with the care home”."),
+        help_text=gettext_lazy("Purpose and participants: “A cold evening, with the care home”."),
         max_length=120,
-        error_messages={"required": gettext_lazy("Give the exercise a title.")},
+        error_messages={"required": gettext_lazy("Enter the exercise title.")},
     )
     on = DateField(label=gettext_lazy("Day"))
     scenario = forms.ModelChoiceField(
-        label=gettext_lazy("Scenario that it plays"),
+        label=gettext_lazy("Scenario played"),
         queryset=Scenario.objects.none(),
         required=False,
         empty_label=gettext_lazy("Not chosen yet"),
     )
     is_open = forms.BooleanField(
-        label=gettext_lazy("Everybody may know the day"),
-        help_text=gettext_lazy("Unticked, only the crisis staff sees it: an exercise that comes as a surprise."),
+        label=gettext_lazy("Make the date public"),
+        help_text=gettext_lazy("Otherwise only the crisis team sees it (unannounced exercise)."),
         required=False,
     )
     form_key = forms.UUIDField(required=False, widget=forms.HiddenInput)
@@ -64,7 +64,7 @@ class ExerciseForm(forms.Form):
 
 class LessonExerciseForm(ExerciseForm):
     lessons = forms.MultipleChoiceField(
-        label=gettext_lazy("Lessons that it plays"),
+        label=gettext_lazy("Lessons tested"),
         widget=forms.CheckboxSelectMultiple,
         error_messages={"required": gettext_lazy("Choose at least one lesson that is still open.")},
     )
@@ -97,7 +97,7 @@ def create_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
     if form_actions.run_form_action(
         form, lambda: exercises.schedule_exercise(plan=plan, user=user, **form.cleaned_data)
     ):
-        messages.success(request, _("The exercise is planned: it stands in the calendar, and you will be reminded."))
+        messages.success(request, _("The exercise is planned: it is in the calendar, and you will get a reminder."))
         return redirect("plans:scenarios", plan.slug)
     exercise_clocks = [
         shown_clock

@@ -87,7 +87,7 @@ def _handle_scenario_form(request: HttpRequest, plan: Plan, scenario: Scenario |
     form = ScenarioForm(form_actions.get_post_data(request), plan=plan, initial=get_scenario_initial(scenario))
     saved: list[Scenario] = []
     if form_actions.run_form_action(form, lambda: saved.append(_save_scenario(request, plan, scenario, form))):
-        messages.success(request, _("“%(name)s” is written.") % {"name": saved[0].name})
+        messages.success(request, _("“%(name)s” has been saved.") % {"name": saved[0].name})
         return redirect("plans:scenario", plan.slug, saved[0].pk)
     context = {"plan": plan, "scenario": scenario, "form": form}
     return activations.render_activation_page(
@@ -160,7 +160,7 @@ def _handle_inject_form(
     initial = {"form_key": None if inject else uuid4(), **_get_inject_prefill(request, inject)}
     form = InjectForm(form_actions.get_post_data(request), instance=inject, initial=initial)
     if form_actions.run_form_action(form, lambda: _save_inject(request, scenario, inject, form)):
-        messages.success(request, _("It is saved."))
+        messages.success(request, _("Your changes are saved."))
         return redirect(reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects")
     context = {"plan": plan, "scenario": scenario, "inject": inject, "form": form}
     return activations.render_activation_page(
@@ -192,6 +192,6 @@ def delete_inject(request: HttpRequest, slug: str, number: int, inject: int) -> 
     scenario, row = _get_inject_or_404(plan, number, inject)
     user = current_user.get_member(request)
     form_actions.run_with_message(
-        request, _("It is removed."), lambda: activation_activations.remove_inject(inject=row, user=user)
+        request, _("Removed."), lambda: activation_activations.remove_inject(inject=row, user=user)
     )
     return redirect(reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects")

@@ -191,7 +191,7 @@ def verify_entry(request: HttpRequest, reference: str, number: int) -> HttpRespo
         return _redirect_removed_entry(request, section, number)
     form_actions.run_with_message(
         request,
-        _("“%(name)s” is checked today.") % {"name": entry},
+        _("“%(name)s”: checked today.") % {"name": entry},
         lambda: actions.verify_entry(entry=entry, user=user),
     )
     return detail.redirect_to_entries(section)
@@ -203,7 +203,7 @@ def verify_all_entries(request: HttpRequest, reference: str) -> HttpResponseBase
     """Mark all entries of a section as verified today."""
     section, user, _type = detail.get_editable_section(request, reference)
     done = actions.verify_entries(section=section, user=user)
-    message = ngettext("%(count)s line is checked today.", "%(count)s lines are checked today.", done)
+    message = ngettext("%(count)s row checked today.", "%(count)s rows checked today.", done)
     messages.success(request, message % {"count": done} if done else _("All lines were checked today already."))
     return detail.redirect_to_entries(section)
 
@@ -213,7 +213,7 @@ def verify_all_entries(request: HttpRequest, reference: str) -> HttpResponseBase
 def verify_directory(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Record that the plan's contacts were verified, which restarts the legal deadline."""
     section, user, _type = detail.get_editable_section(request, reference)
-    done = _("The plan now says that its contacts were verified.")
+    done = _("The contact check is recorded in the plan.")
     form_actions.run_with_message(
         request, done, lambda: actions.add_contacts_verified_milestone(plan=section.plan, user=user)
     )

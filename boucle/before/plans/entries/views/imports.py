@@ -47,7 +47,7 @@ EXTRA_LABELS: dict[str, dict[str, Any]] = {
 def _build_file_field(max_bytes: int) -> forms.FileField:
     return SpreadsheetField(
         max_bytes=max_bytes,
-        label=gettext_lazy("The file"),
+        label=gettext_lazy("File"),
         help_text=gettext_lazy("A spreadsheet (xlsx, xls, ods) or CSV. A line names the columns."),
         required=False,
     )
@@ -143,7 +143,7 @@ class EntryImport(ImportWizard[str]):
     def save(self, upload: str, form: ColumnMappingForm) -> HttpResponse:
         report = self.run_import(upload, form, is_trial=False)
         count = report.saved_count
-        message = ngettext("%(count)s line came in.", "%(count)s lines came in.", count)
+        message = ngettext("%(count)s row imported.", "%(count)s rows imported.", count)
         messages.success(self.request, message % {"count": count})
         for warning in self.list_cancelled_ticks(report):
             messages.warning(self.request, warning)

@@ -24,7 +24,7 @@ def _validate_points(plan: Plan, code: str, points: Iterable[str]) -> None:
     """Raise if the plan does not follow the checklist, or a point is not in it."""
     chosen = plan.regimes.filter(code=code).first()
     if chosen is None:
-        raise NotAllowedError(_("This plan does not answer to this list: choose it first."))
+        raise NotAllowedError(_("This plan does not follow this list: select it first."))
     _validate_checklist(code, chosen.version)
     checklist = find_checklist(code, chosen.version)
     unknown = sorted(set(points) - checklist.codes) if checklist else []

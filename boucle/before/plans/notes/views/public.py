@@ -34,10 +34,8 @@ class NotePages(ContributionPages):
     room = "plans"
     templates = {"propose": "plans/contribution/propose.html", "follow": "plans/contribution/follow.html"}
     mine, yours = gettext_lazy("my note"), gettext_lazy("your note")
-    arrived = gettext_lazy("Thank you, your note has arrived")
-    what_follows = gettext_lazy(
-        "A referent reads it, then it stands beside the section, and whoever keeps the section answers you."
-    )
+    arrived = gettext_lazy("Thank you, we have received your note")
+    what_follows = gettext_lazy("After review by a referent, it appears next to the section, whose owner will reply.")
     verbs = (Verb.REVISE, Verb.WITHDRAW, Verb.RESTORE)
     has_title = False
 

@@ -48,11 +48,11 @@ def answer_note(request: HttpRequest, reference: str) -> HttpResponseBase:
     note, user = _get_answerable_note(request, reference)
     form = AnswerForm(form_actions.get_post_data(request), initial={"fate": NoteFate.ANSWERED, "answer": note.answer})
     if form_actions.run_form_action(form, lambda: _save_answer(note, user, form)):
-        messages.success(request, _("Your answer stands beside the note."))
+        messages.success(request, _("Your answer appears next to the note."))
         return redirect("plans:note", reference)
     form_page = views.FormPage(
         title=_("Answer a note"),
-        lede=_("Everybody reads your answer; its author is told by mail if they left an address."),
+        lede=_("Your answer is public. The author receives it by email if they left an address."),
         button=_("Answer"),
         back=reverse("plans:note", args=[reference]),
     )
@@ -90,8 +90,8 @@ def accept_note(request: HttpRequest, reference: str) -> HttpResponseBase:
     if getattr(form, "status", 0) == form_actions.STATUS_CONFLICT:
         form.set_seen_version(last)
     form_page = views.FormPage(
-        title=_("Take a note up"),
-        lede=_("The section’s next version. Read it whole: it is what everybody will read."),
+        title=_("Incorporate a note"),
+        lede=_("This is the section’s next version. Read it in full: it will be public."),
         button=_("Take it up"),
         back=reverse("plans:note", args=[reference]),
     )
@@ -122,7 +122,7 @@ def _get_revision_initial(note: Note, into: Section) -> dict[str, Any]:
     fields = get_section_initial(contribution, into)
     if note.variety == NoteType.CHANGE and into == note.section:
         fields["text"] = note.proposed
-    return {**fields, "why": _("After a note: “%(title)s”") % {"title": note.contribution.title}}
+    return {**fields, "why": _("Based on a note: “%(title)s”") % {"title": note.contribution.title}}
 
 
 def _save_accepted_note(note: Note, user: User, form: AcceptNoteForm, into: Section) -> Note:
@@ -140,5 +140,5 @@ def _save_accepted_note(note: Note, user: User, form: AcceptNoteForm, into: Sect
 
 def _get_accepted_message(note: Note, user: User) -> str:
     if rules.can_manage(note.section.plan, user):
-        return _("Taken up: the section says it now, and the note says so.")
-    return _("Taken up: your version of the section waits for the coordination.")
+        return _("Note incorporated: the section is updated, and the note shows this.")
+    return _("Note incorporated: your version of the section is awaiting approval.")

@@ -87,7 +87,7 @@ def _convert_block(block: blocks.Block) -> Iterator[Item]:
     elif isinstance(block, blocks.Card):
         yield from _build_caption(f"{block.title} · {block.role}")
         if block.trigger:
-            yield Text([Span(f"{pgettext('action card', 'Begins:')} {block.trigger}")])
+            yield Text([Span(f"{pgettext('action card', 'Trigger:')} {block.trigger}")])
         for number, step in enumerate(block.steps, start=1):
             yield from _convert_nodes(documents_engine.parse_tree(step.source), f"{number}. ")
     elif isinstance(block, blocks.Message):

@@ -41,11 +41,11 @@ def create_section(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
     created: list[Section] = []
     if form_actions.run_form_action(form, lambda: created.append(_save_new_section(plan, user, form))):
-        messages.success(request, _("The section is there, as a draft: only the staff reads it."))
+        messages.success(request, _("Section created as a draft, visible to staff only."))
         return views.redirect_to_section(created[0])
     form_page = views.FormPage(
         title=_("Add a section"),
-        lede=_("It begins as a draft that only the staff reads. You publish it when it is right."),
+        lede=_("The section is created as a draft, visible to staff only. Publish it when it is ready."),
         button=_("Add the section"),
         back=reverse("plans:plan", args=[plan.slug]),
     )
@@ -93,13 +93,13 @@ def _save_revision(section: Section, user: User, form: SectionForm) -> Section:
 
 def _build_edit_page(section: Section, user: User) -> views.FormPage:
     if not section.contribution.is_public:
-        lede = _("It is a draft: only the staff reads it.")
+        lede = _("Draft, visible to staff only.")
     elif rules.can_manage(section.plan, user):
-        lede = _("What you save is public at once; the version before is kept, and everybody can compare.")
+        lede = _("Your changes are published immediately. The previous version is kept and can still be viewed.")
     else:
-        lede = _("What you save waits for the coordination; until then everybody reads the text as it was.")
+        lede = _("Your changes will be submitted to the coordinators. Until then, the previous text stays online.")
     return views.FormPage(
-        title=_("Write: %(title)s") % {"title": section.contribution.title},
+        title=_("Edit: %(title)s") % {"title": section.contribution.title},
         lede=lede,
         button=_("Save"),
         back=reverse("plans:section", args=[section.contribution.reference]),
@@ -111,7 +111,7 @@ def _get_saved_message(section: Section, user: User) -> str:
         return _("The draft is saved.")
     if rules.can_manage(section.plan, user):
         return _("The new version is public.")
-    return _("Your version waits: the coordination reads it.")
+    return _("Your version is awaiting approval by the coordinators.")
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -131,7 +131,7 @@ def move_section(request: HttpRequest, reference: str) -> HttpResponseBase:
         return views.redirect_to_section(section)
     form_page = views.FormPage(
         title=_("Arrange: %(title)s") % {"title": section.contribution.title},
-        lede=_("Its number follows from its place; what stands below it moves with it."),
+        lede=_("Its number depends on its position. Its subsections move with it."),
         button=_("Save"),
         back=reverse("plans:section", args=[section.contribution.reference]),
     )
@@ -158,7 +158,7 @@ def publish_section(request: HttpRequest, reference: str) -> HttpResponse:
     seen = get_seen(request)
     form_actions.run_with_message(
         request,
-        _("Everybody reads it now."),
+        _("It is now public."),
         lambda: actions.publish_section(section=section, user=user, seen=seen),
     )
     return views.redirect_to_section(section)
@@ -186,7 +186,7 @@ def verify_section(request: HttpRequest, reference: str) -> HttpResponse:
     seen = get_seen(request)
     form_actions.run_with_message(
         request,
-        _("Noted: it is true today."),
+        _("The section is marked as checked today."),
         lambda: actions.verify_section(section=section, user=user, seen=seen),
     )
     return views.redirect_to_section(section)
@@ -201,7 +201,7 @@ def archive_section(request: HttpRequest, reference: str) -> HttpResponseBase:
         note = request.POST.get("why", "")[:1000]
         form_actions.run_with_message(
             request,
-            _("It has left the plan."),
+            _("It has been removed from the plan."),
             lambda: actions.archive_section(section=section, user=user, note=note),
         )
         return redirect("plans:plan", section.plan.slug)
@@ -241,7 +241,7 @@ def edit_staff_text(request: HttpRequest, reference: str) -> HttpResponseBase:
         form.set_seen_version(number)
     form_page = views.FormPage(
         title=_("Staff text: %(title)s") % {"title": section.contribution.title},
-        lede=_("It stands beside the public text, for the crisis staff only. Each version is kept."),
+        lede=_("This text accompanies the public text and is visible to the crisis team only. All versions are kept."),
         button=_("Save"),
         back=reverse("plans:section", args=[section.contribution.reference]),
     )
@@ -292,8 +292,8 @@ def edit_measure(request: HttpRequest, reference: str, number: int) -> HttpRespo
         views.flash_saved(request)
         return redirect("plans:measures", reference)
     form_page = views.FormPage(
-        title=_("Change a measure"),
-        lede=_("Tasks that run already keep the words that they were made with."),
+        title=_("Edit a measure"),
+        lede=_("Tasks already under way keep their old wording."),
         button=_("Save"),
         back=reverse("plans:measures", args=[reference]),
     )

@@ -44,10 +44,10 @@ def create_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     if form_actions.run_form_action(
         form, lambda: created.append(actions.create_plan(territory=place, user=user, **form.cleaned_data))
     ):
-        messages.success(request, _("The plan is there. Only its staff sees it, until you open it to the public."))
+        messages.success(request, _("Plan created. Only its staff can see it until you make it public."))
         return redirect("plans:plan", created[0].slug)
     form_page = views.FormPage(
-        title=_("Begin a plan"),
+        title=_("Create a plan"),
         lede=_("Only the crisis staff sees a new plan. You can adopt, print and activate it without making it public."),
         button=_("Create a blank plan"),
         back=reverse("plans:kept", args=[place.slug]),
@@ -70,8 +70,8 @@ def edit_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
         views.flash_saved(request)
         return redirect("plans:plan", plan.slug)
     form_page = views.FormPage(
-        title=_("Change the plan"),
-        lede=_("Its sections are changed one by one, on their own pages."),
+        title=_("Edit the plan"),
+        lede=_("Each section is edited on its own page."),
         button=_("Save"),
         back=reverse("plans:plan", args=[plan.slug]),
     )
@@ -96,7 +96,7 @@ def open_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     ticked = set(request.POST.getlist("section"))
     chosen = [section for section in reviewed.order_by("pk") if section.contribution.reference in ticked]
     sections_actions.open_plan_with_sections(plan=plan, user=user, sections=chosen)
-    messages.success(request, _("The plan is open: everybody reads each section that you publish."))
+    messages.success(request, _("The plan is public: everyone can see each section you publish."))
     return redirect("plans:plan", plan.slug)
 
 
@@ -106,7 +106,7 @@ def close_plan(request: HttpRequest, slug: str) -> HttpResponse:
     """Make a plan visible to its staff only."""
     plan, user = views.get_managed_plan(request, slug)
     actions.close_to_public(plan=plan, user=user)
-    messages.success(request, _("The plan is closed again: only its staff reads it. Nothing is lost."))
+    messages.success(request, _("The plan is private: only its staff can access it. Nothing is deleted."))
     return redirect("plans:plan", plan.slug)
 
 

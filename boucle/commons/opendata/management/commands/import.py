@@ -172,7 +172,7 @@ def _load_mapping(path: Path | None) -> dict[str, Any]:
     except (OSError, ValueError):
         chosen = None
     if not isinstance(chosen, dict):
-        raise CommandError(_("The mapping %(file)s is no JSON object that can be read.") % {"file": path})
+        raise CommandError(_("The mapping %(file)s is not a readable JSON object.") % {"file": path})
     return chosen
 
 

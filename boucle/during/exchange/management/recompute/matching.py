@@ -56,7 +56,7 @@ def run(options: dict[str, Any]) -> dict[str, Any]:
         theme: 1 << index for index, theme in enumerate(sorted({each for row in needs for each in row["themes"]}))
     }
     if len(themes) > MAX_THEMES:
-        raise CommandError(_("There are more than %(most)d themes: join some.") % {"most": MAX_THEMES})
+        raise CommandError(_("There are more than %(most)d themes: merge some.") % {"most": MAX_THEMES})
     return {**_match(needs, offers, themes), "notes": notes}
 
 

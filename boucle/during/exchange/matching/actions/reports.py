@@ -72,7 +72,7 @@ def decide_report(*, match: Match, keeps_apart: bool, user: User | None = None) 
     locked.save()
     if keeps_apart:
         if locked.standing in ACTIVE_STATUSES:
-            workflow.end_match(locked, _("kept apart"))
+            workflow.end_match(locked, _("report upheld"))
         if not locked.reported_by_helper:
             volunteers_actions.suspend(offer=locked.offer, user=user, reason=_("Report upheld"))
     elif locked.offer.suspended_at is None:

@@ -19,6 +19,6 @@ def end_matches_if_withdrawn(pk: int) -> None:
 def end_matches(contribution: Contribution) -> None:
     running = Match.objects.active().filter(**{contribution.kind: contribution.pk})
     for match in running.select_related("need", "offer"):
-        workflow.end_match(workflow.lock_match(match), _("taken back"))
+        workflow.end_match(workflow.lock_match(match), _("withdrawal"))
     if contribution.kind == "need":
         notifications.dismiss_after_closing(contribution.need)

@@ -49,7 +49,7 @@ def propose_match(*, need: Need, offer: Offer, user: User | None, summary: str =
                 summary=text.clean_line(summary)[:300],
             )
     except IntegrityError as error:
-        raise NotAllowedError(_("Somebody was asked for this need meanwhile: look at it again.")) from error
+        raise NotAllowedError(_("A volunteer has since been asked: check the request again.")) from error
     Offer.objects.filter(pk=offer.pk).update(times_asked=F("times_asked") + 1, last_asked_at=clock.now())
     save_need_fields(locked, stage=Stage.PROPOSED)
     notifications.reword_undelivered(locked.notifications.all())
@@ -60,17 +60,17 @@ def propose_match(*, need: Need, offer: Offer, user: User | None, summary: str =
 
 def _check_proposal(need: Need, offer: Offer, user: User | None) -> None:
     if need.stage != Stage.WAITING or not need.is_open:
-        raise NotAllowedError(_("Somebody was asked for this need meanwhile: look at it again."))
+        raise NotAllowedError(_("A volunteer has since been asked: check the request again."))
     if user is None and (need.is_urgent or need.needs_review):
         raise NotAllowedError(_("A dispatcher must read this request first."))
     if offer.pk in identity.list_blocked_offer_ids(need):
-        raise NotAllowedError(_("These two are kept apart."))
+        raise NotAllowedError(_("These two people are no longer matched."))
     if offer.suspended_at:
         raise NotAllowedError(_("This volunteer is suspended: choose somebody else."))
     if offer.trust < get_required_trust(need):
         raise NotAllowedError(_("This volunteer’s verification level is too low for this request."))
     if not candidates.is_available(offer, need):
-        raise NotAllowedError(_("This neighbour has enough to do, or rests: choose somebody else."))
+        raise NotAllowedError(_("This volunteer is not available: select someone else."))
 
 
 def _check_summary(need: Need, offer: Offer, summary: str) -> None:
@@ -108,7 +108,7 @@ def answer_match(*, match: Match, is_helper: bool, agrees: bool) -> Match:
     """Record one side's answer, given online or by phone. Once both agree, they can exchange messages."""
     locked = lock_match(match)
     if locked.standing != MatchStatus.ASKED or (agrees and (locked.is_paused or not locked.need.is_open)):
-        raise NotAllowedError(_("This question is closed: thank you all the same."))
+        raise NotAllowedError(_("This match is no longer awaiting a response."))
     notifications.dismiss_callbacks(locked.need, for_helper=is_helper, events=(Event.ASKED, Event.UNANSWERED))
     if is_helper:
         locked.helper_agrees = agrees
@@ -141,7 +141,7 @@ def record_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
     locked = lock_match(match)
     need = locked.need
     if locked.standing != MatchStatus.AGREED:
-        raise NotAllowedError(_("This question is closed: thank you all the same."))
+        raise NotAllowedError(_("This match is no longer awaiting a response."))
     notifications.dismiss_callbacks(need, for_helper=is_helper, events=(Event.AGREED, Event.UPCOMING, Event.CHECK))
     if is_helper:
         locked.helper_says = happened
@@ -149,7 +149,7 @@ def record_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
         locked.needy_says = happened
         reset_unanswered(need)
     if not happened:
-        return end_match(locked, _("it did not happen"))
+        return end_match(locked, _("help not given"))
     if is_helper:
         locked.save()
         notifications.ask_outcome(locked, to_helper=False)
@@ -258,15 +258,15 @@ def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = ""
     locked = lock_need(need)
     service, outcome = text.clean_line(service)[:120], text.clean_line(outcome)[:500]
     if locked.stage not in OPEN_STAGES:
-        raise NotAllowedError(_("This need is over already."))
+        raise NotAllowedError(_("This request is already closed."))
     if locked.is_urgent and stage != Stage.REFERRED:
         raise NotAllowedError(
             _("This request is urgent: hand it over to a service, or first confirm that there is no danger.")
         )
     if stage == Stage.UNMET and not outcome:
-        raise NotAllowedError(_("Say why nobody could help."))
+        raise NotAllowedError(_("Enter why the request could not be met."))
     if stage == Stage.REFERRED and not service:
-        raise NotAllowedError(_("Say to which service it was handed over."))
+        raise NotAllowedError(_("Enter the service the request is handed over to."))
     if user and locked.is_urgent:
         lower_urgency(need=locked, user=user)
     is_withdrawn = not locked.is_open  # an abuser may have withdrawn it, and must not learn that a service is coming
@@ -277,7 +277,7 @@ def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = ""
         if stage == Stage.MET and match.helper_says:
             Match.objects.filter(pk=match.pk).update(standing=MatchStatus.DONE, ended_at=clock.now())
         else:
-            end_match(match, _("the need is over"))
+            end_match(match, _("request closed"))
     if (stage != Stage.MET or outcome) and not is_withdrawn:
         notifications.notify_closed(locked)
     return locked
@@ -287,7 +287,7 @@ def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = ""
 def reopen_need(*, need: Need) -> Need:
     locked = lock_need(need)
     if locked.stage in OPEN_STAGES:
-        raise NotAllowedError(_("This need is open already."))
+        raise NotAllowedError(_("This request is already open."))
     save_need_fields(locked, stage=Stage.WAITING, ended_at=None, outcome="", service="", attention_at=clock.now())
     notifications.dismiss_callbacks(locked, for_helper=False)
     notifications.reword_undelivered(locked.notifications.all())

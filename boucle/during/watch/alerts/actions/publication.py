@@ -219,7 +219,7 @@ def _format_publication(alert: PublicAlert) -> str:
         return str(headline)
     template = {
         CapMessageType.ALERT: _("Alert to the public: %(what)s"),
-        CapMessageType.UPDATE: _("New words of the alert: %(what)s"),
+        CapMessageType.UPDATE: _("Alert updated: %(what)s"),
         CapMessageType.CANCEL: _("End of the alert: %(what)s"),
     }[CapMessageType(alert.type)]
     return template % {"what": headline}
@@ -275,10 +275,10 @@ def _lock_draft(alert: PublicAlert, seen: datetime | None) -> PublicAlert:
     room = actions.lock_room(alert.room)
     locked = PublicAlert.objects.select_related("follows").filter(pk=alert.pk).first()
     if locked is None:
-        raise NotAllowedError(_("Somebody threw this alert away meanwhile."))
+        raise NotAllowedError(_("This alert has since been deleted."))
     locked.room = room
     if locked.sent_at is not None:
-        raise NotAllowedError(_("This alert is sent: it changes no more. Write an update."))
+        raise NotAllowedError(_("This alert has been sent and can no longer be edited. Write an update."))
     if seen is not None and seen != locked.written_at:
         raise StaleAlertError(_("Somebody changed this alert since you opened it. Read it again."))
     return locked
@@ -306,6 +306,6 @@ def _check_shelters(alert: PublicAlert, accepted_ids: Collection[int]) -> None:
 
 def _check_expiry(draft: AlertDraft, now: datetime) -> None:
     if draft.expires_at <= now:
-        raise NotAllowedError(_("Choose an end that is still to come."))
+        raise NotAllowedError(_("Select an end time in the future."))
     if draft.expires_at - now > MAX_DURATION:
-        raise NotAllowedError(_("An alert lasts a week at most: somebody renews it if it still holds."))
+        raise NotAllowedError(_("An alert lasts a week at most: extend it later if needed."))

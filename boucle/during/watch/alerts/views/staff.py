@@ -122,7 +122,7 @@ def decide_alert(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
     alert = _get_alert_or_404(ctx, alert_id)
     if "discard" in request.POST:
         is_discarded = form_actions.run_with_message(
-            request, _("It is thrown away."), lambda: publication.discard_alert(alert=alert, user=ctx.user)
+            request, _("Draft deleted."), lambda: publication.discard_alert(alert=alert, user=ctx.user)
         )
         return redirect("watch:alerts", ctx.room.pk) if is_discarded else redirect("watch:alert", ctx.room.pk, alert.pk)
     try:

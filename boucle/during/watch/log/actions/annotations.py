@@ -23,7 +23,7 @@ class AlreadyStruckError(NotAllowedError):
     """Another user has already struck out the entry. `strike` is the existing strike."""
 
     def __init__(self, strike: Strike) -> None:
-        message = _("Line %(number)d was struck out meanwhile: “%(reason)s”. What you wrote is still here.")
+        message = _("Entry %(number)d has since been struck out: “%(reason)s”. Your input is kept.")
         super().__init__(message % {"number": strike.entry.number, "reason": strike.reason})
         self.strike = strike
 
@@ -45,7 +45,7 @@ def strike_entry(
         raise AlreadyStruckError(existing)
     cleaned_reason = text.clean_line(reason)[:MAX_REASON_LENGTH]
     if not cleaned_reason:
-        raise NotAllowedError(_("Say why it is struck out."))
+        raise NotAllowedError(_("Enter the reason for striking it out."))
     new_entry = None
     if correction is not None:
         draft = replace(correction, happened_at=correction.happened_at or entry.happened_at)
@@ -77,7 +77,7 @@ def acknowledge_entry(*, entry: LogEntry, user: User, role: str) -> Tick:
     room = _lock_open_room(entry.room, user)
     asked_role = next((name for name in entry.asked_roles if text.fold(name) == text.fold(role)), "")
     if not asked_role:
-        raise NotAllowedError(_("This line does not wait for your role: say first what you do here."))
+        raise NotAllowedError(_("This entry is not for your role: first enter your role in the crisis team."))
     tick, is_new = Tick.objects.get_or_create(entry=entry, role=asked_role, defaults={"at": clock.now(), "by": user})
     if is_new:
         live_actions.broadcast(room.channel, what="tick", number=entry.number, role=asked_role)
@@ -99,5 +99,5 @@ def _lock_open_room(room: Room, user: User) -> Room:
     rules.check_enter(room, user)
     locked = actions.lock_room(room)
     if locked.situation.is_closed:
-        raise NotAllowedError(_("This situation is closed: its log stays as it is."))
+        raise NotAllowedError(_("This situation is closed: its log can no longer be edited."))
     return locked

@@ -45,7 +45,7 @@ class EntryDraft:
 
 def build_internal_draft(text: str, **fields: Any) -> EntryDraft:
     """Build an entry about the cell's own running. It is addressed to the cell, so reports do not offer to quote it."""
-    return EntryDraft(text, recipient=_("the crisis cell"), **fields)
+    return EntryDraft(text, recipient=_("the crisis team"), **fields)
 
 
 @transaction.atomic
@@ -61,10 +61,10 @@ def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, rol
     existing = LogEntry.objects.filter(uid=draft.uid).first()
     if existing is not None:
         if existing.room_id != room.pk:
-            raise NotAllowedError(_("This line is in the log of another room."))
+            raise NotAllowedError(_("This entry is in another room’s log."))
         return existing
     if locked.situation.is_closed and draft.signal is None and not draft.is_follow_up:
-        raise NotAllowedError(_("This situation is closed: its log stays as it is."))
+        raise NotAllowedError(_("This situation is closed: its log can no longer be edited."))
     entry = _build_entry(locked, draft)
     entry.written_by, entry.role = user, role
     _validate_entry(entry)
@@ -124,9 +124,9 @@ def resolve_happened_at(entered: datetime | None, now: datetime) -> datetime:
 
 def _validate_entry(entry: LogEntry) -> None:
     if not entry.text:
-        raise NotAllowedError(_("Write what happened."))
+        raise NotAllowedError(_("Describe what happened."))
     if entry.kind == EntryKind.DECISION and not (entry.reason and entry.sender):
-        raise NotAllowedError(_("A decision says who took it, and why."))
+        raise NotAllowedError(_("A decision must state who took it and why."))
 
 
 def serialize_entry(entry: LogEntry, files: Sequence[str] = ()) -> dict[str, Any]:

@@ -28,7 +28,7 @@ def take_over_role(*, room: Room, user: User, role: str, seat: Seat | None) -> L
     if holder_ids and (previous is None or previous.until is not None):
         raise NotAllowedError(_("Somebody else took over meanwhile."))
     if previous is not None and previous.role != role:
-        raise NotAllowedError(_("Choose a place of the list."))
+        raise NotAllowedError(_("Select a role from the list."))
     if previous is not None:
         locked.seats.filter(pk=previous.pk, until=None).update(until=clock.now())
     actions.take_seat(room=locked, user=user, role=role)

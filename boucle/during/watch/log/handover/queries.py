@@ -60,7 +60,7 @@ class Handover:
             (len(self.decisions), ngettext("%(count)s decision", "%(count)s decisions", len(self.decisions))),
             (len(self.promises), ngettext("%(count)s promise", "%(count)s promises", len(self.promises))),
             (len(self.questions), ngettext("%(count)s question", "%(count)s questions", len(self.questions))),
-            (ticks, ngettext("%(count)s line to tick", "%(count)s lines to tick", ticks)),
+            (ticks, ngettext("%(count)s entry to acknowledge", "%(count)s entries to acknowledge", ticks)),
         ]
         entries = [(count, label % {"count": count}) for count, label in counts if count]
         return entries + [(group.count, f"{group.label.lower()} ({group.scoped})") for group in self.groups]

@@ -27,7 +27,7 @@ def handover_detail(request: HttpRequest, number: int) -> HttpResponseBase:
 def _handle_takeover(request: HttpRequest, inside: RoomContext) -> None:
     role = request.POST.get("place", "")
     seat = inside.room.seats.filter(pk=get_post_int(request, "seat")).first()
-    success_message = _("The place is yours, and the log says so.")
+    success_message = _("You have taken over the role. The handover is recorded in the log.")
     form_actions.run_with_message(
         request,
         success_message,

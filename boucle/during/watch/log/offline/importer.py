@@ -66,9 +66,9 @@ def import_entries(*, room: Room, file: BinaryIO, name: str, user: User, role: s
     except errors.TranslatableError as error:
         raise NotAllowedError(_(error.message) % error.values) from error
     if len(rows) > MAX_ROWS:
-        raise NotAllowedError(_("This file has more than %(most)d lines: cut it in two.") % {"most": MAX_ROWS})
+        raise NotAllowedError(_("This file has more than %(most)d rows: split it.") % {"most": MAX_ROWS})
     if not any(data.get("text") for _row_number, data in rows):
-        raise NotAllowedError(_("This file holds no line of a log: a column called “what” says what happened."))
+        raise NotAllowedError(_("This file contains no log entries: it needs a “what” column describing the events."))
     is_numbered = all(data.get("number", "").isdecimal() for _row_number, data in rows)
     if is_numbered:
         rows.sort(key=lambda row: int(row[1]["number"][:18]))  # the export lists the newest first

@@ -66,7 +66,7 @@ def _import_upload(request: HttpRequest, inside: RoomContext) -> list[RowResult]
 def _format_import_summary(results: list[RowResult]) -> str:
     new = sum(result.number is not None and not result.is_duplicate for result in results)
     duplicates = sum(result.is_duplicate for result in results)
-    parts = [ngettext("%(count)d line written", "%(count)d lines written", new) % {"count": new}]
+    parts = [ngettext("%(count)d entry imported", "%(count)d entries imported", new) % {"count": new}]
     if duplicates:
         parts.append(
             ngettext("%(count)d was there already", "%(count)d were there already", duplicates) % {"count": duplicates}

@@ -164,7 +164,10 @@ def lock_draft(report: SituationReport, user: User) -> SituationReport:
     locked = queries.select_reports(room).get(pk=report.pk)
     if locked.signed_at is not None:
         raise NotAllowedError(
-            _("This report is signed: it changes no more. Say what was wrong in the next one; your words are below.")
+            _(
+                "This report is signed and can no longer be edited. Add a correction to the next one; your input "
+                "is below."
+            )
         )
     locked.room = room
     return locked
@@ -172,7 +175,7 @@ def lock_draft(report: SituationReport, user: User) -> SituationReport:
 
 def _check_situation_open(room: Room) -> None:
     if room.situation.is_closed:
-        raise NotAllowedError(_("This situation is closed: its reports stay as they are."))
+        raise NotAllowedError(_("This situation is closed: its reports can no longer be edited."))
 
 
 def save_draft(report: SituationReport) -> None:

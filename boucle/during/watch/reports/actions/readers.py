@@ -50,7 +50,7 @@ def add_reader(
     if existing.filter(contact__email__iexact=email).exists():
         raise NotAllowedError(_("This address is on the list already."))
     if existing.count() >= MAX_READERS:
-        raise NotAllowedError(_("The list is full: %(most)d readers. Take some off first.") % {"most": MAX_READERS})
+        raise NotAllowedError(_("The list is full: %(most)d recipients. Remove some first.") % {"most": MAX_READERS})
     contact = Contact.objects.create(
         purpose=Purpose.SUBSCRIBER,
         email=email,

@@ -35,7 +35,7 @@ def sign_report(
     locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
     _check_sign(locked, user)
     if locked.version != version:
-        raise NotAllowedError(_("Somebody wrote in this report since you read it. Read it again, then sign."))
+        raise NotAllowedError(_("This report has changed since you read it. Read it again, then sign."))
     drafts.recount(locked, user)  # the draft may be hours old
     room = locked.room
     room.last_report += 1
@@ -63,6 +63,6 @@ def sign_report(
 def _check_sign(report: SituationReport, user: User) -> None:
     """Raise NotAllowedError if the report is empty, or if the user wrote it and gave no override reason."""
     if not report.sentences:
-        raise NotAllowedError(_("Nothing is written in this report yet: write a sentence first."))
+        raise NotAllowedError(_("This report is empty: fill in a section first."))
     if report.written_by_id == user.pk and not report.override_reason:
-        raise NotAllowedError(_("You wrote most of this report: somebody else signs it."))
+        raise NotAllowedError(_("You wrote most of this report: someone else must sign it."))

@@ -100,7 +100,7 @@ def _get_distribution_status(report: SituationReport) -> CapStatus:
 
 
 def _format_exercise_warning(status: CapStatus) -> str:
-    return "" if status == CapStatus.ACTUAL else _("THIS IS AN EXERCISE. Nothing of it is real.")
+    return "" if status == CapStatus.ACTUAL else _("THIS IS AN EXERCISE. None of it is real.")
 
 
 def format_title(report: SituationReport) -> str:
@@ -166,7 +166,7 @@ def export_xml(report: SituationReport) -> bytes:
         ("dateTimeSent", data.fields["authorizedBy"]["time"]),
         ("distributionStatus", data.status.value),
         ("distributionType", "Report" if data.fields["reportVersion"] == "Initial" else "Update"),
-        ("combinedConfidentiality", _("For those to whom it is sent")),
+        ("combinedConfidentiality", _("For recipients")),
         ("language", (get_language() or "fr")[:2]),
     ):
         _add_text_element(root, DE, name, value)

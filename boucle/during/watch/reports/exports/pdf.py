@@ -27,7 +27,7 @@ def export_pdf(report: SituationReport) -> bytes:
         "title": edxl.format_title(report) if report.number else _("Draft of a situation report"),
         "place": room.situation.territory.name,
         "lines": _build_header_lines(report),
-        "trial": _("THIS IS AN EXERCISE. Nothing of it is real.") if queries.is_exercise(room) else "",
+        "trial": _("THIS IS AN EXERCISE. None of it is real.") if queries.is_exercise(room) else "",
         "mark": _("EXERCISE") if queries.is_exercise(room) else "" if report.number else _("DRAFT"),
         "sections": [
             {
@@ -62,9 +62,9 @@ def _build_header_lines(report: SituationReport) -> list[str]:
         signer = reports_queries.format_member(room, report.signed_by, report.signed_at)
         lines.append(_("Written by %(writer)s, signed by %(signer)s") % {"writer": writer, "signer": signer})
         if report.override_reason:
-            lines.append(_("Signed without a second reading."))
+            lines.append(_("Signed without independent review."))
     else:
-        lines.append(_("Written by %(writer)s, signed by nobody yet") % {"writer": writer})
+        lines.append(_("Written by %(writer)s, not yet signed") % {"writer": writer})
     if report.next_at:
         lines.append(_("Next report: %(moment)s") % {"moment": messages_queries.format_datetime(report.next_at)})
     return lines

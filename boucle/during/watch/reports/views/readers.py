@@ -109,7 +109,7 @@ def _handle_list_action(request: HttpRequest, territory: Territory, user: User, 
     if found is not None:
         form_actions.run_with_message(
             request,
-            _("Taken off the list, and the address deleted."),
+            _("Removed from the list, and the address deleted."),
             lambda: readers.remove_reader(reader=found, user=user),
         )
     return True

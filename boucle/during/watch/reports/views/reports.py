@@ -163,7 +163,7 @@ def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
     if form_actions.run_form_action(form, write):
         for name in conflicts:
             title = sections.BY_NAME[name].title
-            message = _("Somebody wrote in “%(title)s” at the same moment. Both texts are there: keep what is right.")
+            message = _("Someone else edited “%(title)s” at the same time. Both texts are shown: keep what is correct.")
             messages.warning(request, message % {"title": title})
         is_submitted = request.POST.get("do") == "ready" and not conflicts
         page = reverse("watch:report" if is_submitted else "watch:write_report", args=[number, uid])
@@ -213,7 +213,7 @@ def send_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
 
 def _flash_queued_count(request: HttpRequest, count: int) -> None:
     message = ngettext("One email is queued.", "%(count)d emails are queued.", count) % {"count": count}
-    messages.success(request, message if count else _("No new reader to email."))
+    messages.success(request, message if count else _("No new recipients."))
 
 
 @require_safe

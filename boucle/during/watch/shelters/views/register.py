@@ -172,7 +172,7 @@ def _flash_check_in(request: HttpRequest, drafts: list[register.HouseholdDraft])
 
 
 def _flash_danger(request: HttpRequest) -> None:
-    messages.warning(request, _("The note went to the crisis cell as urgent. If a life is in danger, call 112 now."))
+    messages.warning(request, _("The note went to the crisis team as urgent. If a life is in danger, call 112 now."))
 
 
 def _run_command(request: HttpRequest, household: Household | None, user: User | None) -> None:

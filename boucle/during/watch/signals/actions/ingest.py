@@ -81,7 +81,7 @@ def ingest_messages(*, room: Room, drafts: Sequence[MessageDraft]) -> list[Messa
 
 def _analyse_drafts(room: Room, drafts: Sequence[MessageDraft]) -> list[AnalysedDraft]:
     """Classify and geocode the drafts. This is the slowest step, so it runs before the room is locked."""
-    cleaned_texts = [core_text.clean(draft.text)[:4000] or _("A photo without a word") for draft in drafts]
+    cleaned_texts = [core_text.clean(draft.text)[:4000] or _("Photo with no text") for draft in drafts]
     items = []
     for draft, text, reading in zip(drafts, cleaned_texts, classifier.classify_with_danger(cleaned_texts), strict=True):
         place_text = core_text.clean_line(draft.place)[:200]
@@ -106,7 +106,7 @@ def _analyse_drafts(room: Room, drafts: Sequence[MessageDraft]) -> list[Analysed
 def _save_batch(room: Room, items: Sequence[AnalysedDraft]) -> list[Message]:
     locked = actions.lock_room(room)
     if locked.situation.is_closed and any(item.draft.origin not in DIRECT_ORIGINS for item in items):
-        raise NotAllowedError(_("This situation is closed: it takes no more messages."))
+        raise NotAllowedError(_("This situation is closed: it no longer accepts messages."))
     existing = _load_existing(locked, [item.draft for item in items])
     new = {_get_dedupe_key(item.draft) or index: item for index, item in enumerate(items)}
     new = {name: item for name, item in new.items() if name not in existing}

@@ -36,7 +36,7 @@ def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
     if absorbed.rung in verification_queries.DECIDED_LEVELS and target.rung not in verification_queries.DECIDED_LEVELS:
         target, absorbed = absorbed, target
     if absorbed.rung in verification_queries.DECIDED_LEVELS and absorbed.rung != target.rung:
-        raise NotAllowedError(_("One is confirmed and the other denied: take one of these decisions back first."))
+        raise NotAllowedError(_("One is confirmed and the other denied: reverse one of these decisions first."))
     verification_rules.check_not_claimed_by_other(absorbed, user)
     _merge_unread_and_urgency(target, absorbed)
     absorbed.messages.update(signal=target)
@@ -83,7 +83,7 @@ def split_message(*, message: Message, user: User) -> Signal:
     )
     moved = list(leaving.values_list("pk", flat=True))
     if not moved or len(moved) == signal.messages.count():
-        raise NotAllowedError(_("Nothing else is said in this signal: there is nothing to take it out of."))
+        raise NotAllowedError(_("This signal has no other messages: there is nothing to detach."))
     return _split_off(signal, message, moved)
 
 
@@ -151,7 +151,7 @@ def _refresh_signals(signals: list[Signal], *, former_text: str = "") -> None:
         source_counts.mark_duplicates(signal.messages.all())
         originals = list(signal.messages.filter(copies=None).order_by("id").defer("photo")[:MAX_INDEXED_MESSAGES])
         if not originals:
-            signal.title, signal.place, signal.lat, signal.lon = _("Taken back by whoever reported it"), "", None, None
+            signal.title, signal.place, signal.lat, signal.lon = _("Withdrawn by the reporter"), "", None, None
             signal.ended_at = signal.ended_at or clock.now()
         elif former_text and signal.title == similarity_index.build_title(former_text):
             signal.title = similarity_index.build_title(originals[0].text)

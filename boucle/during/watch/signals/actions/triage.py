@@ -37,7 +37,7 @@ def triage_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> 
     for name, values in CHOICE_FIELDS.items():
         if name in changes:
             if changes[name] not in values:
-                raise NotAllowedError(_("Choose words of the lists."))
+                raise NotAllowedError(_("Select values from the lists."))
             setattr(locked, name, int(changes[name]) if name == "urgency" else changes[name])
     _update_coordinates(locked, changes)
     for name, max_length in TEXT_FIELD_LIMITS.items():
@@ -78,7 +78,7 @@ def _update_coordinates(signal: Signal, changes: Mapping[str, str]) -> None:
     raw_point, place = changes.get("point", "").strip(), core_text.clean_line(changes.get("place", ""))
     point = points.parse_point(raw_point)
     if raw_point and point is None:
-        raise NotAllowedError(_("We do not find this place. Write its address with the commune, or a point."))
+        raise NotAllowedError(_("Place not found. Enter its address with the commune, or its coordinates."))
     if point and point != points.parse_point(format_coordinates(signal)):
         signal.lat, signal.lon = point
     elif place and place != signal.place:
@@ -108,7 +108,7 @@ def assign_task(*, signal: Signal, user: User, role: str = "", title: str, to: s
         workspace_tasks.give_again(room=locked.room, task=refused, draft=draft, user=user)
         return
     task = dispatch.create_task(signal=locked, user=user, title=title, role=to)
-    text = _("Task given: %(title)s") % {"title": task.title}
+    text = _("Task assigned: %(title)s") % {"title": task.title}
     entries.create_entry(
         room=locked.room, draft=EntryDraft(text, recipient=task.role, signal=locked), user=user, role=role
     )
@@ -126,7 +126,7 @@ def end_signal(*, signal: Signal, user: User, role: str = "", outcome: str = "")
     locked.ended_at, locked.outcome = clock.now(), core_text.clean_line(outcome)[:300]
     locked.save(update_fields=["ended_at", "outcome"])
     _sync_shelter_needs(locked)
-    text = _("Nothing is left to do about “%(title)s”.") % {"title": locked.title}
+    text = _("Signal dealt with: “%(title)s”.") % {"title": locked.title}
     draft = EntryDraft(f"{text} {locked.outcome}".strip(), signal=locked)
     entries.create_entry(room=locked.room, draft=draft, user=user, role=role)
     live_actions.broadcast(locked.room.channel, what="signal", id=locked.pk, count=0)

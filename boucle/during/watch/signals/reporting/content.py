@@ -6,7 +6,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.lifecycle.models import Contribution
 
-LABELS = {"title": _("Title"), "text": _("What happens"), "address": _("Where"), "topic": _("About")}
+LABELS = {"title": _("Title"), "text": _("Event"), "address": _("Where"), "topic": _("About")}
 
 
 def get_content(contribution: Contribution) -> dict[str, Any]:

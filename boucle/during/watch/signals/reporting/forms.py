@@ -36,7 +36,7 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
         help_text=gettext_lazy("In a few words: “The bridge is under water, cars turn round”."),
         max_length=MAX_TEXT_LENGTH,
         widget=forms.Textarea(attrs={"rows": 3}),
-        error_messages={"required": gettext_lazy("Say in a few words what you see.")},
+        error_messages={"required": gettext_lazy("Briefly describe what you see.")},
     )
     photo = ImageField(
         label=gettext_lazy("A photo"),
@@ -49,7 +49,7 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
         self.home = self.place = territory
         self.phone_country = territory.country
         self.fields["address"].label = _("Where is it?")
-        self.fields["address"].help_text = _("A street and a number, or what stands near: the school, the bridge.")
+        self.fields["address"].help_text = _("A street and number, or a nearby landmark: the school, the bridge.")
         self.fields["commune"].help_text = _("Its name or its postal code.")
         self.fields["point"].widget = forms.HiddenInput()
 
@@ -102,7 +102,7 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
         self.data = copy_with_value(copy_with_value(self.data, "lat", ""), "lon", "")
         if not cleaned.get("address"):
             self.add_error(
-                "address", _("Your telephone is outside %(place)s: write where it is.") % {"place": self.home.name}
+                "address", _("Your phone is outside %(place)s: enter the location.") % {"place": self.home.name}
             )
 
     def get_content(self) -> dict[str, Any]:
@@ -118,9 +118,7 @@ class ReportForm(ObservationForm, HelpRequestForm):
     phone = PhoneField(label=gettext_lazy("Your telephone"), required=False)
     email = EmailField(
         label=gettext_lazy("Your email address"),
-        help_text=gettext_lazy(
-            "If you wish: those who check it may have a question, and we tell you what became of it."
-        ),
+        help_text=gettext_lazy("Optional: so we can ask you a question if needed and tell you the outcome."),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
@@ -143,7 +141,7 @@ class ReportForm(ObservationForm, HelpRequestForm):
             and situations_queries.get_current_situation(self.home) is None
             and "commune" not in self.errors
         ):
-            self.add_error("commune", _("Say in which commune it is: each has its own crisis room."))
+            self.add_error("commune", _("Enter the commune: each has its own crisis room."))
         return cleaned
 
     def contact(self) -> ContactDetails:

@@ -46,10 +46,8 @@ class ReportPages(ContributionPages):
         "revise": "watch/reporting/revise.html",
     }
     mine, yours = gettext_lazy("my report"), gettext_lazy("your report")
-    arrived = gettext_lazy("Your report has arrived")
-    what_follows = gettext_lazy(
-        "It is in the queue of the crisis room. Nobody has read it yet. Nothing of it is public."
-    )
+    arrived = gettext_lazy("Your report has been recorded")
+    what_follows = gettext_lazy("It is in the crisis team’s queue. Nobody has read it yet. None of it is public.")
 
     def find(self, request: HttpRequest, secret: str) -> Observation | None:
         contribution = queries.find_by_secret(secret)
@@ -70,7 +68,7 @@ class ReportPages(ContributionPages):
     def list_history(self, contribution: Contribution) -> list[queries.HistoryEntry]:
         """Label the first step as a sending, because a report is not a proposal."""
         *later, first = super().list_history(contribution)
-        return [*later, replace(first, what=_("Report sent by you"))]
+        return [*later, replace(first, what=_("Report sent"))]
 
     def build_form(self, request: HttpRequest, own: Observation) -> CorrectReportForm:
         row = own.contribution
@@ -104,7 +102,7 @@ class ReportPages(ContributionPages):
         return redirect(self.build_private_path(secret))
 
     def get_revised_message(self, contribution: Contribution) -> str:
-        return _("It is corrected.")
+        return _("Change saved.")
 
 
 PAGES = ReportPages()

@@ -65,9 +65,9 @@ def _build_filter_fields(filters: queue.Filters) -> list[tuple[str, str, list[tu
     return [
         ("urgency", _("Urgency"), list(Urgency.choices)[::-1], filters.urgency),
         ("topic", _("About"), list(Topic.choices), filters.topic),
-        ("rung", _("Is it true?"), list(VerificationLevel.choices), filters.rung),
-        ("origin", _("Who says it"), list(Origin.choices), filters.origin),
-        ("held", _("Who checks it"), list(queue.CLAIM_LABELS.items()), filters.held),
+        ("rung", _("Verification"), list(VerificationLevel.choices), filters.rung),
+        ("origin", _("Source"), list(Origin.choices), filters.origin),
+        ("held", _("Verifier"), list(queue.CLAIM_LABELS.items()), filters.held),
     ]
 
 
@@ -159,8 +159,8 @@ def _format_call_feedback(signal: Signal) -> str:
     if signal.urgency == Urgency.HIGH:
         return _("Saved as an emergency, at the top of the queue. If a life is in danger, call 112 now.")
     if signal.messages_count < 2:
-        return _("It is noted: nobody had said it yet.")
-    return _("It is noted. Others say it too: “%(title)s” (%(rung)s).") % {
+        return _("The call is recorded as a new signal.")
+    return _("The call is recorded and linked to “%(title)s” (%(rung)s).") % {
         "title": signal.title,
         "rung": signal.get_rung_display(),
     }

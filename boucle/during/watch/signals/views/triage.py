@@ -32,7 +32,7 @@ def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
     }
     is_done = form_actions.run_with_message(
         request,
-        "" if "back" in submitted else _("It is noted."),
+        "" if "back" in submitted else _("Your changes are saved."),
         lambda: (
             triage.triage_signal(signal=found, user=inside.user, changes=changes)
             if changes
@@ -59,7 +59,7 @@ def act_on_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
     def do() -> None:
         shown.append(handler(request, inside, found) or found)
 
-    form_actions.run_with_message(request, _("It is noted."), do)
+    form_actions.run_with_message(request, _("Your changes are saved."), do)
     return redirect("watch:signal", number, shown[-1].pk)
 
 

@@ -55,7 +55,7 @@ def parse_file(file: BinaryIO, name: str) -> ParsedFile:
     except errors.TranslatableError as error:
         raise NotAllowedError(_(error.message) % error.values) from error
     if len(rows) > MAX_ROWS:
-        raise NotAllowedError(_("The file has more than %(most)s rows: cut it in several.") % {"most": MAX_ROWS})
+        raise NotAllowedError(_("The file has more than %(most)s rows: split it.") % {"most": MAX_ROWS})
     columns = _map_columns(table.columns)
     if "text" not in columns:
         columns["text"] = columns.pop("title", "") or _guess_text_column(rows, set(columns.values()))

@@ -34,7 +34,7 @@ def choose_gauge(request: HttpRequest, slug: str) -> HttpResponseBase:
     if form_actions.run_form_action(
         form, lambda: sources_actions.add_gauge(territory=territory, user=user, **form.cleaned_data)
     ):
-        messages.success(request, _("It is watched from now on."))
+        messages.success(request, _("It is now being followed."))
         return redirect("watch:sources", territory.slug)
     context: dict[str, Any] = {"place": territory, "form": form, "is_search": is_search}
     try:

@@ -48,11 +48,11 @@ def publish_notice(*, signal: Signal, user: User, content: dict[str, Any], role:
     current = find_correctable_notice(locked)
     if current is not None:
         _correct_notice(current, cleaned, user)
-        notice, template = current, _("Told to everybody, corrected: “%(title)s”.")
+        notice, template = current, _("Correction published: “%(title)s”.")
     else:
         notice, template = (
             Notice.objects.get(pk=_create_notice(locked, cleaned, user).pk),
-            _("Told to everybody: “%(title)s”."),
+            _("Notice published: “%(title)s”."),
         )
     _log_and_broadcast(locked.room, locked, template % {"title": cleaned["title"]}, user, role)
     return notice
@@ -69,9 +69,9 @@ def _clean_content(signal: Signal, content: dict[str, Any]) -> dict[str, Any]:
     cleaned["address"] = personal_data.strip_house_number(core_text.clean_line(content.get("address", "")))
     cleaned["lat"], cleaned["lon"] = (_round_degrees(content.get(name)) for name in ("lat", "lon"))
     if not cleaned["title"]:
-        raise NotAllowedError(_("Write what is true, in one sentence."))
+        raise NotAllowedError(_("Enter the verified information in one sentence."))
     if is_denial and not cleaned["said"]:
-        raise NotAllowedError(_("Say what is told, and is not true."))
+        raise NotAllowedError(_("Enter the rumour to deny."))
     return cleaned
 
 
@@ -130,11 +130,9 @@ def end_notice(*, notice: Notice, user: User, role: str = "") -> Notice:
     rules.check_publish(locked.room, user)
     row = Contribution.objects.get(pk=notice.pk)
     if row.state != State.PUBLISHED:
-        raise NotAllowedError(_("Nobody reads this any more: it is over, or was taken back."))
+        raise NotAllowedError(_("This information is no longer shown: it has ended or been withdrawn."))
     archive_as_over(notice=notice, user=user)
-    _log_and_broadcast(
-        locked.room, locked, _("Told to everybody: it is over, “%(title)s”.") % {"title": row.title}, user, role
-    )
+    _log_and_broadcast(locked.room, locked, _("End published: “%(title)s”.") % {"title": row.title}, user, role)
     return notice
 
 
@@ -166,11 +164,13 @@ def retract_notices(*, signal: Signal, user: User, role: str = "") -> int:
     public = Contribution.objects.filter(notice__signal=signal, state=State.PUBLISHED)
     rows = list(public.select_related("territory", "situation"))
     if rows and not rules.can_publish(signal.room, user):
-        raise NotAllowedError(_("The public reads a notice about it: ask somebody who may publish to take it back."))
+        raise NotAllowedError(
+            _("A notice about this is published: ask someone authorised to publish to reverse the decision.")
+        )
     for row in rows:
         lifecycle_actions.archive(contribution=row, by=Principal(user=user), reason=Reason.UNVERIFIABLE)
         _log_and_broadcast(
-            signal.room, signal, _("Taken back in public: “%(title)s”.") % {"title": row.title}, user, role
+            signal.room, signal, _("Publicly withdrawn: “%(title)s”.") % {"title": row.title}, user, role
         )
     return len(rows)
 

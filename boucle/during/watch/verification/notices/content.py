@@ -17,14 +17,14 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 PLAIN_FIELDS = ("topic", "is_denial", "said", "seen")
 DATETIME_FIELDS = ("since", "until")
 LABELS = {
-    "title": gettext_lazy("What is true"),
-    "text": gettext_lazy("What else to know"),
+    "title": gettext_lazy("Verified fact"),
+    "text": gettext_lazy("Additional information"),
     "territory": gettext_lazy("Commune"),
     "address": gettext_lazy("Street or place"),
     "topic": gettext_lazy("It is about"),
-    "is_denial": gettext_lazy("Denies something"),
-    "said": gettext_lazy("What is said, and false"),
-    "seen": gettext_lazy("Where it was seen"),
+    "is_denial": gettext_lazy("Denial"),
+    "said": gettext_lazy("Rumour to deny"),
+    "seen": gettext_lazy("Where the rumour is circulating"),
     "since": gettext_lazy("Since"),
     "until": gettext_lazy("Until"),
     "signal": gettext_lazy("Signal"),
@@ -53,7 +53,7 @@ def build_full_text(contribution: Contribution) -> str:
     notice = contribution.notice
     if notice.is_disputed:
         return notice.warning
-    rumour = _("What is said, and false: “%(said)s”.") % {"said": notice.said} if notice.is_denial else ""
+    rumour = _("Rumour denied: “%(said)s”.") % {"said": notice.said} if notice.is_denial else ""
     return "\n\n".join(part for part in (rumour, contribution.text) if part)
 
 

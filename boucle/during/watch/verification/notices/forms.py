@@ -28,7 +28,7 @@ def _build_datetime_field(label: Any, help_text: Any = "") -> forms.DateTimeFiel
         label=label,
         help_text=help_text,
         required=False,
-        error_messages={"invalid": gettext_lazy("Write a day and an hour, such as 28/11/2026 18:00.")},
+        error_messages={"invalid": gettext_lazy("Enter a date and time, such as 28/11/2026 18:00.")},
     )
 
 
@@ -51,25 +51,25 @@ class NoticeForm(AddressChoiceForm, PlaceForm):
     """Form for a public notice. Nothing that a resident or the staff wrote in private is prefilled."""
 
     said = LineField(
-        label=gettext_lazy("What is said, and false"),
+        label=gettext_lazy("Rumour to deny"),
         help_text=gettext_lazy("In one sentence, as people hear it: “The tap water is poisoned”."),
         max_length=500,
-        error_messages={"required": gettext_lazy("Say what is told, and is not true.")},
+        error_messages={"required": gettext_lazy("Enter the rumour to deny.")},
     )
     title = LineField(
-        label=gettext_lazy("What is true"),
+        label=gettext_lazy("Verified fact"),
         max_length=120,
-        error_messages={"required": gettext_lazy("Write what is true, in one sentence.")},
+        error_messages={"required": gettext_lazy("Enter the verified information in one sentence.")},
     )
     text = TextField(
-        label=gettext_lazy("What else to know"),
-        help_text=gettext_lazy("What to do, which way round, whom to ask."),
+        label=gettext_lazy("Additional information"),
+        help_text=gettext_lazy("What to do, which way to go, who to ask."),
         max_length=2000,
         required=False,
         widget=textarea(3),
     )
     seen = LineField(
-        label=gettext_lazy("Where it was seen"),
+        label=gettext_lazy("Where the rumour is circulating"),
         help_text=gettext_lazy("“Facebook groups of the valley”, “text messages”: never an account."),
         max_length=300,
         required=False,
@@ -77,10 +77,11 @@ class NoticeForm(AddressChoiceForm, PlaceForm):
     topic = forms.ChoiceField(label=gettext_lazy("It is about"), choices=Topic.choices)
     since = _build_datetime_field(gettext_lazy("Since"))
     until = _build_datetime_field(
-        gettext_lazy("Until"), gettext_lazy("Then it leaves the lists by itself. Leave it empty when nobody knows.")
+        gettext_lazy("Until"),
+        gettext_lazy("It is then removed from the lists automatically. Leave empty if the end is unknown."),
     )
     is_clean = forms.BooleanField(
-        label=gettext_lazy("I have looked: this is no private person, number or home"), required=False
+        label=gettext_lazy("I have checked: this is not a private person, their number or their home"), required=False
     )
 
     def __init__(
@@ -117,9 +118,9 @@ class NoticeForm(AddressChoiceForm, PlaceForm):
         data["lat"], data["lon"] = self.resolve_place()
         since, until = data.get("since"), data.get("until")
         if since and until and until <= since:
-            self.add_error("until", _("It ends after it begins."))
+            self.add_error("until", _("The end must be after the start."))
         elif until and until <= clock.now():
-            self.add_error("until", _("This hour is past. If it is over, say so with the button of the signal’s page."))
+            self.add_error("until", _("This time has passed. If it is over, say so from the signal’s page."))
         public_texts = [data.get(name) or "" for name in PUBLIC_TEXT_FIELDS]
         self.personal = personal_data.find_personal_data(
             "\n".join([*public_texts, personal_data.strip_house_number(data.get("address") or "")])
@@ -127,7 +128,7 @@ class NoticeForm(AddressChoiceForm, PlaceForm):
         if self.personal and not data.get("is_clean"):
             self.add_error(
                 "is_clean",
-                _("Everybody will read this: %(found)s. Take it out, or tick this box if it is public.")
+                _("This will be public: %(found)s. Remove it, or tick this box if it is public information.")
                 % {"found": ", ".join(_("“%(words)s”") % {"words": each} for each in self.personal)},
             )
         return data

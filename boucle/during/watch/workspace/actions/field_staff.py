@@ -49,7 +49,7 @@ def join(*, room: Room, name: str, phone: str, role: str, form_key: UUID) -> Fie
     if replay := locked.field_members.filter(form_key=form_key).first():
         return replay
     if locked.field_members.count() >= MAX_MEMBERS:
-        raise NotAllowedError(_("Too many people have joined: call the crisis cell."))
+        raise NotAllowedError(_("Too many people have joined: call the crisis team."))
     role = next((known for known in queries.list_roles(locked) if text.fold(known) == text.fold(role)), role)
     contact = lifecycle_actions.save_contact(
         contribution=None, purpose=Purpose.DIRECTORY, details=lifecycle_actions.ContactDetails(name=name, phone=phone)

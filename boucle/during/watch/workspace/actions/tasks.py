@@ -42,7 +42,7 @@ def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: st
     if same := next((each for each in refused if draft.place in ("", each.place)), None):
         return give_again(room=room, task=same, draft=draft, user=user)
     task = tasks_actions.create_task(territory=situation.territory, draft=draft, by=user, situation=situation)
-    text = _("Task given: %(title)s") % {"title": f"{task.title} ({task.place})" if task.place else task.title}
+    text = _("Task assigned: %(title)s") % {"title": f"{task.title} ({task.place})" if task.place else task.title}
     entries.create_entry(room=room, draft=entries.EntryDraft(text, recipient=task.role), user=user, role=role)
     notify_role(room=room, task=task)
     return task

@@ -32,7 +32,7 @@ def task_board(request: HttpRequest, number: int) -> HttpResponseBase:
         except NotAllowedError as error:
             form.add_error(None, str(error))
         else:
-            messages.success(request, _("Task given: %(title)s") % {"title": task.title})
+            messages.success(request, _("Task assigned: %(title)s") % {"title": task.title})
             if not task.entrusted.exists():
                 messages.warning(request, _("Nobody in this role was emailed: contact them yourself."))
             elif not (sms_queries.has_gateway() or task.entrusted.exclude(contact__email="").exists()):

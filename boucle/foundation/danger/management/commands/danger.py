@@ -45,7 +45,7 @@ class Command(BaseCommand):
         texts = [sample.message for sample in samples]
         is_grave = np.array([sample.is_grave for sample in samples])
         counts = {"grave": is_grave.sum(), "calm": (~is_grave).sum()}
-        self.stdout.write(_("Grave messages: %(grave)d. Calm messages: %(calm)d.") % counts)
+        self.stdout.write(_("Serious messages: %(grave)d. Non-serious messages: %(calm)d.") % counts)
         self._print_row("", _("recall"), _("false alarms"), "AUC")
         builtin_scores = np.array([builtin.score_text(text) for text in texts])
         self._print_quality(_("built-in"), builtin_scores, is_grave)

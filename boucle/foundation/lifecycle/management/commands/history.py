@@ -27,13 +27,15 @@ class Command(BaseCommand):
         counts = {"broken": broken, "total": contributions.count()}
         if broken:
             message = ngettext(
-                "%(broken)d history of %(total)d was tampered with.",
-                "%(broken)d histories of %(total)d were tampered with.",
+                "%(broken)d of %(total)d histories was changed outside Boucle.",
+                "%(broken)d of %(total)d histories were changed outside Boucle.",
                 broken,
             )
-            advice = _("Keep a copy (boucle backup), and look who can write in the database.")
+            advice = _("Make a backup (boucle backup), and check who can write to the database.")
             raise CommandError(f"{message % counts} {advice}")
-        message = ngettext("%(total)d history holds.", "%(total)d histories hold.", counts["total"])
+        message = ngettext(
+            "%(total)d history verified, no errors.", "%(total)d histories verified, no errors.", counts["total"]
+        )
         self.stdout.write(message % counts)
 
     def select_contributions(self, reference: str) -> QuerySet[Contribution]:

@@ -34,9 +34,9 @@ class Command(BaseCommand):
             unknown = numbers - set(emails.values_list("pk", flat=True))
             if unknown:
                 params = {"numbers": ", ".join(map(str, sorted(unknown)))}
-                raise CommandError(_("No email that is stuck has the number %(numbers)s.") % params)
+                raise CommandError(_("No blocked email has the number %(numbers)s.") % params)
         if not emails:
-            self.stdout.write(_("Every email leaves."))
+            self.stdout.write(_("All emails are being sent."))
         elif options["again"]:
             self.retry(emails)
         elif options["drop"]:
@@ -47,13 +47,13 @@ class Command(BaseCommand):
         else:
             for email in emails:
                 self.stdout.write(_format_failure(email))
-            self.stdout.write(_("Once the cause is fixed: boucle undelivered --again. To give them up: --drop"))
+            self.stdout.write(_("Once the cause is fixed: boucle undelivered --again. To discard them: --drop"))
 
     def retry(self, emails: QuerySet[OutgoingEmail]) -> None:
         count = actions.retry_emails(emails)
         message = ngettext(
-            "%(count)d email leaves as soon as the mail server takes it.",
-            "%(count)d emails leave as soon as the mail server takes them.",
+            "%(count)d email will be sent as soon as the mail server accepts it.",
+            "%(count)d emails will be sent as soon as the mail server accepts them.",
             count,
         )
         self.stdout.write(message % {"count": count})
@@ -71,7 +71,7 @@ def _format_failure(email: OutgoingEmail) -> str:
         "error": email.error,
         "next": _("next try: %(date)s") % {"date": _format_datetime(email.next_at)}
         if email.next_at
-        else _("not tried any more"),
+        else _("no further attempts"),
     }
     return _("%(number)d  %(written)s  %(what)s: %(why)s (%(error)s); %(next)s") % params
 

@@ -31,11 +31,8 @@ class Command(BaseCommand):
         except OSError as error:
             raise CommandError(format_filesystem_error(error)) from error
         params = {"path": path, "rows": sum(manifest["rows"].values()), "size": format_file_size(path)}
-        self.stdout.write(_("The backup was read back, and is whole: %(path)s (%(size)s, %(rows)d rows)") % params)
+        self.stdout.write(_("Backup verified and complete: %(path)s (%(size)s, %(rows)d rows)") % params)
         if not options["prove"]:
             self.stdout.write(
-                _(
-                    "It holds what people wrote in private, and the key of the links in their emails:"
-                    " keep it where nobody else can read it."
-                )
+                _("It contains personal data and the key for emailed links: store it where nobody else can read it.")
             )

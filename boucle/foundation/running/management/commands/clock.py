@@ -19,7 +19,7 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         if options["right"]:
             self.stdout.write(
-                _("From now on the date is trusted: %(date)s.")
+                _("The date is confirmed: %(date)s. Normal operation resumes.")
                 % {"date": diagnostics.format_datetime(clock_guard.confirm_clock())}
             )
             return

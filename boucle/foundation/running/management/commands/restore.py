@@ -47,7 +47,7 @@ class Command(BaseCommand):
         if options["file"] is None:
             return self.print_backups()
         if not options["yes"]:
-            raise CommandError(_("This replaces everything that is there now. Run it again with --yes."))
+            raise CommandError(_("This replaces all the site’s data. To go ahead, run it again with --yes."))
         try:
             restored = restore.restore_backup(source=options["file"].resolve(), on_progress=self.print_progress)
         except BackupError as error:
@@ -55,7 +55,7 @@ class Command(BaseCommand):
         except OSError as error:
             raise CommandError(format_filesystem_error(error)) from error
         if restored.safety_backup:
-            self.stdout.write(_("What was there before is kept here: %(copy)s") % {"copy": restored.safety_backup})
+            self.stdout.write(_("The previous data is backed up here: %(copy)s") % {"copy": restored.safety_backup})
         made_at = diagnostics.format_datetime(datetime.fromisoformat(restored.manifest["made_at"]))
         params = {"made_at": made_at, "rows": sum(restored.manifest["rows"].values())}
         self.stdout.write(_("Restored the backup of %(made_at)s: %(rows)d rows.") % params)
@@ -69,13 +69,13 @@ class Command(BaseCommand):
     def print_result(self, restored: restore.RestoreResult) -> None:
         params = {"held": restored.histories - len(restored.broken), "total": restored.histories}
         message = ngettext(
-            "%(held)d of %(total)d history holds.", "%(held)d of %(total)d histories hold.", params["total"]
+            "%(held)d of %(total)d history intact.", "%(held)d of %(total)d histories intact.", params["total"]
         )
         if restored.histories:
             self.stdout.write(message % params)
         if restored.broken:
             some = {"references": ", ".join(restored.broken[:10])}
-            self.stdout.write(_("Not those of %(references)s: see boucle history.") % some)
+            self.stdout.write(_("To check: %(references)s. For details, run boucle history.") % some)
         if KEY_MESSAGES[restored.key]:
             self.stdout.write(str(KEY_MESSAGES[restored.key]))
 
@@ -83,7 +83,9 @@ class Command(BaseCommand):
         backups = retention.list_backups()
         if not backups:
             place = {"folder": retention.get_backup_folder() or "BOUCLE_COPIES"}
-            raise CommandError(_("No backup is kept in %(folder)s. If you have one: boucle restore FILE --yes") % place)
+            raise CommandError(
+                _("No backups in %(folder)s. If you have one elsewhere: boucle restore FILE --yes") % place
+            )
         for backup in backups:
             params = [
                 backup.path,
@@ -92,4 +94,4 @@ class Command(BaseCommand):
                 REASON_LABELS[backup.reason],
             ]
             self.stdout.write("  ".join(map(str, params)))
-        self.stdout.write(_("To put one in the place of what is there now: boucle restore FILE --yes"))
+        self.stdout.write(_("To replace the site’s data with one of them: boucle restore FILE --yes"))

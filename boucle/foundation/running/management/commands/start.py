@@ -47,7 +47,7 @@ class Command(BaseCommand):
             except supervisor.BindError as error:
                 raise CommandError(str(error)) from error
         if not bootstrap.has_tables():
-            self.stdout.write(_("Making the database and loading the communes: a minute at most…"))
+            self.stdout.write(_("Creating the database and loading the communes: a minute at most…"))
         if options["only_make"]:
             bootstrap.initialize_database()
         else:
@@ -57,7 +57,9 @@ class Command(BaseCommand):
                 self.resolve_territory(options["territory"]) if options["territory"] else self.prompt_territory()
             )
             user = bootstrap.configure_site(territory=territory, email=options["email"] or self.prompt_email())
-            self.stdout.write(_("%(name)s is open; %(email)s coordinates.") % {"name": territory, "email": user.email})
+            self.stdout.write(
+                _("%(name)s is open; %(email)s is the coordinator.") % {"name": territory, "email": user.email}
+            )
         save_listen_origin(host=options["host"], port=options["port"])
         if options["only_make"]:
             self.print_welcome()
@@ -74,7 +76,7 @@ class Command(BaseCommand):
         if (options["email"] and options["territory"]) or sys.stdin.isatty():
             return
         if not (bootstrap.has_tables() and bootstrap.is_site_configured()):
-            raise CommandError(_("Nobody is there to answer: give --territory and --email."))
+            raise CommandError(_("Non-interactive mode: specify --territory and --email."))
 
     def prompt_territory(self) -> Territory:
         while True:
@@ -94,7 +96,7 @@ class Command(BaseCommand):
             return exact[0].territory
         if not candidates:
             raise CommandError(_("No territory is called “%(typed)s”.") % {"typed": query})
-        several = _("Several places may be meant: give the code of yours.")
+        several = _("Several places match: enter the code of yours.")
         none = _("No territory is called “%(typed)s”. If it is one of these, give its code.") % {"typed": query}
         lines = [f"  {candidate.territory.code}  {candidate.label}" for candidate in exact or candidates]
         raise CommandError("\n".join([several if exact else none, *lines]))
@@ -115,7 +117,7 @@ class Command(BaseCommand):
         user = bootstrap.find_new_coordinator()
         if user:
             link = settings.ORIGIN + reverse("accounts:link", args=[rules.build_sign_in_secret(user)])
-            self.stdout.write(_("Your space opens with this link, once, within a day:") + f"\n{link}")
+            self.stdout.write(_("Single-use sign-in link, valid for one day:") + f"\n{link}")
             state = {"address": settings.ORIGIN + reverse("site:setup")}
             self.stdout.write(_("Then read what is still to set up: %(address)s") % state)
         self.stdout.flush()
@@ -128,7 +130,7 @@ def _initialize_in_subprocess() -> None:
     process.start()
     process.join()
     if process.exitcode:
-        raise CommandError(_("The database could not be made: the lines above say why."))
+        raise CommandError(_("The database could not be created: see the lines above."))
 
 
 def _clean_email(email: str) -> str:

@@ -23,8 +23,8 @@ class Command(BaseCommand):
         except upgrade.UpgradeError as error:
             raise CommandError(
                 _(
-                    "The upgrade failed, and the database is as it was before. Install the version that ran until now,"
-                    " and start it again. What failed: %(error)s"
+                    "The upgrade failed, and the database is unchanged. Reinstall the previous version and restart "
+                    "it. Error: %(error)s"
                 )
                 % {"error": error}
             ) from error
@@ -32,9 +32,9 @@ class Command(BaseCommand):
             self.stdout.write(_("The database is up to date."))
             return
         if result.copy:
-            self.stdout.write(_("What was there before is kept here: %(copy)s") % {"copy": result.copy})
+            self.stdout.write(_("The previous data is backed up here: %(copy)s") % {"copy": result.copy})
         message = ngettext(
             "The database is upgraded: %(count)d step.", "The database is upgraded: %(count)d steps.", result.migrations
         )
         self.stdout.write(message % {"count": result.migrations})
-        self.stdout.write(_("Start the site, or start it again: boucle serve"))
+        self.stdout.write(_("Start or restart the site: boucle serve"))

@@ -17,11 +17,11 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         self.print_result(
-            _("Themes: %(made)d new, %(changed)d brought up to date."),
+            _("Themes: %(made)d new, %(changed)d updated."),
             actions.load_themes(),
         )
         self.print_result(
-            _("Templates: %(made)d new, %(changed)d brought up to date."),
+            _("Templates: %(made)d new, %(changed)d updated."),
             actions.load_templates(),
         )
 

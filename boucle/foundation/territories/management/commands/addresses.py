@@ -57,8 +57,8 @@ class Command(BaseCommand):
             names = ", ".join(name for name, _count in report.unknown.most_common(MAX_LISTED_COMMUNES))
             count = report.unknown.total()
             message = ngettext(
-                "%(count)d address was set aside: its commune is not known here (%(names)s).",
-                "%(count)d addresses were set aside: their communes are not known here (%(names)s).",
+                "%(count)d address was skipped: its commune is unknown here (%(names)s).",
+                "%(count)d addresses were skipped: their communes are unknown here (%(names)s).",
                 count,
             )
             self.stdout.write(message % {"count": count, "names": names})
@@ -72,11 +72,11 @@ def _format_file_error(error: files.AddressFileError) -> str:
     messages = {
         "missing": _("There is no file %(path)s."),
         "empty": _("The file %(path)s is empty."),
-        "damaged": _("The file %(path)s is damaged or was not downloaded to its end: download it again."),
-        "several": _("The file %(path)s holds several lists: unpack it, and give them one by one."),
+        "damaged": _("The file %(path)s is corrupt or incomplete: download it again."),
+        "several": _("The file %(path)s contains several lists: unzip it and load them one at a time."),
         "columns": _(
-            "The file %(path)s is no list of addresses. Take adresses-NN.csv.gz of the Base Adresse Nationale (France)"
-            " or openaddress-….zip of BeSt (Belgium)."
+            "The file %(path)s is not an address list. Use adresses-NN.csv.gz from the Base Adresse Nationale "
+            "(France) or openaddress-….zip from BeSt (Belgium)."
         ),
     }
     return messages[error.reason] % {"path": error.path}

@@ -36,18 +36,15 @@ class Command(BaseCommand):
             raise CommandError(_("The file %(path)s cannot be read: %(why)s.") % params) from None
         except extract.InvalidExtractError:
             raise CommandError(
-                _("%(path)s is not a whole extract of OpenStreetMap (.osm.pbf or .osm). The map stays as it was.")
+                _("%(path)s is not a complete OpenStreetMap extract (.osm.pbf or .osm). The map is unchanged.")
                 % {"path": path}
             ) from None
         except loader.OutsideTerritoryError:
             raise CommandError(
-                _("%(path)s holds no street of the territories that are open here. The map stays as it was.")
-                % {"path": path}
+                _("%(path)s contains no streets in the territories open here. The map is unchanged.") % {"path": path}
             ) from None
         size = tilefile.get_path().stat().st_size / 1e6
-        self.stdout.write(
-            _("The map has its streets: %(count)d tiles, %(size).1f MB.") % {"count": count, "size": size}
-        )
+        self.stdout.write(_("Streets loaded: %(count)d tiles, %(size).1f MB.") % {"count": count, "size": size})
 
     def print_progress(self, step: str, done: int, whole: int) -> None:
         if time.monotonic() - self.printed_at < PROGRESS_INTERVAL_SECONDS:
@@ -62,4 +59,4 @@ class Command(BaseCommand):
     def remove(self, options: dict[str, Any]) -> None:
         tilefile.get_path().unlink(missing_ok=True)
         sharing.publish()
-        self.stdout.write(_("Maps show the borders of communes alone."))
+        self.stdout.write(_("Maps now show only commune borders."))

@@ -41,10 +41,10 @@ class Command(BaseCommand):
         try:
             places = data.list_places(countries=[code.upper() for code in options["country"]], departments=departments)
         except data.UnknownCodeError as error:
-            raise CommandError(_("The lists do not hold “%(code)s”.") % {"code": error}) from None
+            raise CommandError(_("The lists do not contain “%(code)s”.") % {"code": error}) from None
         report = actions.load_territories(places=places)
         self.stdout.write(
-            _("%(added)d territories added, %(changed)d changed, %(unchanged)d as they were.") % vars(report)
+            _("%(added)d territories added, %(changed)d changed, %(unchanged)d unchanged.") % vars(report)
         )
 
     def outlines(self, options: dict[str, Any]) -> None:
@@ -53,8 +53,8 @@ class Command(BaseCommand):
             (_("%(count)d borders loaded."), report.drawn),
             (_("%(count)d were not valid and have been repaired: %(labels)s"), report.repaired),
             (_("%(count)d belong to no known territory: %(labels)s"), report.unknown),
-            (_("%(count)d are not surfaces on the Earth and were set aside: %(labels)s"), report.refused),
-            (_("%(count)d came twice; the first was kept: %(labels)s"), report.doubled),
+            (_("%(count)d are not areas in degrees and were skipped: %(labels)s"), report.refused),
+            (_("%(count)d appear twice; the first was kept: %(labels)s"), report.doubled),
         ):
             if labels or labels is report.drawn:
                 self.stdout.write(line % {"count": len(labels), "labels": _format_labels(labels)})
@@ -89,7 +89,7 @@ class Command(BaseCommand):
             postal = " ".join(candidate.postal_codes)
             self.stdout.write(f"{territory.code}\t{territory.name}\t{candidate.department}\t{postal}")
         if not result.candidates:
-            raise CommandError(_("No commune is called so."))
+            raise CommandError(_("No commune has this name."))
 
 
 def _read_features(path: Path) -> list[dict[str, Any]]:

@@ -137,6 +137,6 @@ def _download(url: str, file: IO[bytes], position: str, progress: _ProgressRecor
     else:
         if status == HTTPStatus.OK:
             return
-        reason = _("It answered with HTTP error %(status)d.") % {"status": status}
+        reason = _("The service returned HTTP error %(status)d.") % {"status": status}
     message = _("The download from %(host)s failed. %(reason)s Try again, or upload a file.")
     raise NotAllowedError(message % {"host": urlsplit(url).hostname, "reason": reason})

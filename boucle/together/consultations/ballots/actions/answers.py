@@ -39,12 +39,12 @@ def get_or_create_participant(*, code: str, former: str = "") -> Participant:
     """
     participant, panellist = lookups.find_participant_by_code(code), lookups.find_panellist_by_code(code)
     if panellist is not None and panellist.left_on is not None:
-        raise NotAllowedError(_("This invitation has ended."))
+        raise NotAllowedError(_("This invitation has expired."))
     if participant is not None:
         _check_not_replaced(participant, panellist)
     if panellist is None:
         if participant is None:
-            raise NotAllowedError(_("This code opens nothing: check its characters, or ask for a new link."))
+            raise NotAllowedError(_("Unknown code: check what you entered, or request a new link."))
         return participant
     if (
         former
@@ -97,7 +97,7 @@ def join_consultation(
     """
     rules.check_not_closed(consultation)
     if consultation.access != Access.PUBLIC and not (on_paper and consultation.access == Access.MAIL):
-        raise NotAllowedError(_("This consultation is for the people who were invited: type your code."))
+        raise NotAllowedError(_("This consultation is by invitation only: enter your code."))
     code = code or codes.generate_code()
     participant, _is_new = Participant.objects.get_or_create(
         code_hash=codes.hash_for_participant(code), defaults={"consultation": consultation, "group": group}
@@ -196,7 +196,7 @@ def submit_ballot(*, participant: Participant, code: str) -> Ballot:
     round_ = validators.require_open_round(lookups.find_open_round(participant.consultation))
     ballot = lookups.find_ballot(participant, round_)
     if ballot is None or not ballot.answers.exists():
-        raise NotAllowedError(_("Your ballot is empty: answer one question at least."))
+        raise NotAllowedError(_("Your ballot is empty: answer at least one question."))
     _check_ballot_totals(participant.consultation, ballot)
     attendance.record_attendance(round_, code, is_again=bool(ballot.receipt))
     mark_ballot_sent(ballot)

@@ -30,7 +30,9 @@ def record_attendance(round_: Round, code: str, *, is_again: bool = False) -> No
         if not Attendance.objects.filter(panellist=panellist, round=round_).exists():
             Attendance.objects.create(panellist=panellist, round=round_)  # no race: the round is locked
         elif not is_again:
-            raise NotAllowedError(_("You sent this round by another link: open that one to change your answers."))
+            raise NotAllowedError(
+                _("You submitted this round using another link: open that link to change your answers.")
+            )
         _mark_has_answered(panellist)
 
 

@@ -38,14 +38,14 @@ def record_paper_ballot(
     validators.require_open_round(round)
     values = {item: value for item, value in answers.items() if value not in (None, "", [])}
     if not values:
-        raise NotAllowedError(_("This ballot is empty: type one answer at least."))
+        raise NotAllowedError(_("This ballot is empty: enter at least one answer."))
     if code.strip():
         participant = _get_or_create_participant(consultation, code)
     else:
         participant, code = _create_walk_in_participant(consultation, group)
     if _has_answered(participant, round) and not replaces:
         raise NotAllowedError(
-            _("This code already answered. Tick “replaces” if the paper ballot is the one that counts.")
+            _("This code has already been used. Tick “replaces” if the paper ballot is the one that counts.")
         )
     _save_and_submit_answers(participant, round, values, code)
     participant.is_paper, participant.entered_by = True, user
@@ -64,7 +64,7 @@ def _get_or_create_participant(consultation: Consultation, code: str) -> Partici
 
 def _create_walk_in_participant(consultation: Consultation, group: Group | None) -> tuple[Participant, str]:
     if consultation.access == Access.PANEL:
-        raise NotAllowedError(_("Only invited people take part here: type the code that is on the letter."))
+        raise NotAllowedError(_("Only invited people can take part: enter the code on your invitation."))
     return ballots_answers.join_consultation(consultation=consultation, group=group, on_paper=True)
 
 

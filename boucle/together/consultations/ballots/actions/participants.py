@@ -53,7 +53,7 @@ def get_or_create_for_code(panellist: Panellist, code: str) -> Participant:
     if derived_id := derive_participant_id(panellist):
         return _get_or_create_derived(panellist, derived_id, codes.hash_for_participant(code))
     if lookups.has_answered(panellist):
-        raise AlreadyAnsweredError(_("Your answer is counted already."))
+        raise AlreadyAnsweredError(_("Your answer has already been counted."))
     participant, _created = Participant.objects.get_or_create(
         code_hash=codes.hash_for_participant(code),
         defaults={"consultation": panellist.consultation, "group": panellist.group},
@@ -89,7 +89,7 @@ def merge_codes(*, code: str, former: str) -> Participant:
     """
     panellist, earlier = lookups.find_panellist_by_code(code), lookups.find_participant_by_code(former)
     if panellist is None or earlier is None or lookups.find_panellist_by_code(former) != panellist:
-        raise NotAllowedError(_("This code did not open any answers of yours here: check its characters."))
+        raise NotAllowedError(_("This code does not match any of your answers here: check what you entered."))
     participant = lookups.find_participant_by_code(code)
     if participant == earlier:
         return earlier

@@ -47,10 +47,12 @@ class JoinForm(forms.Form):
 
     email = forms.EmailField(
         label=gettext_lazy("Your email address"),
-        help_text=gettext_lazy("Your code comes there: one address, one answer. It is never shown with what you say."),
+        help_text=gettext_lazy(
+            "Your code will be sent here: one response per address. It is never shown with your answers."
+        ),
         error_messages={
-            "required": gettext_lazy("Give the address at which you want your code."),
-            "invalid": gettext_lazy("This is not an email address: look at it once more."),
+            "required": gettext_lazy("Enter the email address to send your code to."),
+            "invalid": gettext_lazy("This email address is not valid: check it."),
         },
     )
 
@@ -75,10 +77,10 @@ class JoinForm(forms.Form):
 class LostLinkForm(forms.Form):
     email = forms.EmailField(
         label=gettext_lazy("Your email address"),
-        help_text=gettext_lazy("The one at which you were invited."),
+        help_text=gettext_lazy("The one your invitation was sent to."),
         error_messages={
-            "required": gettext_lazy("Give the address at which you were invited."),
-            "invalid": gettext_lazy("This is not an email address: look at it once more."),
+            "required": gettext_lazy("Enter the address your invitation was sent to."),
+            "invalid": gettext_lazy("This email address is not valid: check it."),
         },
     )
 
@@ -148,7 +150,7 @@ def join_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
     if not form.is_valid():
         return _render_join_form(request, consultation, form, status=422)
     if not rate_limits.consume_join_quota(request):
-        form.add_error(None, _("A great many people joined from your network this hour. Try again in an hour."))
+        form.add_error(None, _("Too many people have joined from your network this hour. Try again in an hour."))
         return _render_join_form(request, consultation, form, status=429)
     try:
         return _join_and_respond(request, consultation, form)
@@ -193,7 +195,7 @@ def request_new_link(request: HttpRequest) -> HttpResponseBase:
         if rate_limits.consume_join_quota(request):
             emails.resend_links(email=form.cleaned_data["email"])
             return page_cache.mark_private(render(request, "consultations/participate/email_sent.html", {"row": None}))
-        form.add_error(None, _("A great many links were asked for from your network this hour. Try again in an hour."))
+        form.add_error(None, _("Too many links have been requested from your network this hour. Try again in an hour."))
         status = 429
     elif form.is_bound:
         status = 422

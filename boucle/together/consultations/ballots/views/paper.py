@@ -29,9 +29,9 @@ VOTE_ALIASES = {
 }
 TICK_ALIASES = frozenset({"x", "v", "oui", "yes"})
 HINTS = {
-    ItemType.SCALE: gettext_lazy("The number that is ringed; empty: no opinion."),
+    ItemType.SCALE: gettext_lazy("The circled number; blank for no opinion."),
     ItemType.ESTIMATE: gettext_lazy("Lowest, most likely, highest: 2 3 6."),
-    ItemType.CHOICE: gettext_lazy("The numbers that are ticked: 1 3."),
+    ItemType.CHOICE: gettext_lazy("The ticked numbers: 1 3."),
     ItemType.RANKING: gettext_lazy("The numbers of the lines, from the first to the last: 3 1 2."),
     ItemType.PLACEMENT: gettext_lazy("Across, then up, from -100 to 100: 40 -20."),
     ItemType.STATEMENT: gettext_lazy("+ agrees, - disagrees, 0 passes."),
@@ -74,14 +74,14 @@ PARSERS: dict[ItemType, Callable[[str], Any]] = {
 
 class PaperBallotForm(forms.Form):
     code = forms.CharField(
-        label=gettext_lazy("Code of the letter"),
+        label=gettext_lazy("Code on the letter"),
         max_length=40,
         required=False,
         widget=forms.TextInput(attrs={"autocomplete": "off", "autocapitalize": "characters"}),
     )
     group = GroupField()
     replaces = forms.BooleanField(
-        label=gettext_lazy("Replaces what this code already answered"),
+        label=gettext_lazy("Replaces this code’s previous answers"),
         help_text=gettext_lazy("The paper ballot is the one that counts."),
         required=False,
     )
@@ -91,8 +91,8 @@ class PaperBallotForm(forms.Form):
         self.consultation, self.items = consultation, items
         is_public = consultation.access != Access.PANEL
         self.fields["code"].required = not is_public
-        self.fields["code"].help_text = _("Empty: a ballot without a name.") if is_public else ""
-        self.fields["code"].error_messages["required"] = _("Type the code that is on the letter.")
+        self.fields["code"].help_text = _("Leave blank for an anonymous ballot.") if is_public else ""
+        self.fields["code"].error_messages["required"] = _("Enter the code on your invitation.")
         field = self.fields["group"]
         assert isinstance(field, GroupField)
         field.queryset = consultation.groups.all()
@@ -151,9 +151,7 @@ def enter_paper_ballot(request: HttpRequest, reference: str) -> HttpResponseBase
     form = PaperBallotForm(form_actions.get_post_data(request), consultation=consultation, items=items)
     if form_actions.run_form_action(form, lambda: _record_from_form(round_, user, form)):
         count = turnout.count_turnout(consultation, round_).on_paper
-        message = ngettext(
-            "It is counted: %(count)s paper ballot so far.", "It is counted: %(count)s paper ballots so far.", count
-        )
+        message = ngettext("Counted: %(count)s paper ballot so far.", "Counted: %(count)s paper ballots so far.", count)
         messages.success(request, message % {"count": count})
         return layout.redirect_to_route("paper", consultation)
     return layout.render_page(request, consultation, "facilitate/paper", {"form": form, "current_round": round_})

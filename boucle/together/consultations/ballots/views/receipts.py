@@ -16,12 +16,12 @@ def format_receipt_text(consultation: Consultation, ballot: Ballot) -> str:
     """Return plain text with the receipt, the salt, the answers and a command to verify them."""
     canonical = receipts.get_canonical_answers(ballot)
     lines = [
-        _("Receipt of %(title)s, round %(number)s")
+        _("Receipt for %(title)s, round %(number)s")
         % {"title": consultation.contribution.title, "number": ballot.round.number},
         "",
         _("Receipt (SHA-256), published at the close: %(receipt)s") % {"receipt": ballot.receipt},
-        _("Salt, for you alone: %(salt)s") % {"salt": ballot.salt},
-        _("Your answers, by number of question: %(answers)s") % {"answers": canonical},
+        _("Salt, for you only: %(salt)s") % {"salt": ballot.salt},
+        _("Your answers, by question number: %(answers)s") % {"answers": canonical},
         "",
         _("To check it, on any computer:"),
         f"printf '%s' '{ballot.salt}{_escape_shell(canonical)}' | sha256sum",

@@ -70,7 +70,7 @@ class BallotForm(forms.Form):
             (str(line.item.number) for line in self.progress.options if line.answer and line.answer.value), ""
         )
         choices = [(str(line.item.number), line.item.text) for line in self.progress.options]
-        missing = {"required": _("Choose one."), "invalid_choice": _("Choose among the answers that are proposed.")}
+        missing = {"required": _("Choose one."), "invalid_choice": _("Select from the answers listed.")}
         return forms.ChoiceField(
             choices=choices, widget=forms.RadioSelect, initial=chosen, label=_("Your vote"), error_messages=missing
         )

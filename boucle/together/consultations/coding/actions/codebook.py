@@ -58,7 +58,7 @@ def remove_code(*, code: Code, user: User) -> None:
     """Delete a code. Raise if it is applied to an answer, or if an item was derived from it."""
     rules.check_code_answers(code.consultation, user)
     if code.codings.exists() or code.items.exists():
-        raise NotAllowedError(_("This code is in use: take it off the answers first, or change its words."))
+        raise NotAllowedError(_("This code is in use: remove it from the answers first, or edit its label."))
     code.delete()
 
 
@@ -71,7 +71,7 @@ def _clean_code_fields(
         "facet": core_text.clean_line(facet),
     }
     if not fields["label"]:
-        raise NotAllowedError(_("Give the code a name."))
+        raise NotAllowedError(_("Enter a name for the code."))
     max_lengths = {"label": MAX_LABEL_LENGTH, "definition": MAX_DEFINITION_LENGTH, "facet": MAX_FACET_LENGTH}
     for name, max_length in max_lengths.items():
         if len(fields[name]) > max_length:
@@ -80,7 +80,7 @@ def _clean_code_fields(
     if code is not None:
         others = others.exclude(pk=code.pk)
     if fields["label"] == queries.EMPTY_CODE_LABEL or others.filter(label__iexact=fields["label"]).exists():
-        raise NotAllowedError(_("A code of that name is there already."))
+        raise NotAllowedError(_("A code with this name already exists."))
     return fields
 
 
@@ -97,7 +97,7 @@ def save_codings(*, consultation: Consultation, user: User, ticks: Mapping[UUID,
         raise NotAllowedError(_("This answer cannot be coded: its round is still open, or it is empty."))
     code_keys = set(queries.list_codes(locked).values_list("pk", flat=True))
     if set().union(*ticks.values()) - code_keys:
-        raise NotAllowedError(_("This code is not one of this codebook."))
+        raise NotAllowedError(_("This code is not in this codebook."))
     empty_code = _get_or_create_empty_code(locked)
     wanted = {(answer, code) for answer, codes in ticks.items() for code in codes or [empty_code.pk]}
     mine = Coding.objects.filter(coder=user, answer__in=list(ticks))
@@ -134,7 +134,7 @@ def create_item_from_codes(
     if not origins:
         raise NotAllowedError(_("Choose the codes that the item comes from."))
     if any(code.consultation_id != consultation.pk for code in origins):
-        raise NotAllowedError(_("This code is not one of this codebook."))
+        raise NotAllowedError(_("This code is not in this codebook."))
     item = setup_consultation.add_item(
         consultation=consultation, user=user, type=type, text=text, settings=settings, origins=origins
     )
@@ -157,7 +157,7 @@ def set_quotes(*, item: Item, user: User, passages: Iterable[QuotedPassage]) -> 
         )
     )
     if set(given) - allowed:
-        raise NotAllowedError(_("The author of these words did not allow them to be shown."))
+        raise NotAllowedError(_("The author of this text has not allowed it to be published."))
     withdrawn = item.quotes.exclude(answer__in=list(given))
     for answer_id in list(withdrawn.values_list("answer", flat=True)):
         quotes.select_copies(answer_id, item.origins.all()).delete()
@@ -170,7 +170,7 @@ def set_quotes(*, item: Item, user: User, passages: Iterable[QuotedPassage]) -> 
 def _save_quote(item: Item, passages: QuotedPassage) -> Quote:
     text = quotes.clean_quote(passages.text)
     if not text:
-        raise NotAllowedError(_("Write the words to be shown, or untick them."))
+        raise NotAllowedError(_("Enter the text to publish, or untick the box."))
     if not item.quotes.filter(answer=passages.answer, text=text).exists():
         quotes.select_copies(passages.answer, item.origins.all()).update(text=text)
     fields = {"text": text, "side": Side(passages.side), "said": max(1, passages.count)}

@@ -16,7 +16,7 @@ MAX_QUOTE_LENGTH = 600
 def clean_quote(text: str) -> str:
     cleaned = core_text.clean_line(text)
     if len(cleaned) > MAX_QUOTE_LENGTH:
-        raise NotAllowedError(_("Shorten these words: 600 characters at most are shown."))
+        raise NotAllowedError(_("Shorten this text: at most 600 characters are shown."))
     return cleaned
 
 

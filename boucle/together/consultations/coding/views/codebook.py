@@ -35,20 +35,20 @@ class CodeForm(ModelForm):
         fields = ("label", "definition", "facet")
         labels = {
             "label": gettext_lazy("Code"),
-            "definition": gettext_lazy("What belongs to it, and what does not"),
+            "definition": gettext_lazy("Definition: inclusions and exclusions"),
             "facet": gettext_lazy("Facet"),
         }
         help_texts = {
-            "label": gettext_lazy("A few words that say the idea: “visits before a cut”."),
+            "label": gettext_lazy("A few words that sum up the idea: “visits before a power cut”."),
             "definition": gettext_lazy("Two coders who read it put the same answers under it."),
-            "facet": gettext_lazy("Under what it is filed: who, what, when, obstacle…"),
+            "facet": gettext_lazy("The code’s category: who, what, when, obstacle…"),
         }
         widgets = {"definition": textarea(3)}
 
 
 class ItemForm(forms.Form):
     text = forms.CharField(
-        label=gettext_lazy("The proposal to be marked by everybody"),
+        label=gettext_lazy("The proposal everybody will rate"),
         help_text=gettext_lazy(
             "One idea in one sentence, without “and”: whoever agrees with half of it cannot answer."
         ),
@@ -56,7 +56,7 @@ class ItemForm(forms.Form):
         widget=forms.Textarea(attrs={"rows": 2}),
     )
     codes = forms.ModelMultipleChoiceField(
-        label=gettext_lazy("The codes that it comes from"),
+        label=gettext_lazy("Source codes"),
         queryset=Code.objects.none(),
         widget=forms.CheckboxSelectMultiple,
         error_messages={"required": gettext_lazy("Choose the codes that the item comes from.")},
@@ -116,7 +116,7 @@ def codebook(request: HttpRequest, reference: str) -> HttpResponseBase:
         return layout.redirect_to_route("coding", consultation)
     new: list[Item] = []
     if form_actions.run_form_action(item_form, lambda: new.append(_save_new_item(consultation, user, item_form))):
-        messages.success(request, _("The item is made: choose the words that may stand beside it."))
+        messages.success(request, _("Proposal created: choose the quotes to go with it."))
         return redirect("consultations:quotes", consultation.contribution.reference, new[0].number)
     if request.POST.get("do") in ("coder", "no-coder"):
         _add_or_remove_coder(request, consultation, user)
@@ -156,7 +156,7 @@ def _add_or_remove_coder(request: HttpRequest, consultation: Consultation, user:
         return
     coder = consultation.coders.filter(pk=get_post_int(request, "key")).first()
     if coder is not None:
-        message = _("This person reads no more answers. What they coded stays.")
+        message = _("This person can no longer read answers. Their coding is kept.")
         form_actions.run_with_message(request, message, lambda: team.remove_coder(coder=coder, user=user))
 
 
@@ -217,7 +217,7 @@ def choose_quotes(request: HttpRequest, reference: str, number: int) -> HttpResp
         except NotAllowedError as error:
             error_message = str(error)
         else:
-            messages.success(request, _("These words stand beside the item."))
+            messages.success(request, _("These quotes accompany the proposal."))
             return layout.redirect_to_route("coding", consultation)
     shown = {
         "item": item,

@@ -69,19 +69,19 @@ def _run_action(name: str, consultation: Consultation, user: User, form: django_
     data = form.cleaned_data
     if name == "write":
         actions.save_proposal(consultation=consultation, user=user, **data)
-        return _("The proposal is kept.")
+        return _("The proposal is saved.")
     if name == "begin":
         actions.start_consent(consultation=consultation, user=user)
         return _("The process is open: the questions come first.")
     if name == "answer":
         question = consultation.remarks.filter(pk=key).first()
         if question is None:
-            raise NotAllowedError(_("This question is not one of this proposal."))
+            raise NotAllowedError(_("This question does not relate to this proposal."))
         actions.answer_question(remark=question, user=user, **data)
-        return _("Your answer is kept: everybody who takes part reads it.")
+        return _("Your answer is saved: all participants can read it.")
     if name == "settle":
         actions.settle_objection(objection=actions.get_objection(consultation, key), user=user, **data)
-        return _("What became of the objection is kept.")
+        return _("The outcome of the objection is saved.")
     if isinstance(form, forms.AmendForm):
         version = actions.amend_proposal(
             consultation=consultation,
@@ -90,7 +90,7 @@ def _run_action(name: str, consultation: Consultation, user: User, form: django_
             note=data["note"],
             integrates=form.get_integrations(),
         )
-        message = _("Version %(number)s is shown to everybody who takes part, with what changed.")
+        message = _("Version %(number)s is shown to all participants, with the changes.")
         return message % {"number": version.number}
     if name == "next":
         updated = actions.go_to_next_step(consultation=consultation, user=user, **data)
@@ -102,7 +102,7 @@ def _run_action(name: str, consultation: Consultation, user: User, form: django_
         consent_rules.check_step(consultation, ConsentStep.DECIDE)
         rounds.close_consultation(consultation=consultation, by=lifecycle_rules.Principal(user=user))
         return _("The consultation is closed: its result is public.")
-    raise NotAllowedError(_("This page does not know that act: choose one of its buttons."))
+    raise NotAllowedError(_("Unknown command: use one of the buttons on the page."))
 
 
 FORMS: dict[str, type[django_forms.Form]] = {

@@ -41,7 +41,7 @@ def participant_step(request: HttpRequest, participant: Participant, code: str) 
     if request.method != "POST":
         return _render_step(request, consultation, participant, code)
     if request.POST.get("step") != consultation.step:
-        message = _("The group has gone on to another step meanwhile. What you wrote stands below: copy it if need be.")
+        message = _("The group has since moved to another step. Your input is kept below: copy it if needed.")
         return _render_step(request, consultation, participant, code, error=message, status=STEP_CHANGED_STATUS)
     form = None if request.POST.get("harmless") else FORMS[consultation.step](request.POST)
     if form is not None and not form.is_valid():
@@ -68,7 +68,7 @@ def _save_step_response(consultation: Consultation, participant: Participant, co
     elif consultation.step == ConsentStep.INTEGRATE:
         objection = participant.objections.filter(pk=data["objection"]).first()
         if objection is None:
-            raise ForbiddenError(_("Only whoever raised an objection lifts it."))
+            raise ForbiddenError(_("Only the person who raised an objection can lift it."))
         actions.lift_objection(objection=objection, participant=participant, resolution=data["resolution"])
     else:
         actions.cast_final_vote(participant=participant, code=code, value=data["value"])

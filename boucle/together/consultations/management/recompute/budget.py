@@ -95,7 +95,7 @@ def _allocate(
     if rule != EQUAL_SHARES:
         return allocation.greedy(problem, skips=rule == GREEDY)
     if options["step"] == 0:
-        raise CommandError(_("--step is at least 1."))
+        raise CommandError(_("--step must be at least 1."))
     if options["rule"] is None and options["step"] is None and election.meta.get("rule") == ADD1:
         return equal_shares.allocate(problem, satisfaction=options["satisfaction"], step=election.unit, fills=False)
     step = options["step"] and options["step"] * election.unit

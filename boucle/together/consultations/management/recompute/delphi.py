@@ -83,7 +83,7 @@ def _read_rule(path: Path) -> Rule:
         return delphi_rule.parse(orjson.loads(inputs.read_text(path)))
     except orjson.JSONDecodeError as error:
         params = {"file": path, "line": error.lineno, "column": error.colno}
-        raise CommandError(_("%(file)s is no JSON: line %(line)s, character %(column)s.") % params) from None
+        raise CommandError(_("%(file)s is not JSON: line %(line)s, character %(column)s.") % params) from None
     except TranslatableError as refusal:
         raise CommandError(
             _("%(file)s: %(sentence)s") % {"file": path, "sentence": _(refusal.message) % refusal.values}
@@ -120,9 +120,7 @@ def _iter_rows(path: Path) -> Iterator[tuple[int, dict[str, str]]]:
                 yield lines.line_num, dict(zip(header, (cell.strip() for cell in cells), strict=True))
     except csv.Error:
         params = {"file": path, "line": lines.line_num}
-        raise CommandError(
-            _("%(file)s, line %(line)s: this is no CSV, look at its quotation marks.") % params
-        ) from None
+        raise CommandError(_("%(file)s, line %(line)s: this is not CSV, check the quotation marks.") % params) from None
 
 
 def _check_header(path: Path, header: list[str]) -> None:
@@ -130,7 +128,7 @@ def _check_header(path: Path, header: list[str]) -> None:
         if header.count(name) > 1 or (name in REQUIRED_COLUMNS and name not in header):
             params = {"file": path, "column": name, "known": ", ".join(COLUMNS)}
             raise CommandError(
-                _("%(file)s: one column, and one only, is called “%(column)s”. Columns: %(known)s.") % params
+                _("%(file)s: exactly one column must be called “%(column)s”. Columns: %(known)s.") % params
             )
 
 
@@ -141,13 +139,13 @@ def _check_width(path: Path, line: int, cells: list[str], header: list[str]) -> 
 
 
 def _get_required_cell(path: Path, line: int, row: Mapping[str, str], column: str) -> str:
-    return row[column] or inputs.raise_cell_error(path, line, column, _("this is empty"))
+    return row[column] or inputs.raise_cell_error(path, line, column, _("the cell is empty"))
 
 
 def _parse_round(path: Path, line: int, row: Mapping[str, str]) -> int:
     if not ROUND_PATTERN.fullmatch(row["round"]):
         inputs.raise_cell_error(
-            path, line, "round", _("“%(value)s” is no whole number from 1") % {"value": row["round"]}
+            path, line, "round", _("“%(value)s” is not a whole number of 1 or more") % {"value": row["round"]}
         )
     return int(row["round"])
 
@@ -157,7 +155,7 @@ def _parse_value(path: Path, line: int, row: Mapping[str, str], rule: Rule) -> f
     if not text:
         return None
     if not NUMBER_PATTERN.fullmatch(text):
-        message = _("“%(value)s” is no number; leave the cell empty for “no opinion”")
+        message = _("“%(value)s” is not a number; leave the cell empty for “no opinion”")
         inputs.raise_cell_error(path, line, "value", message % {"value": text})
     low, high = rule.scale
     if not low <= float(text) <= high:

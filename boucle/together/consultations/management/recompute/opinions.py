@@ -83,9 +83,9 @@ def _build_limits(options: Mapping[str, Any]) -> opinions.Limits:
     names = {"votes": "least_votes", "smallest": "smallest", "resamples": "resamples", "seed": "seed"}
     overrides = {field: options[name] for field, name in names.items() if options.get(name) is not None}
     if options.get("least_votes") == 0:
-        raise CommandError(_("--%(name)s is at least 1.") % {"name": "least-votes"})
+        raise CommandError(_("--%(name)s must be at least 1.") % {"name": "least-votes"})
     if overrides.get("smallest", 2) < 2:
-        raise CommandError(_("--smallest is at least 2: nobody is a group alone."))
+        raise CommandError(_("--smallest must be at least 2: one person is not a group."))
     return opinions.Limits(**overrides)
 
 

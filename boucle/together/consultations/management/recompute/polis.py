@@ -45,7 +45,7 @@ def read_groups(path: Path) -> dict[Id, Id]:
         first = lines.setdefault(participant, line)
         if first != line:
             inputs.raise_cell_error(
-                path, line, "participant", _("this participant stands on line %(first)s already") % {"first": first}
+                path, line, "participant", _("this participant already appears on line %(first)s") % {"first": first}
             )
         if group:
             group_by_participant[participant] = _parse_id(path, line, "group-id", group)
@@ -99,7 +99,7 @@ def _iter_rows(path: Path, required: tuple[str, ...]) -> Iterator[tuple[int, lis
         if names.count(name) != 1:
             params = {"file": path, "column": name, "known": ", ".join(required)}
             raise CommandError(
-                _("%(file)s: one column, and one only, is called “%(column)s”. Columns: %(known)s.") % params
+                _("%(file)s: exactly one column must be called “%(column)s”. Columns: %(known)s.") % params
             )
     indexes = [names.index(name) for name in required]
     lines = csv.reader(StringIO(text, newline=""), delimiter=delimiter, strict=True)
@@ -111,7 +111,7 @@ def _iter_rows(path: Path, required: tuple[str, ...]) -> Iterator[tuple[int, lis
                 yield lines.line_num, [padded[index].strip() for index in indexes]
     except csv.Error:
         where = {"file": path, "line": lines.line_num}
-        raise CommandError(_("%(file)s, line %(line)s: this is no CSV, look at its quotation marks.") % where) from None
+        raise CommandError(_("%(file)s, line %(line)s: this is not CSV, check the quotation marks.") % where) from None
 
 
 def _parse_header(header: str) -> tuple[list[str], str]:
@@ -121,14 +121,14 @@ def _parse_header(header: str) -> tuple[list[str], str]:
 
 def _parse_id(path: Path, line: int, column: str, text: str) -> Id:
     if not text:
-        inputs.raise_cell_error(path, line, column, _("this is empty"))
+        inputs.raise_cell_error(path, line, column, _("the cell is empty"))
     return int(text) if INTEGER_PATTERN.fullmatch(text) else text
 
 
 def _parse_vote(path: Path, line: int, text: str) -> int:
     if text not in ("1", "0", "-1"):
         inputs.raise_cell_error(
-            path, line, "vote", _("“%(value)s” is no vote: 1 agree, 0 pass, -1 disagree") % {"value": text}
+            path, line, "vote", _("“%(value)s” is not a vote: 1 agree, 0 pass, -1 disagree") % {"value": text}
         )
     return int(text)
 
@@ -139,5 +139,5 @@ def _parse_timestamp(path: Path, line: int, text: str) -> float:
     except ValueError:
         timestamp = math.nan
     if not math.isfinite(timestamp):
-        inputs.raise_cell_error(path, line, "timestamp", _("“%(value)s” is no number") % {"value": text})
+        inputs.raise_cell_error(path, line, "timestamp", _("“%(value)s” is not a number") % {"value": text})
     return int(text) if INTEGER_PATTERN.fullmatch(text) else timestamp

@@ -35,7 +35,7 @@ def group_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     if bound_form is not None and form_actions.run_form_action(
         bound_form, lambda: _name_group_from_form(consultation, user, bound_form)
     ):
-        messages.success(request, _("The group has its name. It follows the group for as long as it resembles itself."))
+        messages.success(request, _("The group is named. It keeps the name as long as it stays similar."))
         return layout.redirect_to_route("groups", consultation)
     return _render_groups(request, consultation, bound_form)
 
@@ -116,7 +116,7 @@ def _build_name_form(
 def delete_group_name(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Delete a group's name, so that only its letter identifies it."""
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.OPINIONS)
-    message = _("The name is taken back.")
+    message = _("The name is removed.")
     form_actions.run_with_message(
         request,
         message,

@@ -41,7 +41,7 @@ def submit_statement(request: HttpRequest, participant: Participant, code: str) 
     if request.method != "POST":
         return render(request, template, context)
     if not rate_limits.consume_statement_quota(request):
-        message = _("A great many statements came from your network this hour. Try again in an hour.")
+        message = _("Too many statements have come from your network this hour. Try again in an hour.")
         return render(request, template, context | {"error_message": message}, status=429)
     try:
         submission = actions.submit_statement(consultation=consultation, text=text, form_key=context["key"])

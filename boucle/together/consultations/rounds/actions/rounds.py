@@ -79,7 +79,7 @@ def open_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noqa
         raise NotAllowedError(_("Another round is open: close it first."))
     rules.check_not_stopped(consultation)
     if not lookups.list_round_items(round):
-        raise NotAllowedError(_("A round asks at least one thing."))
+        raise NotAllowedError(_("A round must have at least one question."))
     if lookups.needs_panellists(consultation):
         raise NotAllowedError(_("Invite at least two people: the answers of a panel of one could not stay anonymous."))
     if consultation.rule_locked_at is None:
@@ -103,7 +103,7 @@ def _check_facilitator_or_system(consultation: Consultation, by: lifecycle_rules
     if by.is_system:
         return
     if by.user is None:
-        raise lifecycle_rules.ForbiddenError(_("This page is for whoever facilitates this consultation."))
+        raise lifecycle_rules.ForbiddenError(_("This page is for this consultation’s facilitators only."))
     rules.check_facilitate(consultation, by.user)
 
 
@@ -200,7 +200,7 @@ def save_round_verdicts(*, consultation: Consultation, round: Round) -> list[Ite
 def validate_round(items: Iterable[Item], opens_at: datetime | None, closes_at: datetime | None) -> list[Item]:
     asked = list(items)
     if not asked:
-        raise NotAllowedError(_("A round asks at least one thing."))
+        raise NotAllowedError(_("A round must have at least one question."))
     if opens_at and closes_at and closes_at <= opens_at:
         raise NotAllowedError(_("A round ends after it begins."))
     return asked

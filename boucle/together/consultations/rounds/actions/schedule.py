@@ -31,7 +31,7 @@ def update_round(
     rules.check_facilitate(consultation, user)
     current = Round.objects.get(pk=round.pk)
     if current.opened_at is not None:
-        raise NotAllowedError(_("This round was opened: what it asks can no longer change."))
+        raise NotAllowedError(_("This round has opened: its questions can no longer change."))
     asked = rounds.validate_round(items, opens_at, closes_at)
     current.introduction, current.opens_at, current.closes_at = text.clean(introduction), opens_at, closes_at
     current.save()
@@ -51,7 +51,7 @@ def extend_round(*, round: Round, user: User, closes_at: datetime | None) -> Rou
     if not round.is_open:
         raise NotAllowedError(_("This round is not open."))
     if closes_at is not None and closes_at <= clock.now():
-        raise NotAllowedError(_("This end is already past: choose a later one, or close the round."))
+        raise NotAllowedError(_("This end date has passed: choose a later one, or close the round."))
     round.closes_at = consultation.closes_at = closes_at
     round.save(update_fields=["closes_at"])
     consultation.save(update_fields=["closes_at"])

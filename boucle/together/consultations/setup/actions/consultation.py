@@ -44,7 +44,7 @@ def create_consultation(
     """
     accounts_rules.check_coordinate(user, territory.pk)
     if not core_text.clean_line(title):
-        raise NotAllowedError(_("Give the consultation a title."))
+        raise NotAllowedError(_("Enter a title for the consultation."))
     principal = lifecycle_rules.Principal(user=user)
     submission = lifecycle_actions.propose(
         kind="consultation",
@@ -97,7 +97,7 @@ def add_group(*, consultation: Consultation, user: User, name: str, population: 
     rules.check_not_closed(consultation)
     name = core_text.clean_line(name)
     if not name:
-        raise NotAllowedError(_("Give the group a name."))
+        raise NotAllowedError(_("Enter the group name."))
     position = consultation.groups.count()
     group, _made = Group.objects.get_or_create(
         consultation=consultation, name=name[:80], defaults={"position": position, "population": population}
@@ -131,7 +131,7 @@ def add_item(
 def create_item(consultation: Consultation, type: ItemType, text: str, **fields: Any) -> Item:  # noqa: A002  # the model's own name
     cleaned = core_text.clean_line(text)
     if not cleaned:
-        raise NotAllowedError(_("Write what is asked."))
+        raise NotAllowedError(_("Enter the question text."))
     last = consultation.items.aggregate(last=Max("number"))["last"] or 0
     return Item.objects.create(consultation=consultation, number=last + 1, type=type, text=cleaned[:600], **fields)
 
@@ -156,7 +156,7 @@ def delete_item(*, item: Item, user: User) -> None:
 
 def check_never_asked(item: Item) -> None:
     if item.asked.filter(round__opened_at__isnull=False).exists():
-        raise NotAllowedError(_("This was asked already: what was asked once is never changed. Add another item."))
+        raise NotAllowedError(_("This has already been asked and can never be changed. Add another question."))
 
 
 def lock_consultation(consultation: Consultation) -> Consultation:
@@ -179,10 +179,10 @@ def update_settings(*, consultation: Consultation, user: User, title: str, text:
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     if locked.opened_at is not None:
-        raise NotAllowedError(_("The first round opened: people answer under these words, they no longer change."))
+        raise NotAllowedError(_("The first round has opened: the description can no longer be edited."))
     content = {"title": core_text.clean_line(title), "text": core_text.clean(text)}
     if not content["title"]:
-        raise NotAllowedError(_("Give the consultation a title."))
+        raise NotAllowedError(_("Enter a title for the consultation."))
     unknown = set(settings) - EDITABLE_SETTINGS
     if unknown:
         raise TypeError(f"no setting that changes: {sorted(unknown)}")

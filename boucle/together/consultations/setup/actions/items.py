@@ -44,7 +44,7 @@ def import_items(
         folded.add(core_text.fold(line))
         created.append(create_item(locked, ItemType(type), line, settings=settings or {}))
     if not created and not duplicates:
-        raise NotAllowedError(_("Write one line for each item."))
+        raise NotAllowedError(_("Enter one question per line."))
     return ImportResult(created, duplicates)
 
 

@@ -31,8 +31,8 @@ METHOD_DESCRIPTIONS = {
         " each sees their own answer beside the group’s, and may change it."
     ),
     Method.OPINIONS: gettext_lazy(
-        "Everybody answers short statements: agree, disagree, pass. A map then shows what joins people and what divides"
-        " them, without deciding anything."
+        "Everybody responds to short statements: agree, disagree, pass. A map then shows what unites and divides "
+        "people, without deciding anything."
     ),
     Method.BUDGET: gettext_lazy(
         "Each person places dots, points or a basket on a list of options. A rule written beforehand says which ones"
@@ -59,7 +59,7 @@ class SettingsForm(forms.Form):
         max_length=120,
     )
     text = forms.CharField(
-        label=gettext_lazy("Why it is asked, and what becomes of the answers"),
+        label=gettext_lazy("Purpose of the question and use of the answers"),
         help_text=gettext_lazy("Who decides in the end, when, and what is not open to discussion."),
         max_length=4000,
         widget=forms.Textarea(attrs={"rows": 6}),
@@ -75,8 +75,8 @@ class SettingsForm(forms.Form):
         required=False,
     )
     minimum_cell = forms.IntegerField(
-        label=gettext_lazy("Smallest group that is shown"),
-        help_text=gettext_lazy("The figures of fewer people than this are hidden everywhere."),
+        label=gettext_lazy("Smallest group size shown"),
+        help_text=gettext_lazy("Figures for fewer people than this are hidden everywhere."),
         min_value=MIN_CELL_SIZE,
         max_value=50,
     )
@@ -84,8 +84,8 @@ class SettingsForm(forms.Form):
         label=gettext_lazy("Quorum: people who must take part"), min_value=1, max_value=MAX_COUNT, required=False
     )
     population = forms.IntegerField(
-        label=gettext_lazy("How many people it concerns"),
-        help_text=gettext_lazy("Empty: everybody in the territory."),
+        label=gettext_lazy("Number of people concerned"),
+        help_text=gettext_lazy("Leave blank for the whole territory."),
         min_value=1,
         max_value=MAX_COUNT,
         required=False,
@@ -93,9 +93,9 @@ class SettingsForm(forms.Form):
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.fields["title"].error_messages["required"] = _("Write the question.")
+        self.fields["title"].error_messages["required"] = _("Enter the question.")
         self.fields["text"].error_messages["required"] = _(
-            "Say why it is asked: people decide by it whether to answer."
+            "Explain why the question is asked: it encourages people to answer."
         )
 
 
@@ -115,14 +115,14 @@ class CreateConsultationForm(SettingsForm):
     access = forms.ChoiceField(
         label=gettext_lazy("Who takes part"),
         choices=[
-            (Access.PANEL, gettext_lazy("The people whom I invite, each by a private link or a letter")),
+            (Access.PANEL, gettext_lazy("People I invite, each by private link or letter")),
             (
                 Access.MAIL,
                 gettext_lazy("Everybody who has an email address: a code by email, one answer for each address"),
             ),
             (
                 Access.PUBLIC,
-                gettext_lazy("Everybody who comes to the page: one answer for each device, which is easily got round"),
+                gettext_lazy("Anyone who visits the page: one answer per device, which is easy to bypass"),
             ),
         ],
         widget=forms.RadioSelect,
@@ -137,8 +137,7 @@ class CreateConsultationForm(SettingsForm):
             (
                 "no",
                 gettext_lazy(
-                    "With a key: each new code finds somebody’s earlier answers again. Answers stay without a name on "
-                    "every page."
+                    "With a key: each new email retrieves earlier answers. Answers stay anonymous on every page."
                 ),
             ),
         ],
@@ -181,17 +180,17 @@ class CreateConsultationForm(SettingsForm):
             return None
         contribution = lifecycle_queries.find_by_reference(reference)
         if contribution is None:
-            raise ValidationError(
-                _("Nothing has the reference “%(name)s”: check its characters.") % {"name": reference}
-            )
+            raise ValidationError(_("Reference “%(name)s” not found: check what you entered.") % {"name": reference})
         return contribution
 
     def clean(self) -> dict[str, Any]:
         data = super().clean() or self.cleaned_data
         if data.get("is_open_to_statements") and data.get("method") and data["method"] not in METHODS_WITH_STATEMENTS:
-            self.add_error("is_open_to_statements", _("This method takes no statements from people: untick it."))
+            self.add_error(
+                "is_open_to_statements", _("This method does not accept statements from the public: untick the box.")
+            )
         if data.get("is_fast") and data.get("method") not in (None, Method.DELPHI):
-            self.add_error("is_fast", _("The short way is for a Delphi: untick it, or choose the Delphi."))
+            self.add_error("is_fast", _("The short format is for a Delphi: untick it, or choose Delphi."))
         return data
 
     def method_choices(self) -> list[tuple[Any, Any]]:
@@ -227,7 +226,7 @@ def create_consultation(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
     created: list[Consultation] = []
     if form_actions.run_form_action(form, lambda: created.append(_create_from_form(territory, user, form))):
-        messages.success(request, _("It is created. Nobody sees it before its first round opens."))
+        messages.success(request, _("Consultation created. It is not visible until its first round opens."))
         return layout.redirect_to_route("facilitate", created[0])
     context = {"place": territory, "form": form}
     return render(request, "consultations/facilitate/new.html", context, status=form_actions.get_form_status(form))

@@ -66,31 +66,29 @@ class ItemForm(forms.Form):
         widget=forms.Textarea(attrs={"rows": 2}),
     )
     detail = forms.CharField(
-        label=gettext_lazy("What one should know to answer"),
+        label=gettext_lazy("Background information"),
         max_length=4000,
         required=False,
         widget=forms.Textarea(attrs={"rows": 3}),
     )
     low = forms.IntegerField(label=gettext_lazy("Scale from"), min_value=-100, max_value=100)
     high = forms.IntegerField(label=pgettext_lazy("scale", "to"), min_value=-100, max_value=100)
-    left = forms.CharField(label=gettext_lazy("Words at the low end"), max_length=60, required=False)
-    right = forms.CharField(label=gettext_lazy("Words at the high end"), max_length=60, required=False)
+    left = forms.CharField(label=gettext_lazy("Label for the low end"), max_length=60, required=False)
+    right = forms.CharField(label=gettext_lazy("Label for the high end"), max_length=60, required=False)
     unit = forms.CharField(
         label=gettext_lazy("Unit"), help_text=gettext_lazy("Hours, euros, households…"), max_length=40, required=False
     )
     options = forms.CharField(
-        label=gettext_lazy("Answers that are proposed"),
+        label=gettext_lazy("Answer options"),
         help_text=gettext_lazy("One per line."),
         widget=forms.Textarea(attrs={"rows": 6}),
     )
-    most = forms.IntegerField(label=gettext_lazy("How many each person may choose"), min_value=1, max_value=MAX_OPTIONS)
-    across_low = forms.CharField(label=gettext_lazy("Across: words on the left"), max_length=60)
-    across_high = forms.CharField(label=gettext_lazy("Across: words on the right"), max_length=60)
-    up_low = forms.CharField(label=gettext_lazy("Up: words at the bottom"), max_length=60)
-    up_high = forms.CharField(label=gettext_lazy("Up: words at the top"), max_length=60)
-    cost = forms.IntegerField(
-        label=gettext_lazy("What it costs, in euros"), min_value=0, max_value=10**12, required=False
-    )
+    most = forms.IntegerField(label=gettext_lazy("Number of choices per person"), min_value=1, max_value=MAX_OPTIONS)
+    across_low = forms.CharField(label=gettext_lazy("Horizontal axis: left label"), max_length=60)
+    across_high = forms.CharField(label=gettext_lazy("Horizontal axis: right label"), max_length=60)
+    up_low = forms.CharField(label=gettext_lazy("Vertical axis: bottom label"), max_length=60)
+    up_high = forms.CharField(label=gettext_lazy("Vertical axis: top label"), max_length=60)
+    cost = forms.IntegerField(label=gettext_lazy("Cost, in euros"), min_value=0, max_value=10**12, required=False)
     address = LineField(label=gettext_lazy("Address, or latitude and longitude"), max_length=200, required=False)
     image = ImageField(label=gettext_lazy("Image"), required=False, max_side=budget_queries.IMAGE_SIDE)
 
@@ -102,7 +100,7 @@ class ItemForm(forms.Form):
             del self.fields[name]
         if needs_cost and "cost" in self.fields:
             self.fields["cost"].required = True
-        self.fields["text"].error_messages["required"] = _("Write what is asked.")
+        self.fields["text"].error_messages["required"] = _("Enter the question text.")
 
     def own(self) -> list[forms.BoundField]:
         return [self[name] for name in FIELDS_BY_TYPE.get(self.type, ())]
@@ -110,7 +108,7 @@ class ItemForm(forms.Form):
     def clean_options(self) -> list[str]:
         lines = _split_lines(self.cleaned_data["options"])
         if not 2 <= len(lines) <= MAX_OPTIONS:
-            raise ValidationError(_("Propose from 2 to %(most)s answers, one per line.") % {"most": MAX_OPTIONS})
+            raise ValidationError(_("Enter 2 to %(most)s answers, one per line.") % {"most": MAX_OPTIONS})
         if len({text.fold(line) for line in lines}) < len(lines):
             raise ValidationError(_("Two lines say the same: remove one."))
         return lines
@@ -119,7 +117,9 @@ class ItemForm(forms.Form):
         data = super().clean() or self.cleaned_data
         low, high = data.get("low"), data.get("high")
         if low is not None and high is not None and not 1 <= high - low < MAX_SCALE_POINTS:
-            self.add_error("high", _("The scale goes up, over %(most)s marks at most.") % {"most": MAX_SCALE_POINTS})
+            self.add_error(
+                "high", _("The scale must increase, with at most %(most)s points.") % {"most": MAX_SCALE_POINTS}
+            )
         if data.get("most", 1) > len(data.get("options") or "x" * MAX_OPTIONS):
             self.add_error("most", _("There are fewer answers than that."))
         return data
@@ -172,7 +172,7 @@ def _build_initial(item: Item) -> dict[str, Any]:
 class ImportItemsForm(forms.Form):
     lines = forms.CharField(
         label=gettext_lazy("One per line"),
-        help_text=gettext_lazy("What is there already, in the same words, is not added again."),
+        help_text=gettext_lazy("Exact duplicates are ignored."),
         widget=forms.Textarea(attrs={"rows": 8}),
     )
 
@@ -227,7 +227,7 @@ def item_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     type_ = _parse_item_type(consultation, request.POST.get("type") or request.GET.get("type", ""))
     form = _build_item_form(consultation, type_, form_actions.get_post_data(request), request.FILES or None)
     if form_actions.run_form_action(form, lambda: _save_item(consultation, user, form)):
-        messages.success(request, _("It is added. You may add another one."))
+        messages.success(request, _("Added. You can add more."))
         return redirect(reverse("consultations:items", args=[reference]) + f"?type={type_}#ajouter")
     return _render_items(request, consultation, type_, form, ImportItemsForm())
 
@@ -258,7 +258,7 @@ def import_items(request: HttpRequest, reference: str) -> HttpResponseBase:
     ):
         return _render_items(request, consultation, type_, _build_item_form(consultation, type_), form)
     created, duplicates = len(results[0].created), len(results[0].duplicates)
-    message = ngettext("%(count)s line is added.", "%(count)s lines are added.", created) % {"count": created}
+    message = ngettext("%(count)s line added.", "%(count)s lines added.", created) % {"count": created}
     if duplicates:
         message += " " + ngettext("%(count)s was there already.", "%(count)s were there already.", duplicates) % {
             "count": duplicates
@@ -301,9 +301,7 @@ def delete_item(request: HttpRequest, reference: str, number: int) -> HttpRespon
     """Delete an item that has not been asked yet."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     item = get_object_or_404(_list_items(consultation), number=number)
-    form_actions.run_with_message(
-        request, _("It is removed."), lambda: setup_consultation.delete_item(item=item, user=user)
-    )
+    form_actions.run_with_message(request, _("Removed."), lambda: setup_consultation.delete_item(item=item, user=user))
     return layout.redirect_to_route("items", consultation)
 
 

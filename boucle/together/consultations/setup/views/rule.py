@@ -48,35 +48,35 @@ class DelphiForm(RuleForm):
     low = forms.IntegerField(label=gettext_lazy("Scale from"), min_value=-100, max_value=100)
     high = forms.IntegerField(label=pgettext_lazy("scale", "to"), min_value=-100, max_value=100)
     agreement = forms.FloatField(
-        label=gettext_lazy("For it: a median of at least"),
+        label=gettext_lazy("Agreement: median of at least"),
         required=False,
         widget=forms.NumberInput(attrs={"step": "any"}),
     )
     disagreement = forms.FloatField(
-        label=gettext_lazy("Against it: a median of at most"),
+        label=gettext_lazy("Rejection: median of at most"),
         required=False,
         widget=forms.NumberInput(attrs={"step": "any"}),
     )
     iqr = forms.FloatField(
         label=gettext_lazy("The middle half of the answers spans at most"),
-        help_text=gettext_lazy("In marks of the scale: 3 on a scale from 1 to 9. Without it, the group may be split."),
+        help_text=gettext_lazy("In scale points: 3 on a scale from 1 to 9. Above this, the group is split."),
         min_value=0,
         widget=forms.NumberInput(attrs={"step": "any"}),
     )
     quantile = forms.ChoiceField(
-        label=gettext_lazy("How medians and quartiles are counted"),
+        label=gettext_lazy("Method for calculating medians and quartiles"),
         help_text=gettext_lazy("It changes one verdict in fifteen: it is chosen before, and published."),
         choices=QUANTILE_CHOICES,
     )
     minimum_answers = forms.IntegerField(
-        label=gettext_lazy("Fewest answers for a verdict"), min_value=2, max_value=10_000
+        label=gettext_lazy("Minimum answers for a verdict"), min_value=2, max_value=10_000
     )
     stability = forms.IntegerField(
-        label=gettext_lazy("Stable when fewer than this many per cent of the answers move between two rounds"),
+        label=gettext_lazy("Stability threshold: maximum percentage of answers changed between two rounds"),
         min_value=1,
         max_value=100,
     )
-    rounds = forms.IntegerField(label=gettext_lazy("Rounds at most"), min_value=1, max_value=10)
+    rounds = forms.IntegerField(label=gettext_lazy("Maximum number of rounds"), min_value=1, max_value=10)
     when_stable = forms.BooleanField(label=gettext_lazy("Stop earlier when every item is stable"), required=False)
 
     def get_initial(self, rule: Rule) -> dict[str, Any]:
@@ -102,12 +102,12 @@ class DelphiForm(RuleForm):
         if low is None or high is None:
             return data
         if low >= high:
-            self.add_error("high", _("The scale goes up: its end is more than its beginning."))
+            self.add_error("high", _("The end of the scale must be higher than its start."))
         for name in ("agreement", "disagreement"):
             if data.get(name) is not None and not low <= data[name] <= high:
-                self.add_error(name, _("This mark is outside the scale."))
+                self.add_error(name, _("This value is outside the scale."))
         if None not in (data.get("agreement"), data.get("disagreement")) and data["disagreement"] >= data["agreement"]:
-            self.add_error("disagreement", _("“Against” lies under “for”."))
+            self.add_error("disagreement", _("The rejection threshold must be below the agreement threshold."))
         return data
 
     def build_rule(self) -> Rule:
@@ -135,27 +135,27 @@ def _to_int_if_whole(number: float) -> float:
 
 class OpinionsForm(RuleForm):
     minimum_votes = forms.IntegerField(
-        label=gettext_lazy("Statements that one answers to be placed on the map"), min_value=1, max_value=100
+        label=gettext_lazy("Statements to answer to be placed on the map"), min_value=1, max_value=100
     )
     minimum_group = forms.IntegerField(
-        label=gettext_lazy("Smallest group of opinions"),
+        label=gettext_lazy("Smallest opinion group"),
         help_text=gettext_lazy("“No clear groups” is a possible result."),
         min_value=2,
         max_value=1000,
     )
     resamples = forms.IntegerField(
-        label=gettext_lazy("Times the map is drawn again to see whether it holds"), min_value=0, max_value=1000
+        label=gettext_lazy("Number of draws to test the map’s stability"), min_value=0, max_value=1000
     )
 
 
 class BudgetForm(RuleForm):
-    ballot = forms.ChoiceField(label=gettext_lazy("How people say what they prefer"), choices=BallotType.choices)
+    ballot = forms.ChoiceField(label=gettext_lazy("Voting method"), choices=BallotType.choices)
     points = forms.IntegerField(
-        label=gettext_lazy("Dots or points of each person"), min_value=1, max_value=1000, required=False
+        label=gettext_lazy("Dots or points per person"), min_value=1, max_value=1000, required=False
     )
-    per_item = forms.IntegerField(label=gettext_lazy("Most on one line"), min_value=1, max_value=1000, required=False)
+    per_item = forms.IntegerField(label=gettext_lazy("Maximum per line"), min_value=1, max_value=1000, required=False)
     allocation = forms.ChoiceField(
-        label=gettext_lazy("How the kept ones are found"),
+        label=gettext_lazy("Counting method"),
         choices=[
             ("most-votes", gettext_lazy("those with the most votes")),
             ("greedy", gettext_lazy("by votes, within a budget; what no longer fits is skipped")),
@@ -164,7 +164,7 @@ class BudgetForm(RuleForm):
         ],
     )
     winners = forms.IntegerField(
-        label=gettext_lazy("How many are kept"),
+        label=gettext_lazy("Number of options selected"),
         help_text=gettext_lazy("For “the most votes”."),
         min_value=1,
         max_value=1000,
@@ -172,35 +172,35 @@ class BudgetForm(RuleForm):
     )
     budget = forms.IntegerField(
         label=gettext_lazy("Budget, in euros"),
-        help_text=gettext_lazy("For the other ways, and for a basket."),
+        help_text=gettext_lazy("For the other methods, and for a basket."),
         min_value=1,
         max_value=MAX_BUDGET,
         required=False,
     )
     minimum_votes = forms.IntegerField(
-        label=gettext_lazy("Fewest votes to be kept"), min_value=0, max_value=10**9, required=False
+        label=gettext_lazy("Minimum votes to be selected"), min_value=0, max_value=10**9, required=False
     )
 
     def clean(self) -> Rule:
         data = super().clean() or self.cleaned_data
         most_votes = data.get("allocation") == "most-votes"
         if most_votes and not data.get("winners") and "winners" not in self.errors:
-            self.add_error("winners", _("Say how many are kept."))
+            self.add_error("winners", _("Enter the number of options selected."))
         needs_budget = not most_votes or data.get("ballot") == BallotType.KNAPSACK
         if needs_budget and not data.get("budget") and "budget" not in self.errors:
-            self.add_error("budget", _("Write the budget."))
+            self.add_error("budget", _("Enter the budget."))
         if data.get("ballot") in (BallotType.DOTS, BallotType.CUMULATIVE) and not data.get("points"):
-            self.add_error("points", _("Say how many each person has."))
+            self.add_error("points", _("Enter the number each person has."))
         return data
 
 
 class ConsentForm(RuleForm):
     review_months = forms.IntegerField(
-        label=gettext_lazy("Months until the decision is looked at again"), min_value=1, max_value=60
+        label=gettext_lazy("Months until the decision is reviewed"), min_value=1, max_value=60
     )
     quorum_share = forms.IntegerField(
         label=gettext_lazy("Share of those invited who must answer, in per cent"),
-        help_text=gettext_lazy("Silence is no consent: under this share nothing is decided."),
+        help_text=gettext_lazy("Silence is not consent: below this share nothing is decided."),
         min_value=1,
         max_value=100,
         required=False,

@@ -38,7 +38,7 @@ class Tab:
 
 
 TABS: tuple[tuple[str, Any, frozenset[Method]], ...] = (
-    ("facilitate", gettext_lazy("Where it stands"), frozenset(Method)),
+    ("facilitate", gettext_lazy("Progress"), frozenset(Method)),
     ("consent_desk", gettext_lazy("Proposal and objections"), frozenset({Method.CONSENT})),
     ("items", gettext_lazy("What is asked"), frozenset(Method) - {Method.CONSENT}),
     ("rule", gettext_lazy("Rule"), frozenset(Method)),
@@ -110,7 +110,7 @@ def redirect_to_route(route: str, consultation: Consultation) -> HttpResponse:
 
 
 def flash_saved(request: HttpRequest) -> None:
-    messages.success(request, _("It is saved."))
+    messages.success(request, _("Your changes are saved."))
 
 
 def get_coordinated_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:

@@ -78,7 +78,7 @@ def clean_card_text(text: str) -> str:
         raise NotAllowedError(_("Write something on the card."))
     if len(cleaned) > MAX_CARD_LENGTH:
         raise NotAllowedError(
-            _("A card holds %(most)d characters, and this one has %(number)d: make two of it.")
+            _("A card is limited to %(most)d characters, and this one has %(number)d: split it in two.")
             % {"most": MAX_CARD_LENGTH, "number": len(cleaned)}
         )
     return cleaned
@@ -99,7 +99,7 @@ def create_cards_from_paper(
     if not lines:
         raise NotAllowedError(_("Write something on the card."))
     if len(lines) > MAX_PAPER_CARDS:
-        raise NotAllowedError(_("Type at most %(number)d cards at once.") % {"number": MAX_PAPER_CARDS})
+        raise NotAllowedError(_("Enter at most %(number)d cards at a time.") % {"number": MAX_PAPER_CARDS})
     return [
         insert_card(step, line, place or Place(), None, uuid5(form_key, f"{number} {line}") if form_key else None)
         for number, line in enumerate(lines)

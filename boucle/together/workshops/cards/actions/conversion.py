@@ -35,10 +35,8 @@ class ConversionTarget:
 
 TARGETS = {
     "lesson": ConversionTarget(gettext_lazy("a lesson"), "lesson", lambda text: {"happened": text}),
-    "method": ConversionTarget(gettext_lazy("a method of the library"), "sheet", lambda text: {"variety": "method"}),
-    "reference": ConversionTarget(
-        gettext_lazy("a reference of the library"), "sheet", lambda text: {"variety": "reference"}
-    ),
+    "method": ConversionTarget(gettext_lazy("a library method"), "sheet", lambda text: {"variety": "method"}),
+    "reference": ConversionTarget(gettext_lazy("a library reference"), "sheet", lambda text: {"variety": "reference"}),
     "initiative": ConversionTarget(
         gettext_lazy("an initiative"), "initiative", lambda text: {"variety": "initiative", "side": "give"}
     ),
@@ -53,7 +51,7 @@ def list_targets() -> list[tuple[str, Any]]:
 def convert_card(*, card: Card, user: User, target: str) -> Contribution:
     rules.check_facilitate(card.step.workshop, user)
     if target not in TARGETS:
-        raise NotAllowedError(_("Choose what the card becomes."))
+        raise NotAllowedError(_("Choose the type of fiche to create."))
     locked, chosen = lock_card(card), TARGETS[target]
     existing = locked.became.filter(kind=chosen.kind).first()
     if existing is not None:

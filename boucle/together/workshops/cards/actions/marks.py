@@ -32,7 +32,7 @@ def place_dots(*, step: Step, participant: Participant, dots: Mapping[int, int])
             ballot[str(_get_ballot_card(board, step, card_id).pk)] += number
     if ballots.check(ballot, tallies.build_ballot_rule(step, board.list_inputs(step))):
         raise NotAllowedError(
-            _("You have %(dots)d dots, and placed %(placed)d: take some back.")
+            _("You have %(dots)d dots and placed %(placed)d: remove some.")
             % {"dots": step.dots, "placed": ballot.total()}
         )
     _delete_earlier(Mark.objects.filter(step=step, participant=participant))
@@ -93,7 +93,7 @@ def place_on_plane(*, step: Step, participant: Participant, card_id: int, x: int
 def save_placement(board: Board, step: Step, participant: Participant, card_id: int, x: int, y: int) -> None:
     """Save a position without checking who may vote in the step."""
     if not (0 <= x <= AXIS_MAX and 0 <= y <= AXIS_MAX):
-        raise NotAllowedError(_("This place is outside the plane."))
+        raise NotAllowedError(_("This position is outside the axes."))
     _replace_mark(board, step, participant, card_id, x=x, y=y)
 
 

@@ -53,7 +53,7 @@ def create_workshop(
     """
     accounts_rules.check_coordinate(user, territory.pk)
     if not core_text.clean_line(title):
-        raise NotAllowedError(_("Give the workshop a title."))
+        raise NotAllowedError(_("Enter a title for the workshop."))
     created = lifecycle_actions.propose(
         kind="workshop",
         territory=territory,
