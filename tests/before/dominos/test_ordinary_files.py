@@ -117,7 +117,7 @@ def test_a_storm_during_a_rotation_counts_once_on_the_page_and_by_the_command(ma
     plan = reading_plan.schedule(io.BytesIO(cuts.encode()), territory.services)
     town = model.compile(territory.services, territory.dependencies)
     assert tally.tally(town, run.run(town, plan.outages, 48 * 60)).total == 100 * 6 + 300 * 1.5
-    assert plan.problems == []
+    assert [problem.values for problem in plan.problems] == [{"names": "day"}]  # the command reads no calendar
     files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read(made, services, cuts=cuts))
     assert simulation.run_schedule(Schedule.objects.get(), is_whole=True).tally.total == 1050
 
@@ -158,3 +158,9 @@ def test_an_unambiguous_address_is_geocoded_to_its_point_and_commune() -> None:
     assert points == [("École", 45.772, 4.882, "Villeurbanne"), ("Pompage", None, None, ""), ("Antenne", 45.7, 4.8, "")]
     unsure = "“10 rue gambetta” is not one sure address: the service has no point on the map."
     assert list_problems(contents) == [(3, unsure, True)]
+
+
+def test_a_service_marked_confidential_is_private(made: Inventory) -> None:
+    contents = read(made, "Nom;Type;Confidentiel;Note\nA;école;oui;\nB;école;non;\nC;école;;ne pas diffuser\n")
+    assert [service.is_open for service in contents.services] == [False, True, False]
+    assert sorted(line for line, _sentence, _is_kept in list_problems(contents)) == [1, 2, 4]

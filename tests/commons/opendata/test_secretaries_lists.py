@@ -32,7 +32,10 @@ def test_a_list_publishes_nothing_private_or_closed(bron: Territory) -> None:
 @pytest.mark.parametrize(
     ("row", "hours"),
     [
-        ({"Lundi": "9h-12h", "Mardi": "fermé", "Mercredi": "14h-17h"}, "Mo 09:00-12:00; We 14:00-17:00"),
+        (
+            {"Lundi": "9h-12h", "Mardi": "fermé", "Mercredi": "14h-17h"},
+            "Th,Fr,Sa,Su unknown; Mo 09:00-12:00; We 14:00-17:00",
+        ),
         ({"Ouverture": "9h", "Fermeture": "12h", "Jours": "lundi"}, "Mo 09:00-12:00"),
         ({"Lundi": "sur RDV", "Mardi": "14h-16h"}, '"lundi sur RDV, mardi 14h-16h"'),
         ({"opening_hours": "09:00-12:00"}, "09:00-12:00"),

@@ -1,6 +1,6 @@
 """Parse a dependencies file, validating each row and then each gate."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import fields
 from typing import Any, BinaryIO
 
@@ -12,10 +12,18 @@ from boucle.before.dominos.engine.model import ALL, GATES, SOME, Dependencies, F
 from boucle.before.dominos.engine.table_reader import Block, Problem
 from boucle.foundation.core.errors import gettext_noop as _
 
-HEADER_ALIASES = {
-    "dependant": "service", "fournisseur": "supplier", "porte": "gate", "groupe": "group", "autonomie": "autonomy",
-    "autonomie_min": "autonomy_min", "autonomie_max": "autonomy_max", "panne": "failure", "recharge": "refill",
-}  # fmt: skip
+HEADER_ALIASES = table_reader.build_aliases({
+    "service": "dependant|service dependant",
+    "supplier": "fournisseur|depend de|depends on|alimente par|alimentee par|fourni par|a besoin de",
+    "gate": "porte",
+    "k": "",
+    "group": "groupe",
+    "autonomy": "autonomie|duree d'autonomie|autonomie estimee",
+    "autonomy_min": "autonomie min|autonomie mini|autonomie minimale|autonomie minimum",
+    "autonomy_max": "autonomie max|autonomie maxi|autonomie maximale|autonomie maximum",
+    "failure": "panne|probabilite de panne",
+    "refill": "recharge|temps de recharge|duree de recharge",
+})  # fmt: skip
 GATE_SYNONYMS = {
     "all": "tous|toutes|tout",
     "any": "un seul suffit|un seul|une seule|un|une|n importe lequel|au moins un|au moins une|any one of them",
@@ -37,12 +45,14 @@ TOO_FEW_SUPPLIERS = _("The gate needs %(need)s suppliers and has %(size)s: its r
 INCONSISTENT_GATE = _("The figures differ from this gate’s first row, which is the one used.")
 
 
-def parse_dependencies(file: BinaryIO, services: Services, problems: list[Problem]) -> Dependencies:
+def parse_dependencies(
+    file: BinaryIO, services: Services, problems: list[Problem], aliases: Mapping[str, str] = HEADER_ALIASES
+) -> Dependencies:
     rows = {service_id: row for row, service_id in enumerate(services.ids)}
     groups = cells.LabelEncoder()
     parts: list[Dependencies] = []
     lines = [np.empty(0, np.int64)]
-    for block in table_reader.iter_blocks(file, HEADER_ALIASES, ("service", "supplier"), problems):
+    for block in table_reader.iter_blocks(file, aliases, ("service", "supplier"), problems):
         part = _parse_block(block, rows, groups)
         valid = _select_valid_rows(block, part, problems)
         parts.append(_select_rows(part, valid))

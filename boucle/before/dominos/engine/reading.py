@@ -3,7 +3,7 @@
 Columns and units: docs/reference/recompute-dominos.md.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, BinaryIO
 
@@ -16,10 +16,19 @@ from boucle.before.dominos.enums import VITAL_KINDS
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells import kinds, scalars
 
-HEADER_ALIASES = {
-    "identifiant": "id", "nom": "name", "type": "kind", "reseau": "network", "commune": "place", "lieu": "place",
-    "personnes": "people", "vulnerabilite": "vulnerability", "redemarrage": "restart", "vitale": "vital",
-}  # fmt: skip
+HEADER_ALIASES = table_reader.build_aliases({
+    "id": "identifiant",
+    "name": "nom|nom du service|nom du site|nom de l'ouvrage|designation|libelle|intitule|etablissement|ouvrage",
+    "kind": "type|type de service|type de site|type d'ouvrage|type d'equipement|categorie|nature",
+    "network": "reseau",
+    "place": "commune|lieu|ville|localite|code insee",
+    "people": "personnes|population|habitants|usagers|residents|effectif|personnes concernees|population concernee",
+    "vulnerability": "vulnerabilite",
+    "restart": "redemarrage|delai de redemarrage|temps de redemarrage|duree de redemarrage|remise en service"
+    "|delai de remise en service|temps de remise en service",
+    "tranche": "tranche de delestage",
+    "vital": "vitale|service vital",
+})  # fmt: skip
 COLUMNS = ("id", "name", "kind", "network", "place", "people", "vulnerability", "restart", "tranche", "vital")
 CATEGORICAL_COLUMNS = ("kind", "network", "place", "vulnerability", "tranche")
 KIND_SYNONYMS = {
@@ -33,6 +42,7 @@ DUPLICATE_ID = _("“%(id)s” is a duplicate: the first row is used.")
 INVALID_PEOPLE = _("“%(value)s” is not a number of people, 0 or more.")
 INVALID_RESTART = _("“%(value)s” is not a restart time in hours, 0 or more.")
 UNUSED_SERVICE = _("“%(id)s” serves nobody and feeds nothing: its losses cost nothing.")
+UNCLEAR_VITAL = _("“%(value)s” is neither yes nor no: the type of service decides whether it is vital.")
 MAX_PEOPLE = 10**10
 
 
@@ -58,11 +68,13 @@ def territory(services_file: BinaryIO, dependencies_file: BinaryIO) -> Territory
     return Territory(found, dependencies, problems)
 
 
-def parse_services(file: BinaryIO, problems: list[Problem]) -> tuple[Services, list[int]]:
+def parse_services(
+    file: BinaryIO, problems: list[Problem], aliases: Mapping[str, str] = HEADER_ALIASES
+) -> tuple[Services, list[int]]:
     encoders = {name: cells.LabelEncoder("") for name in CATEGORICAL_COLUMNS}
     rows: dict[str, int] = {}
     parts: dict[str, list[Any]] = {name: [] for name in (*COLUMNS, "line")}
-    for block in table_reader.iter_blocks(file, HEADER_ALIASES, ("id",), problems, fallback="name"):
+    for block in table_reader.iter_blocks(file, aliases, ("id",), problems, fallback="name"):
         valid = np.flatnonzero(_flag_valid_rows(block, rows, problems))
         _append_block(block, valid, encoders, parts)
     columns = {name: np.concatenate([np.empty(0), *parts[name]]) for name in ("people", "restart", "vital")}
@@ -83,6 +95,9 @@ def parse_services(file: BinaryIO, problems: list[Problem]) -> tuple[Services, l
 def _flag_valid_rows(block: Block, rows: dict[str, int], problems: list[Problem]) -> Flags:
     people, restart = cells.parse_numbers(block.get("people"), is_whole=True), cells.parse_hours(block.get("restart"))
     table_reader.note_ambiguous_numbers(block, "people", problems)
+    if unclear := {cell for cell in set(block.get("vital")) if cell and scalars.parse_boolean(cell) is None}:
+        listed = zip(block.lines.tolist(), block.get("vital"), strict=True)
+        problems += [Problem(line, UNCLEAR_VITAL, {"value": cell}, True) for line, cell in listed if cell in unclear]
     is_valid = np.ones(len(block.lines), bool)
     table_reader.reject_rows(is_valid, (people < 0) | (people > MAX_PEOPLE), INVALID_PEOPLE, block, "people", problems)
     table_reader.reject_rows(is_valid, (restart < 0) | np.isinf(restart), INVALID_RESTART, block, "restart", problems)

@@ -15,7 +15,9 @@ from boucle.before.dominos.enums import Change
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells.kinds import find_kind
 
-SCHEDULE_HEADERS = {"debut": "from", "de": "from", "fin": "to", "a": "to", "evenement": "event"}
+SCHEDULE_HEADERS = table_reader.build_aliases({
+    "from": "debut|de|heure de debut", "to": "fin|a|heure de fin", "event": "evenement", "service": "", "tranche": "",
+})  # fmt: skip
 MEASURE_HEADERS = {
     "mesure": "measure", "changement": "change", "valeur": "value", "fournisseur": "supplier", "prix": "price",
     "debut": "from", "de": "from",

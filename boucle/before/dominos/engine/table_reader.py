@@ -2,8 +2,9 @@
 
 import csv
 import os
+import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import Any, BinaryIO
 
@@ -23,6 +24,12 @@ ESCAPE_SEQUENCES = (b'"', b"'=", b"'+", b"'-", b"'@")  # quoted or formula-escap
 MISSING_COLUMN = _("The column “%(column)s” is missing from the first line.")
 TOO_MANY_CELLS = _("More cells than columns.")
 UNCLOSED_QUOTE = _("A quotation mark is not closed.")
+IGNORED_COLUMNS = _("Ignored columns: %(names)s.")
+FILLER_WORDS = frozenset("nb nbre nombre de d du des l la le en desservi desservie desservis desservies".split())
+DURATION_COLUMNS = frozenset({"restart", "autonomy", "autonomy_min", "autonomy_max", "refill"})
+HEADER_UNIT = re.compile(r"(?:\((?:en )?|\ben )(min|mn|minutes?|j|jours?|days?|h|heures?)\)?$", re.IGNORECASE)
+BOUND = re.compile(r"\((min|max)i?\.?\)", re.IGNORECASE)
+BARE_NUMBER = re.compile(r"\d+([.,]\d+)?")
 
 
 @dataclass(frozen=True)
@@ -60,28 +67,57 @@ def iter_blocks(
     `names` maps header aliases to column names. If the first `needed` column is missing, the column `fallback` replaces
     it. Raises TranslatableError if the file is not a table or lacks a needed column.
     """
-    known = {normalize_header(name): column for name, column in names.items()}
-    table = files.read_table(file, known=[*known, *(normalize_header(column) for column in {*names.values(), *needed})])
-    header = _resolve_header(table.columns, known)
+    used = {*names.values(), *needed}
+    aliases = {**{column: column for column in used}, **names}
+    table = files.read_table(file, known=[normalize_header(name) for name in aliases])
+    header = _resolve_header(table.columns, {_simplify_header(name): column for name, column in aliases.items()})
     if fallback in header and needed[0] not in header:
         header[header.index(fallback)] = needed[0]
     for name in needed:
         if name not in header:
             raise errors.TranslatableError(MISSING_COLUMN, column=name)
-    if _can_use_fast_path(file, table):
-        yield from _iter_csv_blocks(file, table, header, problems)
-        return
-    yield from _iter_table_blocks(table, header, problems)
+    written = dict(zip(header, table.columns, strict=True))
+    units = _find_units(written)
+    filled: set[str] = set()
+    is_fast = _can_use_fast_path(file, table)
+    blocks = _iter_csv_blocks(file, table, header, problems) if is_fast else _iter_table_blocks(table, header, problems)
+    for block in blocks:
+        filled |= {name for name in written.keys() - used if any(block.columns[name])}
+        yield replace(block, columns=block.columns | {name: _add_unit(block.get(name), units[name]) for name in units})
+    if ignored := ", ".join(column for name, column in written.items() if name in filled):
+        problems.append(Problem(1, IGNORED_COLUMNS, {"names": ignored}, is_kept=True))
     problems += [Problem(note.values.get("line", 1), note.message, note.values, is_kept=True) for note in table.notes]
 
 
+def _simplify_header(name: str) -> str:
+    """Drop a header's unit and filler words, so that “Nb d'habitants desservis” becomes “habitants”."""
+    folded = normalize_header(HEADER_UNIT.sub("", name))
+    return " ".join(word for word in folded.split() if word not in FILLER_WORDS) or folded
+
+
 def _resolve_header(columns: Sequence[str], known: Mapping[str, str]) -> list[str]:
+    """Name each column. An unknown column, or a second one with the same meaning, gets a name that no parser reads."""
+    has_bounds = any("(max" in name.lower() for name in columns)  # “(min)” then means minimum, not minutes
     header: list[str] = []
     for name in columns:
-        folded = normalize_header(name)
-        column_name = known.get(folded, folded.replace(" ", "_"))
-        header.append(column_name if column_name not in header else name)
+        column = known.get(_simplify_header(BOUND.sub(r" \1", name) if has_bounds else name))
+        header.append(column if column and column not in header else f"#{name}")
     return header
+
+
+def _find_units(written: Mapping[str, str]) -> dict[str, str]:
+    """Return the unit of each duration column whose header gives one, as in “Autonomie (jours)”."""
+    found = {name: HEADER_UNIT.search(written[name]) for name in DURATION_COLUMNS & written.keys()}
+    return {name: unit[1] for name, unit in found.items() if unit and (name, unit[0]) != ("autonomy_min", "(min)")}
+
+
+def _add_unit(cells: Sequence[str], unit: str) -> Sequence[str]:
+    return [f"{cell} {unit}" if BARE_NUMBER.fullmatch(cell) else cell for cell in cells]
+
+
+def build_aliases(headers: Mapping[str, str]) -> dict[str, str]:
+    """Map each header to its column, given each column's headers separated by “|”."""
+    return {name: column for column, names in headers.items() for name in (column, *filter(None, names.split("|")))}
 
 
 def note_ambiguous_numbers(block: Block, column: str, problems: list[Problem]) -> None:

@@ -18,10 +18,8 @@ from boucle.foundation.files.cells import dates
 from boucle.foundation.files.cells.kinds import find_kind
 
 SOURCE_COLUMNS = ("source", "date", "confidence")
-EXTRA_HEADER_ALIASES = {
-    "latitude": "lat", "longitude": "lon", "ouvert": "open", "confiance": "confidence",
-    "adresse": "address", "adresse postale": "address", "rue": "address", "code postal": "postcode", "cp": "postcode",
-}  # fmt: skip
+SOURCE_ALIASES = table_reader.build_aliases({"source": "", "date": "", "confidence": "confiance"})
+DEPENDENCY_ALIASES = dependency_parser.HEADER_ALIASES | SOURCE_ALIASES
 INVALID_CONFIDENCE = errors.gettext_noop(
     "“%(value)s” is not a confidence level: measured, declared, estimated or assumed."
 )
@@ -106,7 +104,7 @@ def parse_dependencies_file(services_by_code: dict[str, Service], file: BinaryIO
     """Parse a dependencies file, whose rows may name services from the upload or from the inventory."""
     problems: list[Problem] = []
     services = inventory_queries.build_service_arrays(list(services_by_code.values()))
-    arrays = dependency_parser.parse_dependencies(file, services, problems)
+    arrays = dependency_parser.parse_dependencies(file, services, problems, DEPENDENCY_ALIASES)
     file.seek(0)
     groups, extra = _read_dependency_extras(file)
     for row in range(len(arrays)):
@@ -122,9 +120,7 @@ def parse_dependencies_file(services_by_code: dict[str, Service], file: BinaryIO
 
 def _read_dependency_extras(file: BinaryIO) -> tuple[list[str], ExtraCells]:
     names, found = cells.LabelEncoder(), ExtraCells()
-    for block in table_reader.iter_blocks(
-        file, {**dependency_parser.HEADER_ALIASES, **EXTRA_HEADER_ALIASES}, ("service",), []
-    ):
+    for block in table_reader.iter_blocks(file, DEPENDENCY_ALIASES, ("service",), []):
         names.codes(block.get("group"))
         columns = {
             name: block.get(name) for name in ("service", "supplier", "group", *DEPENDENCY_FIGURES, *SOURCE_COLUMNS)

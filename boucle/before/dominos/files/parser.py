@@ -1,5 +1,6 @@
 """Parse inventory files into unsaved rows and row errors."""
 
+import re
 from typing import Any, BinaryIO
 
 from django.utils.translation import gettext as _
@@ -10,8 +11,7 @@ from boucle.before.dominos.engine.table_reader import Problem
 from boucle.before.dominos.enums import Kind, Vulnerability
 from boucle.before.dominos.files import parsed_rows, schedule_parser
 from boucle.before.dominos.files.parsed_rows import (
-    EXTRA_HEADER_ALIASES,
-    SOURCE_COLUMNS,
+    SOURCE_ALIASES,
     ParsedFiles,
     parse_choice,
     parse_source,
@@ -20,11 +20,24 @@ from boucle.before.dominos.models import Inventory, Service
 from boucle.before.dominos.models.provenance import SERVICE_FIGURES
 from boucle.before.dominos.queries import figures
 from boucle.foundation.core import errors, tiles
+from boucle.foundation.files.cells import scalars
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
 
-EXTRA_COLUMNS = ("lat", "lon", "address", "postcode", "open", *SOURCE_COLUMNS)
+SERVICE_ALIASES = reading.HEADER_ALIASES | SOURCE_ALIASES | table_reader.build_aliases({
+    "lat": "latitude|y",
+    "lon": "longitude|lng|long|x",
+    "address": "adresse|adresse postale|rue",
+    "postcode": "code postal|cp",
+    "open": "ouvert|publiable|diffusable|visible du public",
+    "confidential": "confidentiel|confidentielle|confidentialite|site confidentiel|sensible|site sensible|secret|prive"
+    "|private|ne pas publier|ne pas diffuser|diffusion restreinte",
+})  # fmt: skip
+CONFIDENTIAL = re.compile(r"(?<!non )(?<!pas )confidenti|ne pas (publier|diffuser)|diffusion restreinte", re.IGNORECASE)
+MARKED_PRIVATE = errors.gettext_noop(
+    "“%(id)s” is kept private: the file marks it as confidential, or is unclear (“%(value)s”)."
+)
 UNKNOWN_KIND = errors.gettext_noop(
     "“%(value)s” is not a listed service type: it is imported as “other” and stays confidential until you select its "
     "type."
@@ -65,7 +78,7 @@ def _parse_services_file(
     inventory: Inventory, services_by_code: dict[str, Service], file: BinaryIO, file_contents: ParsedFiles
 ) -> None:
     problems: list[Problem] = []
-    arrays, lines = reading.parse_services(file, problems)
+    arrays, lines = reading.parse_services(file, problems, SERVICE_ALIASES)
     file.seek(0)
     extra = _read_extra_columns(file)
     places = CommuneResolver(inventory.territory)
@@ -81,12 +94,9 @@ def _parse_services_file(
 
 def _read_extra_columns(file: BinaryIO) -> dict[int, dict[str, str]]:
     rows: dict[int, dict[str, str]] = {}
-    for block in table_reader.iter_blocks(
-        file, {**reading.HEADER_ALIASES, **EXTRA_HEADER_ALIASES}, ("id",), [], fallback="name"
-    ):
-        names = [name for name in (*EXTRA_COLUMNS, *reading.COLUMNS) if name in block.columns]
+    for block in table_reader.iter_blocks(file, SERVICE_ALIASES, ("id",), [], fallback="name"):
         for index, line in enumerate(block.lines.tolist()):
-            rows[line] = {name: block.get(name)[index] for name in names}
+            rows[line] = {name: column[index] for name, column in block.columns.items()}
     return rows
 
 
@@ -127,6 +137,9 @@ def _parse_service_row(
     if (kind := _get_label(arrays, "kind", row)) and kind not in Kind.values:
         fields["is_open"] = False
         file_contents.problems.append(("services", Problem(line, UNKNOWN_KIND, {"value": kind}, is_kept=True)))
+    if mark := _find_private_mark(cell):
+        fields["is_open"] = False
+        file_contents.problems.append(("services", Problem(line, MARKED_PRIVATE, {"id": code, "value": mark}, True)))
     source = parse_source(file_contents.source, cell, [name for name in SERVICE_FIGURES if cell.get(name)])
     if service is None:
         service = Service(inventory=inventory, code=code, **{"name": code, "kind": Kind.OTHER, **fields})
@@ -137,9 +150,7 @@ def _parse_service_row(
     if cell.get("address") and service.lat is None and not _geocode_service(service, inventory.territory, cell):
         problem = Problem(line, UNRESOLVED_ADDRESS, {"value": cell["address"]}, is_kept=True)
         file_contents.problems.append(("services", problem))
-    if service.is_open and service.must_be_private:
-        service.is_open = False
-        file_contents.problems.append(("services", Problem(line, FORCED_PRIVATE, {"id": code}, is_kept=True)))
+    _close_if_required(service, line, file_contents)
     if before is not None and before == _get_comparable_values(service):
         file_contents.unchanged += 1
         return
@@ -148,6 +159,22 @@ def _parse_service_row(
     service.by_rule = ""
     file_contents.sources[code] = source
     file_contents.services.append(service)
+
+
+def _close_if_required(service: Service, line: int, file_contents: ParsedFiles) -> None:
+    if service.is_open and service.must_be_private:
+        service.is_open = False
+        file_contents.problems.append(("services", Problem(line, FORCED_PRIVATE, {"id": service.code}, is_kept=True)))
+
+
+def _find_private_mark(cells_by_column: dict[str, str]) -> str:
+    """Return the cell that marks a service as confidential or leaves this in doubt, or ""."""
+    for column, cell in cells_by_column.items():
+        answer = scalars.parse_boolean(cell)
+        is_marked = answer is not False if CONFIDENTIAL.search(column) else CONFIDENTIAL.search(cell)
+        if cell and (is_marked or (column == "open" and answer is None)):
+            return cell[:60]
+    return ""
 
 
 def _geocode_service(service: Service, territory: Territory, cell: dict[str, str]) -> bool:
@@ -191,8 +218,8 @@ def _parse_service_fields(arrays: Services, row: int, cell: dict[str, str], plac
     present = {name: value for name, value in values.items() if columns.get(name, name) in cell}
     if "is_vital" not in present and "kind" in present:
         present["is_vital"] = values["is_vital"]
-    if "open" in cell:
-        present["is_open"] = reading.parse_flag(cell["open"]) != 0
+    if cell.get("open"):
+        present["is_open"] = bool(scalars.parse_boolean(cell["open"]))
     return {**present, **_parse_point(cell)}
 
 

@@ -20,7 +20,8 @@ PHONE_HEADERS = "telephone|tel|phone|numero"  # they do not say whose number it 
 PHONE_WORDS = frozenset("tel telephone portable gsm mobile".split())
 OTHER_PHONE_WORDS = frozenset("suppleant suppleante remplacant conjoint fax".split())
 FULL_PHONE_NUMBER = re.compile(r"(\+3[23]\s?|0)?[1-9]([\s./-]?\d){8}|0[1-9]([\s./-]?\d){7}")
-POSITION_WORDS = (frozenset({"lat", "latitude"}), frozenset({"lon", "long", "lng", "longitude"}))
+POSITION_WORDS = (frozenset({"lat", "latitude", "y"}), frozenset({"lon", "long", "lng", "longitude", "x"}))
+SYSTEM_WORDS = frozenset("coord coordonnee coordonnees gps wgs wgs84 84 lambert lambert93 l93 93 72 2008".split())
 ADDRESS_FIELDS = ("address", "place")
 HOUSE_NUMBER_HEADERS, TOWN_HEADERS = ("n", "no", "numero"), ("cp", "code postal", "commune", "ville", "localite")
 CONTACT_HEADERS = {
@@ -104,8 +105,10 @@ def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]
     for column in (each for each in columns if each not in fields_by_column):
         if folded[column] & PHONE_WORDS and not folded[column] & OTHER_PHONE_WORDS:
             fields_by_column[column] = "contact_phone"
+        elif "astreinte" in folded[column] and "on_call" in HEADERS[content].keys() - fields_by_column.values():
+            fields_by_column[column] = "on_call"
     fields_by_column |= _find_address_parts(columns, fields_by_column)
-    position = [each for words in POSITION_WORDS for each in columns if folded[each] and folded[each] <= words]
+    position = [each for words in POSITION_WORDS for each in columns if _names_axis(each, words)]
     if len(position) == 2 and "point" in HEADERS[content] and "point" not in fields:
         fields_by_column |= dict.fromkeys(position, "point")
     if "people" in HEADERS[content]:
@@ -113,6 +116,15 @@ def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]
     if "quantity" in fields:
         fields_by_column |= {each: "quantity" for each in columns if folded[each] == {"unite"}}
     return {column: fields_by_column.get(column, "") for column in columns}
+
+
+def _names_axis(column: str, axis_words: frozenset[str]) -> bool:
+    words = _list_words(column) - SYSTEM_WORDS
+    return bool(words) and words <= axis_words
+
+
+def is_longitude(column: str) -> bool:
+    return bool(_list_words(column) & POSITION_WORDS[1])
 
 
 def add_phone_columns(mapping: Mapping[str, str], samples: Mapping[str, Sequence[str]]) -> dict[str, str]:

@@ -20,7 +20,9 @@ from boucle.foundation.files.cells.result import ParsedCell
 
 COUNT_FIELDS = frozenset({"quantity", "people", "seats", "beds", "rank"})
 PHONE_FIELDS = frozenset({"public_phone", "contact_phone"})
-ALWAYS_ON_CALL = frozenset({"oui", "x", "yes", "toujours", "permanente", "24h/24", "24/7", "h24"})
+ALWAYS_ON_CALL = re.compile(
+    r"(astreinte )?((oui|x|yes|true|toujours|permanente|h24|24 ?h? ?(/|sur) ?(24|7)|7 ?j? ?(/|sur) ?7)( et |[ ,-]*))+"
+)
 AMOUNT_WITH_UNIT = re.compile(
     r"\d+[.,]\d+ ?[^\W\d_][\w³² .]{0,20}|\d[\d ]{0,8}(t|tonnes?|kg|l|litres?|m[23²³]?|ml|m[èe]tres?|st[èe]res?)"
     r"|\d[\d ]{0,8}(palette|carton|lot|rouleau|caisse|bo[iî]te|pack|paquet|colis|big.?bag|bidon|f[uû]t)[sx]?",
@@ -71,7 +73,7 @@ class RowParser:
             if name in COUNT_FIELDS
         }
         self.columns_by_field: dict[str, list[str]] = {}
-        for column in sorted(filter(columns.get, columns), key=lambda each: text.fold(each).startswith(("lon", "lng"))):
+        for column in sorted(filter(columns.get, columns), key=engine.is_longitude):
             self.columns_by_field.setdefault(columns[column], []).append(column)
         self.has_mixed_phones = content == Content.DIRECTORY and any(
             name == "contact_phone" and engine.is_plain_phone_header(column) for column, name in columns.items()
@@ -140,8 +142,10 @@ class RowParser:
             return _format_parsed_number(cell, parsed, notes, lambda value: f"{value:.0f}")
         if name == "access" and (answer := scalars.parse_boolean(cell)) is not None:
             return f"{column} : {_('yes') if answer else _('no')}"
-        if name in PHONE_FIELDS:
-            return scalars.format_phones(cell, max_length=100 if name == "contact_phone" else 30)
+        if name == "deputy_phone" and not phones.is_acceptable(cell):
+            notes.append(_("Check the deputy’s phone number “%(number)s”.") % {"number": cell[:60]})
+        if name in (*PHONE_FIELDS, "deputy_phone"):
+            return scalars.format_phones(cell, max_length=30 if name == "public_phone" else 100)
         if name in self.choices and name != "variety":
             known = keywords.OWNERSHIP if name == "ownership" else {}
             return engine.find_choice(cell, self.choices[name]) or kinds.guess_kind(cell, known) or cell
@@ -241,7 +245,7 @@ def _normalize_on_call(parsed: ParsedRow) -> None:
     try:
         on_call.parse_periods(cell)
     except ValueError:
-        parsed.data["on_call"] = _("every day") if text.fold(cell) in ALWAYS_ON_CALL else ""
+        parsed.data["on_call"] = _("every day") if ALWAYS_ON_CALL.fullmatch(text.fold(cell[:60])) else ""
         if phones.is_acceptable(cell):
             parsed.data["contact_phone"] = ", ".join(filter(None, [parsed.data.get("contact_phone"), cell]))
         elif not parsed.data["on_call"]:

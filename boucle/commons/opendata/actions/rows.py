@@ -1,5 +1,6 @@
 """Validate an import's rows with the form of their kind, then pass the valid rows to `FicheWriter`."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import lru_cache
@@ -7,6 +8,7 @@ from typing import Any
 from uuid import UUID
 
 from django.forms import Form, MultipleChoiceField
+from django.utils.dates import WEEKDAYS_ABBR
 from django.utils.translation import gettext as _
 
 from boucle.commons.opendata.actions.communes import CommuneResolver
@@ -16,14 +18,16 @@ from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports
 from boucle.foundation import files
+from boucle.foundation.core import phones
 from boucle.foundation.files import queries as files_queries
-from boucle.foundation.files.cells import statuses
+from boucle.foundation.files.cells import statuses, weekly_hours
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 THEME_HINT_LENGTH = 200  # characters of the description used to guess a theme
 POINT_FIELDS = ("lat", "lon", "point")
+EMAILS = re.compile(r"([^\s@,;]+@[\w-]+(\.[\w-]+)+[\s,;/]*)+")
 
 
 class RowImporter:
@@ -48,6 +52,7 @@ class RowImporter:
         self.status_columns = cells.list_status_columns(run.columns)
         self.remark_columns = cells.list_remark_columns(run.columns, run.mapping)
         self.flag_columns = cells.list_flag_columns(run.columns)
+        self.has_joined_hours = list(columns.values()).count("hours") > 1
         keys = {draft.key for draft in self.drafts.values()}
         self.writer = FicheWriter(run, self.drafts.values())
         self.first: dict[str, ImportRow] = {}
@@ -71,6 +76,9 @@ class RowImporter:
         if error := self._find_exclusion(row) or self.communes.resolve(draft.postal_code, draft.commune).error:
             return RowResult(Outcome.SKIPPED, error, draft.data["title"])
         notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.parser_notes)]
+        notes += _list_contact_warnings(draft.contact)
+        if self.has_joined_hours and not draft.data.get("hours", '"').startswith('"'):
+            notes.append(_format_hours_note(draft.data["hours"]))
         data = self.build_form_data(draft, notes)
         self.form.data = data
         self.form.full_clean()
@@ -220,6 +228,23 @@ def format_parse_error(problem: str) -> str:
         "json": _("This line is cut short."),
         "empty": _("This row is empty."),
     }[problem]
+
+
+def _list_contact_warnings(contact: dict[str, str]) -> list[str]:
+    """Warn of unusable private details, without quoting them because the report is stored."""
+    warnings = []
+    if "phone" in contact and not phones.is_acceptable(contact["phone"], allows_short=True):
+        warnings.append(_("Check the private phone number: it is not a valid number."))
+    if "email" in contact and not EMAILS.fullmatch(contact["email"][:200]):
+        warnings.append(_("Check the private email address: it is not a valid address."))
+    return warnings
+
+
+def _format_hours_note(expression: str) -> str:
+    words = {name: str(WEEKDAYS_ABBR[day]) for day, name in enumerate(weekly_hours.DAYS)}
+    words |= {"unknown": _("not given"), "off": _("closed all day"), "PH": _("public holidays")}
+    hours = re.sub(r"[A-Za-z]+", lambda found: words.get(found[0], found[0]), expression)
+    return _("Opening hours read as: %(hours)s.") % {"hours": hours}
 
 
 def _format_duplicate_note(first: ImportRow, has_identifier: bool) -> str:

@@ -12,6 +12,7 @@ MIN_SHARE = 0.7  # of a column's filled cells
 MIN_DESCRIPTION_WORDS = 7
 POSITION = re.compile(r"\d[.,]\d{3}|\d ?°|\d{6}[ ,;]+\d{6}|\d[.,]\d+[,;] ?-?\d")
 DATE = re.compile(r"\d[/-]\d\d?[/-]\d|\b20\d\d\b")
+TIME_HEADER = re.compile(r"debut|fin|start|end|de|a|du|au|from|to|a partir de|jusqu a")  # dates or times of day
 # Phone numbers and email addresses found by content alone go to the private fields.
 CONTENT_PATTERNS = {
     "contact_email": re.compile(r"^\S+@\S+\.\w+$"),
@@ -30,6 +31,8 @@ def complete_mapping(
     guessed = {each: target for each, target in mapping.items() if target != "point" or _has_positions(cells[each])}
     headers = {column: files.normalize_header(column) for column in columns}
     guessed |= dict.fromkeys(_find_address_columns(headers, cells), "address")
+    times = [each for each in columns if TIME_HEADER.fullmatch(headers[each]) and _has_times(cells[each])]
+    guessed |= dict.fromkeys(times, "hours" if "hours" in targets else synonyms.DETAILS)
     guessed |= _find_schedule_columns(guessed, cells) if "hours" in targets else {}
     private = {column for column in columns if synonyms.PERSON_WORDS & set(headers[column].split())}
     unknown = []
@@ -61,6 +64,10 @@ def _find_schedule_columns(guessed: Mapping[str, str], cells: Mapping[str, Seque
     found = {column: synonyms.DATES for column in dated if parts[column] == "days"}
     hours = {column: "hours" for column, part in parts.items() if part and column not in dated}
     return hours | ({} if {synonyms.DATES, "starts_on"} & set(guessed.values()) else found)
+
+
+def _has_times(cells: Sequence[str]) -> bool:
+    return 2 * sum(bool(schedules.LONE_TIME.fullmatch(cell)) for cell in cells) > len(cells)
 
 
 def _has_positions(cells: Sequence[str]) -> bool:

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from boucle.commons.opendata.engine import cells as opendata_cells
 from boucle.commons.opendata.engine import schedules, synonyms
 from boucle.foundation.core import text
+from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells import scalars
 from boucle.foundation.files.cells.result import ParsedCell
 
@@ -44,6 +45,8 @@ DESCRIPTION_FALLBACKS = ("theme", synonyms.KEYWORDS, synonyms.DETAILS)  # the co
 DATE_TARGETS = (synonyms.DATES, "starts_on", "ends_on")
 ISO_DATE, TIME_OF_DAY = re.compile(r"\d{4}-\d\d-\d\d"), re.compile(r" (?!00:00)\d{1,2} ?(h|:\d\d)", re.IGNORECASE)
 MIN_STABLE_LENGTH = 6  # a shorter identifier may be a row number, which changes when the list is sorted
+FULL_ADDRESS = re.compile(r"\d{1,3}\b.*[^\W\d_]{3}.* |(bp|cs) ?\d", re.IGNORECASE)
+SECOND_ADDRESS_NOTE = _("The column “%(column)s” holds a second address, which is not imported.")
 TOWN_IN_ADDRESS = re.compile(
     r"(?:(.*?)[\s,–-]+)?(?:[FB]-)?(\d{4,5})\s+([^\d,]{2,60}?)(?:\s+cedex\s*\d*)?(?:, ?(?:France|Belgique))?",
     re.IGNORECASE,
@@ -128,6 +131,8 @@ def _group_cells(
         if target == synonyms.DATES and value:
             for name, part in zip(("starts_on", "ends_on"), opendata_cells.split_period(value), strict=True):
                 found.setdefault(name, [_clean_cell(name, part, parser_notes)])
+        elif target == "address" and FULL_ADDRESS.match(value) and any(map(FULL_ADDRESS.match, found.get(target, ()))):
+            parser_notes.append(ParsedCell(None, SECOND_ADDRESS_NOTE, {"column": column[:60]}))
         elif target and target != "hours" and value:
             found.setdefault(target, []).append(_clean_cell(target, value, parser_notes))
     if columns := [column for column, target in mapping.items() if target == "hours"]:

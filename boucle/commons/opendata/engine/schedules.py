@@ -2,23 +2,28 @@
 
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from functools import lru_cache
 
 from boucle.foundation import files
-from boucle.foundation.files.cells import opening_hours, scalars
+from boucle.foundation.core import text
+from boucle.foundation.files.cells import opening_hours, scalars, weekly_hours
 from boucle.foundation.files.cells.result import ParsedCell
 
 WEEKDAY = r"(?:lun|mar|mer|jeu|ven|sam|dim|lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche|week end)"
 PREFIX = r"(?:(?:horaires?|ouverture|permanences?) (?:d[eu] |le )?)?"
+PART_OF_DAY = re.compile(r"\b(?:matin|matinee|midi|apres midi|aprem|apm|am|pm|soir|soiree|nuit)\b")
 # Column type → pattern of its normalized header. The first match wins.
 PARTS = {
-    "weekday": re.compile(rf"{PREFIX}({WEEKDAY}(?: (?:au )?{WEEKDAY})?)(?: matin| apres midi)?"),
+    "weekday": re.compile(rf"{PREFIX}({WEEKDAY}(?: (?:au )?{WEEKDAY})?)(?: {PART_OF_DAY.pattern})?"),
     "days": re.compile(rf"{PREFIX}jours?(?: (?:d ouverture|de (?!fermeture)[\w ]+))?"),
     "times": re.compile(rf"{PREFIX}(?:heures?|matin|apres midi|soir|(?:heure d )?ouverture|horaires?)"),
     "closed": re.compile(r"(?:(?:jours?|heure) de )?fermeture(?: hebdomadaire)?|ferme le"),
 }
-LONE_TIME = re.compile(r"\d{1,2} ?[h:] ?(\d\d)?", re.IGNORECASE)
-HOURS_OR_CLOSED = re.compile(r"\d|ferm|closed|gesloten|^\W*$", re.IGNORECASE)
+LONE_TIME = re.compile(r"\d{1,2} ?[h:] ?(\d\d)?(:00)?", re.IGNORECASE)
+HOURS_OR_CLOSED = re.compile(r"\d|ferm|closed|gesloten", re.IGNORECASE)
+CLOSED = re.compile(r"(ferm[ée]e?|fermeture|closed|gesloten)\W*", re.IGNORECASE)
+DASH = re.compile(r"[\s/_.–—-]+")
 OSM_COLUMNS = frozenset({"hours", "opening_hours"})  # in OpenStreetMap syntax, hours without days mean every day
 
 
@@ -35,9 +40,11 @@ def parse_hours(cells: Mapping[str, str], columns: Sequence[str], *, is_one_day:
     joined, has_day_without_hours = "", False
     for column in sorted(columns, key=lambda each: classify_column(each)[0] != "days"):
         (part, days), cell = classify_column(column), cells.get(column, "")
-        if not cell or (len(columns) > 1 and scalars.parse_boolean(cell) is False):
+        if not cell or (len(columns) > 1 and _adds_no_hours(column, cells, columns)):
             continue
-        if days:
+        if days and scalars.parse_boolean(cell) and _is_part_of_day(column):
+            cell, has_day_without_hours = column, True
+        elif days:
             has_day_without_hours |= not (scalars.parse_boolean(cell) or HOURS_OR_CLOSED.search(cell))
             cell = days if scalars.parse_boolean(cell) else f"{days} {cell}"
         if LONE_TIME.fullmatch(cell) and LONE_TIME.fullmatch(joined.rpartition(", ")[2]):
@@ -47,4 +54,35 @@ def parse_hours(cells: Mapping[str, str], columns: Sequence[str], *, is_one_day:
     if has_day_without_hours:  # with a cell like “sur RDV”, that day would get the next day's hours
         return opening_hours.keep_unparsed(joined)
     is_explicit = is_one_day or (":" in joined and OSM_COLUMNS.issuperset(columns))
-    return opening_hours.parse_opening_hours(joined) if is_explicit else opening_hours.parse_weekly_hours(joined)
+    parsed = opening_hours.parse_opening_hours(joined) if is_explicit else opening_hours.parse_weekly_hours(joined)
+    if parsed.value and not parsed.note and (missing := _list_days_without_column(tuple(columns))):
+        return replace(parsed, value=f"{','.join(missing)} unknown; {parsed.value}")
+    return parsed
+
+
+def _is_part_of_day(column: str) -> bool:
+    return PART_OF_DAY.search(" ".join(text.tokenize(column))) is not None
+
+
+def _adds_no_hours(column: str, cells: Mapping[str, str], columns: Sequence[str]) -> bool:
+    """Return whether a cell is a no, a dash, or a “fermé” that must not close the rest of its day."""
+    cell = cells[column]
+    if scalars.parse_boolean(cell) is False or DASH.fullmatch(cell):
+        return True
+    if not CLOSED.fullmatch(cell):
+        return False
+    timed = [each for each in columns if any(map(str.isdigit, cells.get(each, "")))]
+    return any(_is_part_of_day(column) or classify_column(each) == classify_column(column) for each in timed)
+
+
+@lru_cache(maxsize=16)
+def _list_days_without_column(columns: tuple[str, ...]) -> list[str]:
+    """Return the days that a table with a column per day says nothing about. Monday to Friday is a whole week."""
+    headers = [classify_column(column)[1].replace("week end", "sam-dim") for column in columns]
+    covered: set[int] = set()
+    for days in filter(None, headers):
+        first, *others = (opening_hours.DAY_NUMBERS[name] for name in days.split("-"))
+        covered |= {first, *((first + step) % 7 for last in others for step in range((last - first) % 7 + 1))}
+    if not all(headers) or covered >= set(range(5)):
+        return []
+    return [name for day, name in enumerate(weekly_hours.DAYS) if day not in covered]

@@ -11,13 +11,16 @@ from boucle.foundation.core import text
 THIRD_PARTY = re.compile(
     r"prevenir|urgence|referent|medecin|tut(eur|rice)|voisin|aidant|proche|confiance|\blien\b|infirmi"
     r"|\b(aides?|soins?|repas) (a domicile|menagere)|auxiliaire|emergency|^contact (pre)?nom"
+    r"|curat(eur|rice)|pharmaci|\bkine|docteur|\bfils\b|(?<!jeune )\bfille\b"
 )
+EMERGENCY_CONTACT = re.compile(r"prevenir|urgence|emergency|^contact")
 # The first pattern that matches a folded header gives the role of its column.
 COLUMN_ROLES = {
     "other": r"prevenir|urgence|referent|medecin|tut(eur|rice|elle)|voisin|aidant|proche|infirmi|confiance|\bfille\b"
     r"|\bfils\b|enfant|conjoint|(?<!nom de )famille|(nom|tel|telephone|prenom|adresse) (du )?contact"
     r"|contact (name|phone|nom|prenom)|\b(aides?|soins?|repas|visites?) a domicile"
-    r"|emergency|\bkin\b|mail|courriel|naissance|dossier|secu|acces|digicode|mobilite|service|organisme",
+    r"|emergency|\bkin\b|mail|courriel|naissance|dossier|secu|acces|digicode|mobilite|service|organisme"
+    r"|electronique|\bmel\b|^ancien(ne)?s? |\bancien(ne)?$|curat(eur|rice)|pharmaci|\bkine|docteur",
     "phone": r"\b(tel\d?|telephones?|telephonique|phone|portable|port|mobile|gsm|fixe|telefoon|telefon)\b",
     "number": r"^(n|no|num|numero|nr)( de| dans la)?( maison| rue| voie| voirie)?$|^(huis|haus)(nummer|nr)$",
     "flat": r"^(n |no |numero )?(de |d )?(bte|boite|bus|app?t|appart|appartement|etage|bat|batiment|esc|escalier|porte"
@@ -34,7 +37,10 @@ COLUMN_ROLES = {
 NAME_ROLES = frozenset({"full_name", "first_name", "last_name"})
 DETAIL_ROLES = frozenset({"phone", "number", "flat", "street", "town"})
 CONSENT = re.compile(r"\b(accord|consent|souhait|voulez|desirez|accept|autoris|recevoir|opt in|rgpd)")
-EMAIL_COLUMN = re.compile(r"mail|courriel|^mel")
+EMAIL_COLUMN = re.compile(r"mail|courriel|^mel|electronique")
+CALL_COLUMN = re.compile(r"\b(appel\w*|vocale?|tel|telephon\w+|fixe|portable|mobile|gsm)\b")
+SMS_COLUMN = re.compile(r"\b(sms|textos?)\b")
+ADDRESS_LINE = re.compile(r"\b(\d|suite|ligne|complement|rue|voie|lieu dit|hameau|street)\b|adresse\d")
 NOT_A_NAME = re.compile(r"civilite|titre|sexe|quartier|secteur|zone|tournee|langue|sante|etat|situation|statut|alerte")
 TITLE_COLUMN = re.compile(r"civilite|civ|titre|title|sexe?|genre|gender|geslacht|h f|m f|m mme")
 NUMBER_COLUMN = re.compile(r"((votre|son|leur) )?(numero|num|no|n)( d appel| a appeler| a joindre)?")
@@ -88,6 +94,21 @@ def classify_columns(columns: Sequence[str]) -> dict[str, str]:
         is_their_email = EMAIL_COLUMN.search(text.fold(column)) and taken and (is_repeated or taken >= DETAIL_ROLES)
         roles[column] = "third_party" if role in taken or is_their_email else role
     return roles
+
+
+def find_third_party(column: str, headers: Sequence[str]) -> str:
+    """Return the header that says whose details a column holds, such as “Médecin”, or "" for an emergency contact."""
+    folded = ((each, text.fold(each)) for each in reversed(headers[: headers.index(column) + 1]))
+    owners = ((each, name) for each, name in folded if THIRD_PARTY.search(name) and not name.startswith("lien"))
+    owner, name = next(owners, ("", ""))
+    return "" if EMERGENCY_CONTACT.search(name) else owner
+
+
+def is_second_address(column: str, cell: str, first: str) -> bool:
+    """Return whether a cell is another address, rather than a further line of the address `first`."""
+    is_numbered = all(re.match(r"\d{1,3}\b.*[^\W\d_]{3}", each) for each in (first, cell))
+    header = " ".join(text.tokenize(column))
+    return is_numbered or (header not in ("adresse", "address") and not ADDRESS_LINE.search(header))
 
 
 def guess_name_column(

@@ -8,7 +8,7 @@ from typing import BinaryIO
 
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.register import columns, names
+from boucle.during.exchange.register import columns, labels, names
 from boucle.foundation import files
 from boucle.foundation.core import phones, text
 from boucle.foundation.files.cells import scalars
@@ -40,6 +40,7 @@ FORMER_HEADING = re.compile(
     r"(personnes )?(decedee?s|radiee?s|sortie?s (du registre|de la liste))\b|(archives|radiations|anciens inscrits)\b"
     rf"|(personnes )?({MOVED_OUT})"
 )
+CONTACT_CONSENT = re.compile(rf"{columns.CONSENT.pattern}|^(sms|textos?|appels?|inscri\w+|a (appeler|contacter))\b")
 DECEASED = re.compile(r"\b(dcd|decedee?|deces)\b|†|✝")
 PRIVATE_COLUMN = re.compile(
     r"\b(niss|nir|iban|(registre|numero|n|no)\W+national|securite sociale|secu)\b"
@@ -60,6 +61,7 @@ class ListedPerson:
     remarks: str = ""
     source: str = ""  # position in the file
     cells: dict[str, str] = field(default_factory=dict, compare=False)  # the row, with its blank cells
+    unread_phones: tuple[str, ...] = field(default=(), compare=False)  # the phone cells that were not read in full
 
 
 @dataclass
@@ -67,7 +69,7 @@ class ParsedRegister:
     people: list[ListedPerson] = field(default_factory=list)
     skipped: list[ListedPerson] = field(default_factory=list)  # from a worksheet or a section of former entries
     warnings: list[str] = field(default_factory=list)
-    phone_warnings: list[str] = field(default_factory=list)
+    call_warnings: list[str] = field(default_factory=list)
     columns: dict[str, str] = field(default_factory=dict)  # header → how it was read
     chosen: Mapping[str, str] = field(default_factory=dict)  # header → the role that the user gave it
 
@@ -108,8 +110,16 @@ def parse_phones(cell: str, country: str) -> list[str]:
     return PHONE.findall(cell) + PHONE.findall(rest)
 
 
-def _list_row_warnings(person: ListedPerson, country: str) -> list[str]:
+def _list_row_warnings(person: ListedPerson, roles: dict[str, str], country: str) -> list[str]:
     warnings = []
+    filled = [(roles.get(column), column, cell) for column, cell in person.cells.items() if cell]
+    if {role for role, _column, _cell in filled} & columns.NAME_ROLES == {
+        "first_name"
+    } and "last_name" in roles.values():
+        warnings.append(_("%(name)s (%(source)s): the surname is missing. Nothing is copied from the row above."))
+    streets = [(column, cell) for role, column, cell in filled if role == "street"]
+    if any(columns.is_second_address(column, cell, streets[0][1]) for column, cell in streets[1:]):
+        warnings.append(_("%(name)s (%(source)s): the row has two addresses. The second is kept as a remark."))
     if "[…]" in f"{person.name} {person.address} {person.remarks}":
         warnings.append(_("%(name)s (%(source)s): a social security or bank number was left out."))
     if DECEASED.search(text.fold(f"{person.name} {person.address} {person.remarks}")):
@@ -121,11 +131,27 @@ def _list_row_warnings(person: ListedPerson, country: str) -> list[str]:
     return [warning % {"name": person.name, "source": person.source} for warning in warnings]
 
 
-def _list_phone_warnings(person: ListedPerson, roles: dict[str, str], country: str) -> list[str]:
+def _list_call_warnings(person: ListedPerson) -> list[str]:
+    """Warn of the unread phone numbers, and of each no to being registered or contacted."""
     warning = _("%(name)s (%(source)s): check the phone number “%(cell)s”, which was not read in full.")
-    cells = [cell for column, cell in person.cells.items() if roles.get(column) == "phone"]
-    unread = [cell for cell in cells if _has_unread_digits(cell, parse_phones(cell, country))]
-    return [warning % {"name": person.name, "source": person.source, "cell": cell[:80]} for cell in unread]
+    who = {"name": person.name, "source": person.source}
+    warnings = [warning % {**who, "cell": cell[:80]} for cell in person.unread_phones]
+    warning = _("%(name)s (%(source)s): the column “%(column)s” says no. Check their consent before contacting them.")
+    refused = [column for column, cell in person.cells.items() if text.fold(cell).startswith(("non", "refus", "no "))]
+    return warnings + [warning % {**who, "column": each} for each in refused if CONTACT_CONSENT.search(text.fold(each))]
+
+
+def _parse_own_phones(cell: str, country: str) -> list[str]:
+    return parse_phones(labels.remove_not_theirs(cell, PHONE), country)
+
+
+def _is_unread_phone(cell: str, role: str | None, country: str) -> bool:
+    if role == "unlabelled":
+        return labels.remove_not_theirs(cell, PHONE) != cell
+    if role != "phone" or not cell or scalars.parse_boolean(cell) is not None:
+        return False
+    numbers = _parse_own_phones(cell, country)
+    return not numbers or _has_unread_digits(cell, numbers)
 
 
 def _format_skipped_worksheet(sheet: str) -> str:
@@ -155,8 +181,8 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
         elif row.cells:
             own_roles = columns.classify_columns(list(row.cells)) if row.problem == "table" else roles
             section.append(_add_street(_parse_row(row.cells, own_roles, source, country), street))
-            parsed.warnings += _list_row_warnings(section[-1], country)
-            parsed.phone_warnings += _list_phone_warnings(section[-1], own_roles, country)
+            parsed.warnings += _list_row_warnings(section[-1], own_roles, country)
+            parsed.call_warnings += _list_call_warnings(section[-1])
         if len(parsed.people) + len(parsed.skipped) + len(people) + len(former) > MAX_PEOPLE:
             raise NotAllowedError(
                 _("The list has more than %(most)d people: split it by district.") % {"most": MAX_PEOPLE}
@@ -221,7 +247,9 @@ def _group_cells_by_role(cells: dict[str, str], roles: dict[str, str], country: 
     parts: dict[str, list[str]] = {role: [] for role in columns.COLUMN_ROLES}
     for column, cell in cells.items():
         role = roles.get(column, "other")
-        numbers = parse_phones(cell, country) if role in ("phone", "number", "unlabelled") else []
+        if role == "street" and parts[role] and columns.is_second_address(column, cell, parts[role][0]):
+            role = "other"
+        numbers = _parse_own_phones(cell, country) if role in ("phone", "number", "unlabelled") else []
         parts["phone"] += numbers
         if numbers and not re.search(r"[^\W\d_]{3}", cell) and not _has_unread_digits(cell, numbers):
             continue
@@ -233,13 +261,18 @@ def _group_cells_by_role(cells: dict[str, str], roles: dict[str, str], country: 
                 if re.search(columns.COLUMN_ROLES["phone"], text.fold(column))
                 else cell
             )
-            who = f"{_('Emergency contact')}, {column}" if role == "third_party" else column
+            who = _label_third_party(column, list(roles)) if role == "third_party" else column
             parts["other"].append(
                 value if who.startswith("#") else _("%(who)s: %(words)s") % {"who": who, "words": value}
             )
         else:
             parts[role].append(f"{column} {cell}" if role == "flat" else cell)
     return parts
+
+
+def _label_third_party(column: str, headers: list[str]) -> str:
+    owner = columns.find_third_party(column, headers) or _("Emergency contact")
+    return column if owner == column else f"{owner}, {column}"
 
 
 def _has_unread_digits(cell: str, numbers: list[str]) -> bool:
@@ -278,6 +311,9 @@ def _parse_row(raw: dict[str, str], roles: dict[str, str], source: str, country:
         remarks="\n".join(parts["remarks"] + parts["other"] + overflow),
         source=source,
         cells=dict.fromkeys(roles, "") | cells,
+        unread_phones=tuple(
+            cell for column, cell in cells.items() if _is_unread_phone(cell, roles.get(column), country)
+        ),
     )
 
 

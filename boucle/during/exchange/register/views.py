@@ -75,7 +75,7 @@ def import_file(request: HttpRequest, territory: Territory, file: Any) -> dict[s
     parsed = _parse_file(request, territory, file)
     rows = actions.import_people(territory=territory, user=current_user.get_member(request), people=parsed.people)
     people = list(dict.fromkeys(row.person for row in rows))
-    warnings = parsed.warnings + parsed.phone_warnings
+    warnings = parsed.warnings + parsed.call_warnings
     return {"rows": rows, "people": people, "skipped": parsed.skipped, "warnings": warnings, "columns": parsed.columns}
 
 

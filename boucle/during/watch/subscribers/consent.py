@@ -27,10 +27,10 @@ DATE = re.compile(r"\d{1,4}[/.-]\d{1,2}[/.-]\d{1,4}([ T][\d:]+)?")
 
 
 def find_columns(people: Sequence[parser.ListedPerson]) -> list[str]:
-    answers: dict[str, set[str]] = {}
+    answers: dict[str, list[str]] = {}
     for person in people:
         for column, cell in person.cells.items():
-            answers.setdefault(column, set()).update(filter(None, [cell]))
+            answers.setdefault(column, []).extend(filter(None, [cell]))
     return [column for column, cells in answers.items() if cells and _asks_for_consent(column, cells)]
 
 
@@ -42,13 +42,17 @@ def is_yes(cell: str) -> bool:
     return "?" not in cell and bool(words & AFFIRMATIONS) and words <= AFFIRMATIONS | NEUTRAL_WORDS
 
 
-def _asks_for_consent(column: str, cells: set[str]) -> bool:
+def _asks_for_consent(column: str, cells: list[str]) -> bool:
     header = " ".join(text.tokenize(column))
     if OPT_OUT_COLUMN.search(header) or OTHER_SUBJECT.search(header):
         return False
     has_details = any("@" in cell or parser.PHONE.search(cell) for cell in cells)
     if has_details or columns.classify_header(column) not in ("other", "phone"):
         return False
+    channels = (columns.EMAIL_COLUMN, columns.SMS_COLUMN, columns.CALL_COLUMN)
+    is_own_channel = any(each.search(header) for each in channels) and not columns.THIRD_PARTY.search(header)
+    if is_own_channel and scalars.is_yes_no_column(cells):
+        return True
     first_words = (next(iter(text.tokenize(cell)), cell) for cell in cells if not DATE.fullmatch(cell))
     has_answer = any(scalars.parse_boolean(word) is not None for word in first_words)
     return bool(columns.CONSENT.search(header) or (has_answer and POSSIBLE_CONSENT.search(header)))

@@ -10,10 +10,11 @@ from dataclasses import dataclass, field
 
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.register import columns, parser
+from boucle.during.exchange.register import columns, labels, parser
 from boucle.during.watch.alerts.engine import phrases
 from boucle.during.watch.subscribers import consent, streets
 from boucle.foundation.core import phones, text
+from boucle.foundation.files.cells import scalars
 
 EMAIL = re.compile(r"(?<![\w.+'-])[\w.+'-]{1,64}@(?:[a-z\d-]{1,60}\.){1,3}[a-z]{2,20}(?![\w@-])")
 LANGUAGE_COLUMN = re.compile(r"\b(langues?|lang|language|taal|sprache)\b")
@@ -75,6 +76,10 @@ def parse_row(person: parser.ListedPerson, country: str, consent_columns: Sequen
             _parse_cell(row, column, value, country)
         if value != row.address and _is_remark(column, value, country):
             row.remarks.append(line)
+    unread = [cell for cell in person.unread_phones if not any(cell in each for each in row.problems)]
+    row.problems += [
+        _("check the phone cell “%(value)s”: all or part of it is not used") % {"value": each} for each in unread
+    ]
     listed = [*numbers, *row.emails]
     _apply_consent(row, {column: person.cells[column] for column in consent_columns if column in person.cells})
     row.refused = [each for each in listed if row.refusal or each not in row.destinations]
@@ -83,7 +88,8 @@ def parse_row(person: parser.ListedPerson, country: str, consent_columns: Sequen
 
 def _apply_consent(row: Row, answers: dict[str, str]) -> None:
     """Refuse the row unless each answer is a clear yes. A column about one channel may only remove that channel."""
-    has_yes = any(map(consent.is_yes, answers.values()))
+    accepted = [_normalize(column) for column, cell in answers.items() if consent.is_yes(cell)]
+    has_yes, accepts_sms = bool(accepted), any(map(columns.SMS_COLUMN.search, accepted))
     landlines = [number for number in row.numbers if not phones.is_mobile(number)]
     for column, cell in answers.items():
         if consent.is_yes(cell):
@@ -92,11 +98,13 @@ def _apply_consent(row: Row, answers: dict[str, str]) -> None:
             _normalize(column),
             _("%(who)s: %(words)s") % {"who": column, "words": cell[:120] or _("blank")},
         )
-        is_email, is_sms = columns.EMAIL_COLUMN.search(header), re.search(r"\b(sms|textos?)\b", header)
+        is_email, is_sms = columns.EMAIL_COLUMN.search(header), columns.SMS_COLUMN.search(header)
         if is_email and not is_sms and has_yes:
             row.emails = []
         elif is_sms and not is_email and (has_yes or (landlines and SMS_ONLY.fullmatch(header))):
-            row.numbers = landlines
+            row.numbers = [number for number in row.numbers if number in landlines]
+        elif columns.CALL_COLUMN.search(header) and not is_sms and has_yes:
+            row.numbers = [number for number in row.numbers if accepts_sms and number not in landlines]
         else:
             row.refusal = row.refusal or quoted
         row.problems.append(_("the row says “%(words)s”") % {"words": quoted})
@@ -136,10 +144,16 @@ def _is_refusal(column: str, value: str) -> bool:
 
 
 def _parse_cell(row: Row, column: str, value: str, country: str) -> None:
-    if columns.EMAIL_COLUMN.search(column) or (not column and "@" in value):
-        emails = EMAIL.findall(value.lower())
-        row.emails += emails
-        if len(emails) < max(value.count("@"), "." in value) or (not emails and len(value) > 8):
+    is_email = columns.EMAIL_COLUMN.search(column) or (column in ("", "contact", "coordonnees") and "@" in value)
+    emails = EMAIL.findall(value.lower())
+    is_own = is_email and not labels.NOT_THEIRS.search(column)
+    own = EMAIL.findall(labels.remove_not_theirs(value.lower(), EMAIL)) if is_own else []
+    row.emails += own
+    row.problems += [
+        _("the email address “%(value)s” is not used") % {"value": each} for each in emails if each not in own
+    ]
+    if is_email:
+        if len(emails) < value.count("@") or not (emails or scalars.parse_boolean(value) is not None):
             row.problems.append(_("“%(value)s” is not a valid email address") % {"value": value})
     elif LANGUAGE_COLUMN.search(column):
         if language := _find_language(value, country):

@@ -1,6 +1,7 @@
 """Parse booleans, phone numbers and postal codes, restoring the leading zeros that spreadsheets drop."""
 
 import re
+from collections.abc import Iterable
 
 from boucle.foundation.core import phones, text
 
@@ -14,6 +15,12 @@ def parse_boolean(cell: str) -> bool | None:
     """Return the cell's yes or no, even if a remark follows it: “non (reste 12 places)”."""
     folded = REMARK.sub("", text.fold(cell).strip()).rstrip(". !")
     return True if folded in YES else False if folded in NO else None
+
+
+def is_yes_no_column(cells: Iterable[str]) -> bool:
+    """Return whether at least half of a column's filled cells are a yes, a no or a tick."""
+    answers = [parse_boolean(cell) for cell in cells if cell and cell != "-"]
+    return bool(answers) and 2 * answers.count(None) <= len(answers)
 
 
 def parse_phones(cell: str, country: str = "FR") -> list[str]:

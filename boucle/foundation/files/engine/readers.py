@@ -131,11 +131,7 @@ def _read_json(file: BinaryIO) -> Table:
         is_empty = not content or (isinstance(content, dict) and [] in content.values())
         raise UnreadableFileError("empty" if is_empty else "json")
     published = [json_records.parse_record(record) for record in records if json_records.is_published(record)]
-    notes = (
-        [Note("unpublished", UNPUBLISHED_NOTE, {"count": len(records) - len(published)})]
-        if len(published) < len(records)
-        else []
-    )
+    notes = _note_unpublished(len(records) - len(published))
     metadata = content if isinstance(content, dict) else {}
     licence = next((str(metadata[name]) for name in ("license", "licence", "copyright") if metadata.get(name)), "")
     return Table(
@@ -143,16 +139,21 @@ def _read_json(file: BinaryIO) -> Table:
     )
 
 
+def _note_unpublished(count: int) -> list[Note]:
+    return [Note("unpublished", UNPUBLISHED_NOTE, {"count": count})] if count else []
+
+
 def _build_json_lines_table(text: str) -> Table:
-    rows = _parse_json_lines(text)
-    if not any(row.cells for row in rows[:2]):
+    rows, unpublished = _parse_json_lines(text)
+    if not unpublished and not any(row.cells for row in rows[:2]):
         raise UnreadableFileError("json" if rows else "empty")
-    return Table(geojson.list_columns(row.cells for row in rows), iter(rows), encoding="utf-8")
+    columns = geojson.list_columns(row.cells for row in rows)
+    return Table(columns, iter(rows), _note_unpublished(unpublished), encoding="utf-8")
 
 
-def _parse_json_lines(text: str) -> list[Row]:
-    """Parse JSON Lines; a truncated line affects only its own row."""
-    rows = []
+def _parse_json_lines(text: str) -> tuple[list[Row], int]:
+    """Return the published rows and the number of unpublished ones. A truncated line affects only its own row."""
+    rows, unpublished = [], 0
     for number, line in enumerate(text.split("\n"), start=1):
         if not line.strip():
             continue
@@ -160,9 +161,12 @@ def _parse_json_lines(text: str) -> list[Row]:
             record = orjson.loads(line)
         except ValueError:
             record = None
+        if isinstance(record, dict) and not json_records.is_published(record):
+            unpublished += 1
+            continue
         cells = json_records.parse_record(record) if isinstance(record, dict) else {}
         rows.append(Row(number, cells, "" if cells else "json" if record is None else "empty"))
-    return rows
+    return rows, unpublished
 
 
 def _read_markup(file: BinaryIO, known: Container[str]) -> Table:

@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
-from boucle.foundation.files.cells import statuses
+from boucle.foundation.files.cells import scalars, statuses
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.together.consultations import rules
 from boucle.together.consultations.models import Consultation, Group, Panellist
@@ -27,6 +27,13 @@ WITHDRAWAL = re.compile(
     r"\bne (veut|souhaite|peut) (plus|pas) (participer|etre)|\bne (plus|pas) (inviter|contacter|solliciter)"
     r"|\b(desiste|demissionn)|^(a )?refuse?$"
 )
+# Under these headers, a column of yes and no answers decides who may be invited.
+OPT_IN_COLUMN = re.compile(r"^(e ?)?mail$|^courriel$|\b(accord|accept|consent|autoris|rgpd|par (e ?)?(mail|courriel))")
+OPT_OUT_COLUMN = re.compile(r"\b(ne (pas|plus) (inviter|contacter|solliciter)|refus|desist|desinscri|opposition)")
+PERSON_WORDS = re.compile(
+    r"\b(votre|(d[eu] |de la )?(representante?|participante?|membre|referente?|titulaire|(?<= )contact)( e\b)?)\b"
+)
+VACANT = re.compile(r"(a|non|pas encore) (designer?|definir?|pourvoir|nommer?|confirmer)e?|(poste )?vacant|\?+")
 NAMED_EMAIL = re.compile(r"[^<>@]*<([^<>]+)>")  # as copied from a mail program
 COLUMN_ALIASES = {
     "first_name": ("prenom", "first name"),
@@ -66,8 +73,10 @@ def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedP
     """
     try:
         table = files.read_table(file, known=[alias for aliases in COLUMN_ALIASES.values() for alias in aliases])
-        columns = _find_person_columns(table.columns)
-        people = [_parse_person(row, columns) for row in table.rows]
+        rows = list(table.rows)
+        answers = [each for each in table.columns if scalars.is_yes_no_column(row.cells.get(each, "") for row in rows)]
+        columns = _find_person_columns([each for each in table.columns if each not in answers])
+        people = [_parse_person(row, columns, answers) for row in rows]
     except files.UnreadableFileError as error:
         if error.code == "columns":
             raise InvalidListError(
@@ -97,17 +106,34 @@ def match_columns(columns: list[str]) -> dict[str, str]:
     matches = {}
     for name, aliases in COLUMN_ALIASES.items():
         matching = [column for column in columns if " ".join(text.tokenize(column)).removeprefix("contact ") in aliases]
+        matching += [column for column in columns if _strip_person_words(column) in aliases]
         if matching:
             matches[name] = matching[0]
     return matches
 
 
-def _parse_person(row: files.Row, columns: dict[str, str]) -> ListedPerson:
+def _strip_person_words(column: str) -> str:
+    """Reduce “Mail du représentant” to “mail”, and “Représentant” to “nom”."""
+    header = " ".join(text.tokenize(column))
+    return " ".join(PERSON_WORDS.sub("", header).split()) or ("nom" if header else "")
+
+
+def _list_consent_errors(row: files.Row, yes_no_columns: list[str]) -> Iterator[str]:
+    for column in yes_no_columns:
+        header, cell = files.normalize_header(column), row.cells.get(column, "")
+        answer = scalars.parse_boolean(cell)
+        is_opt_out = OPT_OUT_COLUMN.search(header)
+        if (cell and answer is not False) if is_opt_out else (OPT_IN_COLUMN.search(header) and not answer):
+            yield _("The column “%(column)s” does not show this person’s consent.") % {"column": column[:60]}
+
+
+def _parse_person(row: files.Row, columns: dict[str, str], yes_no_columns: list[str]) -> ListedPerson:
     cells = {name: text.clean_line(row.cells.get(column, "")) for name, column in columns.items()}
     name = " ".join(cells[part] for part in ("first_name", "name") if cells.get(part))
+    name = "" if VACANT.fullmatch(text.fold(name)) else name
     named = NAMED_EMAIL.fullmatch(cells.get("email", ""))
     person = ListedPerson(row.line, name, named[1] if named else cells.get("email", ""), cells.get("group", ""))
-    problem = next(_list_row_errors(row, person), "")
+    problem = next(_list_row_errors(row, person), "") or next(_list_consent_errors(row, yes_no_columns), "")
     return replace(person, problem=problem)
 
 

@@ -115,6 +115,9 @@ def _load_rows(path: str, defaults: dict[str, int], notes: list[str]) -> list[di
     except errors.TranslatableError as refusal:
         raise CommandError(_(refusal.message) % refusal.values) from None
     notes += [f"{Path(path).name}: {_(note.message) % note.values}" for note in table.notes]
+    filled = {name for _line, cells in rows for name in cells} - wanted
+    if ignored := ", ".join(column for column, name in names.items() if name in filled):
+        notes.append(_("%(file)s: ignored columns: %(names)s.") % {"file": Path(path).name, "names": ignored})
     has_point = any("lat" in cells or "lon" in cells for _line, cells in rows)
     return [_parse_row(path, line, cells, defaults, has_point=has_point) for line, cells in rows]
 

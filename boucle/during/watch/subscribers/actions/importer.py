@@ -44,7 +44,7 @@ def preview_import(parsed: parser.ParsedRegister, territory: Territory) -> parse
     report, accepted = _read_rows(parsed, territory)
     people = [_drop_unused_phones(person, row, territory.country) for person, row in accepted]
     return replace(
-        parsed, people=people, skipped=[], warnings=report.warnings, phone_warnings=[], columns=report.columns
+        parsed, people=people, skipped=[], warnings=report.warnings, call_warnings=[], columns=report.columns
     )
 
 

@@ -1,0 +1,26 @@
+"""Find the phone numbers and email addresses that a cell labels as outdated or as somebody else's."""
+
+import re
+
+from boucle.foundation.core import text
+
+NOT_THEIRS = re.compile(
+    r"\b(ancien(ne)?s?|obsolete|perimee?|resiliee?|erronee?|invalide|hs|hors service|plus (attribue|valable|utilise)e?"
+    r"|ne (marche|fonctionne) plus|old|fille|fils|gendre|niece|neveu|soeur|frere|mere|pere|amie?|voisine?s?"
+    r"|(tut|curat)(eur|rice)|aidante?|infirmier?e?|medecin|docteur|dr|gardien(ne)?|auxiliaire|daughter|neighbou?r)\b"
+)
+# Between two values, this much describes the first one: a closed bracket, or the words before a separator.
+TRAILING_LABEL = re.compile(r"\s*\([^()]*\)|[^,;/(:]*(?=[,;/(]| - | ou )|")
+
+
+def remove_not_theirs(cell: str, value_pattern: re.Pattern[str]) -> str:
+    """Return a cell without such values: “04 65 71 00 01 (fille : 06 39 98 00 01)” keeps its first number only."""
+    found = list(value_pattern.finditer(cell))
+    label_start, kept = 0, cell
+    for index, value in enumerate(found, start=1):
+        after = cell[value.end() : found[index].start() if index < len(found) else None]
+        trailing = match[0] if index < len(found) and (match := TRAILING_LABEL.match(after)) else after
+        if NOT_THEIRS.search(text.fold(f"{cell[label_start : value.start()]} {trailing}")):
+            kept = kept[: value.start()] + "_" * len(value[0]) + kept[value.end() :]
+        label_start = value.end() + len(trailing)
+    return kept
