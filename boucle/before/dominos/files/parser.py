@@ -130,9 +130,7 @@ def _parse_service_row(
 ) -> None:
     code = arrays.ids[row][:40]
     service = services_by_code.get(code)
-    former, before = (
-        (figures.serialize_figures(service), _get_comparable_values(service)) if service is not None else (None, None)
-    )
+    former, before = (figures.serialize_figures(service), _get_comparable_values(service)) if service else (None, None)
     fields = _parse_service_fields(arrays, row, cell, places)
     if (kind := _get_label(arrays, "kind", row)) and kind not in Kind.values:
         fields["is_open"] = False
