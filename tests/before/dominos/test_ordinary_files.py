@@ -104,10 +104,10 @@ def test_an_export_can_be_reimported_after_a_spreadsheet_saved_it(made: Inventor
 def test_a_schedule_with_only_a_header_is_reported(made: Inventory) -> None:
     header = "event,day,season,tranche,service,from,to\n"
     contents = read(made, "", cuts=header)
-    assert (contents.error, list_problems(contents)) == ("", [(1, "This file holds no cut.", True)])
+    assert (contents.error, list_problems(contents)) == ("", [(1, "This file contains no cuts.", True)])
     services, _lines = reading.parse_services(io.BytesIO(b"id,people\na,1\n"), [])
     plan = reading_plan.schedule(io.BytesIO(header.encode()), services)
-    assert (len(plan.outages), [str(problem) for problem in plan.problems]) == (0, ["This file holds no cut."])
+    assert (len(plan.outages), [str(problem) for problem in plan.problems]) == (0, ["This file contains no cuts."])
 
 
 def test_a_storm_during_a_rotation_counts_once_on_the_page_and_by_the_command(made: Inventory) -> None:
@@ -156,7 +156,7 @@ def test_an_unambiguous_address_is_geocoded_to_its_point_and_commune() -> None:
     )
     points = [(one.name, one.lat, one.lon, one.place.name if one.place else "") for one in contents.services]
     assert points == [("École", 45.772, 4.882, "Villeurbanne"), ("Pompage", None, None, ""), ("Antenne", 45.7, 4.8, "")]
-    unsure = "“10 rue gambetta” is not one sure address: the service has no point on the map."
+    unsure = "“10 rue gambetta” does not match one definite address: the service has no point on the map."
     assert list_problems(contents) == [(3, unsure, True)]
 
 
