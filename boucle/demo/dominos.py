@@ -1,7 +1,4 @@
-"""Seed the demo inventory: fictional rotating cuts in real communes near Liège.
-
-Uses the ordinary actions, atomically and once per territory.
-"""
+"""Seed the demo's inventory of services and their dependencies, with fictional rotating power cuts near Liège."""
 
 import io
 from collections.abc import Callable
@@ -50,8 +47,8 @@ def seed_basin() -> Territory:
         for territory in (territories_queries.find_by_code(code) for code in COMMUNES)
         if territory is not None
     ]
-    inventory = territories_actions.save_basin(name=BASIN_NAME, communes=found)
-    return territories_actions.open_territory(territory=inventory)
+    basin = territories_actions.save_basin(name=BASIN_NAME, communes=found)
+    return territories_actions.open_territory(territory=basin)
 
 
 @transaction.atomic
@@ -76,10 +73,10 @@ def seed_dominos(
     schedules_actions.add_rotation(
         inventory=inventory, user=user, country="BE", first=FIRST_DAY, days=DAYS, season=SEASON
     )
-    unfair = parser.parse_files(
+    announced = parser.parse_files(
         inventory, None, None, "annonce inventée pour la démonstration", _open_demo_file("schedules.csv")
     )
-    files_actions.import_files(inventory=inventory, user=user, parsed=unfair)
+    files_actions.import_files(inventory=inventory, user=user, parsed=announced)
     _seed_measures(inventory, user)
     inventory_actions.open_to_public(inventory=inventory, user=user)
     _seed_challenges(inventory, user)

@@ -1,5 +1,4 @@
-"""Seed fictional needs, offers and a call campaign during a power cut, through the real actions with the clock set
-back."""
+"""Seed fictional needs, offers and a call campaign during a power cut."""
 
 import json
 from collections.abc import Callable

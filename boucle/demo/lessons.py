@@ -80,14 +80,14 @@ def _iter_review_steps(context: SeedContext, content: list[dict[str, Any]]) -> I
 
 
 def _seed_review(context: SeedContext, content: dict[str, Any]) -> None:
-    """Seed a review. An intra-action review is not linked to the exercise, which is already closed."""
-    is_meanwhile = content["format"] == ReviewFormat.INTRA
+    """Seed a review. An intra-action review is not linked to the exercise, because the exercise is already closed."""
+    is_intra_action = content["format"] == ReviewFormat.INTRA
     created = reviews_actions.create_review(
         territory=context.plan.territory,
         user=context.user,
         form=ReviewFormat(content["format"]),
         held_on=clock.today(),
-        event=None if is_meanwhile else context.event,
+        event=None if is_intra_action else context.event,
         **{name: content[name] for name in ("people", "kept", "changed", "answers")},
     )
     for key in content.get("raised", ()):

@@ -1,4 +1,4 @@
-"""The roles that a visitor of the demo can try, and the pages that show its cycle."""
+"""The roles that a visitor of the demo can try, their landing pages, and links to the demo's plan and lesson."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -41,7 +41,7 @@ ROLES = {
 
 
 def find_account(member: seed.Member) -> User | None:
-    """Return the member's account, unless it was disabled or made an administrator: anybody may sign in to it."""
+    """Return the member's account, or None if it was disabled or made staff, since any visitor can sign in to it."""
     return User.objects.filter(email=member.email, is_active=True, is_staff=False).first()
 
 

@@ -1,6 +1,6 @@
-"""Seed the demo: a real basin, a fictional winter of rotating power cuts, and its fiches.
+"""Seed the demo's Lyon basin: accounts, a fictional winter of rotating power cuts, and its fiches.
 
-Everything goes through the ordinary actions with the clock moved back, so histories and dashboards are genuine.
+The data is created through the ordinary actions with the clock set back, so it has a realistic history.
 """
 
 import csv
@@ -37,7 +37,7 @@ PASSWORD = "boucle-demo"  # the demo's accounts are public
 COMMUNES = ("69266", "69123", "69029", "69256", "69149", "69259", "69034", "69199", "69275")
 DAYS = 11
 CYCLE_LENGTH = 18
-PENDING_STEPS = {3, 7, 17}  # positions of the fiches that are left proposed, returned or revised
+PENDING_STEPS = {3, 7, 17}  # positions in each cycle of the fiches left proposed, returned or revised
 ALL_RIGHTS = frozenset(Right)
 
 

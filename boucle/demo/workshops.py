@@ -42,7 +42,7 @@ class DemoWorkshop:
         return step
 
     def add_cards(self, step: Step, lines: list[list[Any]], subjects: Sequence[Card] = ()) -> None:
-        """Each line is a column, a text and, in a grid, the index of its subject."""
+        """Create a card from each line: [column, text] or, in a grid, [column, text, index in `subjects`]."""
         for lane, text, *subject in lines:
             cards.create_card(step=step, text=text, place=cards.Place(lane, subjects[subject[0]] if subject else None))
 

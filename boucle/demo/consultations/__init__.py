@@ -1,7 +1,6 @@
 """Seed the demo consultations from fictional texts, by calling the real actions under a simulated clock.
 
-Seeded atomically, once per territory. Scores, votes and dots use a fixed seed; participant codes are random, except
-those given to visitors.
+Scores, votes and dots use a fixed random seed. Access codes are random, except the two that visitors can try.
 """
 
 from collections.abc import Callable
@@ -20,7 +19,6 @@ from boucle.together.consultations.opinions import maps
 SEED_MODULES = (dots, delphi, consent, short_rounds, opinions)  # the last one seeded is listed first
 
 __all__ = [
-    "_is_seeded",
     "seed_demo",
 ]
 

@@ -45,9 +45,9 @@ def seed_demo(
         return existing
     report(plans_plan.get_plan_name())
     with translation.override("fr"):
-        cast = plans_plan.seed_plan(territory, basin, *users)
-        steps = [step for module in SEED_MODULES for step in module.list_steps(cast)]
+        context = plans_plan.seed_plan(territory, basin, *users)
+        steps = [step for module in SEED_MODULES for step in module.list_steps(context)]
         for step in sorted(steps, key=lambda one: one.at):
             with clock.freeze(step.at):
                 step.act()
-    return Plan.objects.get(pk=cast.plan.pk)
+    return Plan.objects.get(pk=context.plan.pk)

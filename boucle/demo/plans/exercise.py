@@ -41,12 +41,12 @@ def _add_minutes(start: datetime, minutes: int) -> datetime:
     return start + timedelta(minutes=minutes)
 
 
-def _seed_scenario(cast: SeedContext, content: dict[str, Any]) -> None:
-    user = cast.coordinator
+def _seed_scenario(context: SeedContext, content: dict[str, Any]) -> None:
+    user = context.coordinator
     scenario = scenarios.create_scenario(
-        plan=cast.plan,
+        plan=context.plan,
         user=user,
-        measures=Measure.objects.filter(section__plan=cast.plan, card=None),
+        measures=Measure.objects.filter(section__plan=context.plan, card=None),
         template=Template.objects.filter(slug=TEMPLATE_SLUG).first(),
         **content["scenario"],
     )
@@ -57,7 +57,7 @@ def _seed_scenario(cast: SeedContext, content: dict[str, Any]) -> None:
 def _list_activation_steps(
     context: SeedContext, content: dict[str, Any], start: datetime, activations: list[Activation]
 ) -> Iterator[SeedStep]:
-    """Yield the steps that seed one activation of the plan. The first step appends it to `activations`."""
+    """Yield the steps that seed one plan activation. The first step appends the Activation to `activations`."""
     yield SeedStep(start, partial(_start_activation, context, content["name"], activations))
     for tick in content["ticks"]:
         yield SeedStep(_add_minutes(start, tick["minutes"]), partial(_finish_task, context, tick, activations))
@@ -69,22 +69,22 @@ def _list_activation_steps(
         )
 
 
-def _start_activation(cast: SeedContext, name: str, kept: list[Activation]) -> None:
+def _start_activation(context: SeedContext, name: str, started: list[Activation]) -> None:
     activation = activations.activate_scenario(
-        scenario=Scenario.objects.select_related("plan__territory", "template").get(plan=cast.plan),
-        user=cast.coordinator,
+        scenario=Scenario.objects.select_related("plan__territory", "template").get(plan=context.plan),
+        user=context.coordinator,
         nature=Nature.EXERCISE,
         name=name,
         end_review_on=clock.today() + timedelta(days=END_REVIEW_DAYS),
     )
-    kept.append(activation)
+    started.append(activation)
 
 
-def _schedule_exercise(cast: SeedContext, title: str) -> None:
+def _schedule_exercise(context: SeedContext, title: str) -> None:
     on = clock.today() + timedelta(days=NEXT_EXERCISE_DAYS)
-    scenario = Scenario.objects.get(plan=cast.plan)
+    scenario = Scenario.objects.get(plan=context.plan)
     exercises.schedule_exercise(
-        plan=cast.plan, user=cast.coordinator, title=title, on=on, scenario=scenario, is_open=True
+        plan=context.plan, user=context.coordinator, title=title, on=on, scenario=scenario, is_open=True
     )
 
 
@@ -92,28 +92,30 @@ def _find_task(activations: list[Activation], title: str) -> Task:
     return Task.objects.get(situation=activations[0].situation, title=title)
 
 
-def _finish_task(cast: SeedContext, tick: dict[str, Any], kept: list[Activation]) -> None:
-    tasks_actions.finish_task(task=_find_task(kept, tick["title"]), by=cast.keeper, evidence=tick.get("evidence", ""))
+def _finish_task(context: SeedContext, tick: dict[str, Any], started: list[Activation]) -> None:
+    tasks_actions.finish_task(
+        task=_find_task(started, tick["title"]), by=context.keeper, evidence=tick.get("evidence", "")
+    )
 
 
-def _start_task(cast: SeedContext, title: str, kept: list[Activation]) -> None:
-    tasks_actions.start_task(task=_find_task(kept, title), by=cast.keeper)
+def _start_task(context: SeedContext, title: str, started: list[Activation]) -> None:
+    tasks_actions.start_task(task=_find_task(started, title), by=context.keeper)
 
 
-def _play_inject(cast: SeedContext, number: int, seen: str, kept: list[Activation]) -> None:
-    inject = Inject.objects.filter(scenario=kept[0].scenario_id).all()[number]
-    injects.play_inject(activation=kept[0], inject=inject, user=cast.coordinator, seen=seen)
+def _play_inject(context: SeedContext, number: int, seen: str, started: list[Activation]) -> None:
+    inject = Inject.objects.filter(scenario=started[0].scenario_id).all()[number]
+    injects.play_inject(activation=started[0], inject=inject, user=context.coordinator, seen=seen)
 
 
-def _end_activation(cast: SeedContext, reason: str, kept: list[Activation]) -> None:
-    activation = kept[0]
+def _end_activation(context: SeedContext, reason: str, started: list[Activation]) -> None:
+    activation = started[0]
     open_ids = Task.objects.open().filter(situation=activation.situation).values_list("pk", flat=True)
-    activations.end_activation(activation=activation, user=cast.coordinator, dropped=list(open_ids), reason=reason)
-    close.close_situation(situation=activation.situation, by=cast.coordinator)
+    activations.end_activation(activation=activation, user=context.coordinator, dropped=list(open_ids), reason=reason)
+    close.close_situation(situation=activation.situation, by=context.coordinator)
 
 
-def _seed_debrief(cast: SeedContext, content: dict[str, Any], kept: list[Activation]) -> None:
+def _seed_debrief(context: SeedContext, content: dict[str, Any], started: list[Activation]) -> None:
     fields = {**content, "format": DebriefFormat(content["format"]), "held_on": clock.today()}
-    activation = Activation.objects.select_related("scenario__plan").get(pk=kept[0].pk)
-    activations.save_debrief(activation=activation, user=cast.coordinator, **fields)
-    activations.set_debrief_public(activation=activation, user=cast.coordinator, is_open=True)
+    activation = Activation.objects.select_related("scenario__plan").get(pk=started[0].pk)
+    activations.save_debrief(activation=activation, user=context.coordinator, **fields)
+    activations.set_debrief_public(activation=activation, user=context.coordinator, is_open=True)

@@ -24,29 +24,29 @@ def list_steps(context: SeedContext) -> Iterator[SeedStep]:
             yield SeedStep(days_ago(content["answered"]), partial(_answer_note, context, content, state))
 
 
-def _submit_note(cast: SeedContext, content: dict[str, Any], kept: dict[str, Note]) -> None:
+def _submit_note(context: SeedContext, content: dict[str, Any], state: dict[str, Note]) -> None:
     submitted = notes_actions.submit_note(
-        section=reload_section(cast.sections[content["section"]]),
+        section=reload_section(context.sections[content["section"]]),
         text=content["text"],
         variety=NoteType(content.get("variety", NoteType.REMARK)),
         **{name: content[name] for name in OPTIONAL_FIELDS if name in content},
     )
-    kept["note"] = Note.objects.select_related("contribution").get(pk=submitted.contribution.pk)
+    state["note"] = Note.objects.select_related("contribution").get(pk=submitted.contribution.pk)
 
 
-def _publish_note(cast: SeedContext, kept: dict[str, Note]) -> None:
-    lifecycle_actions.publish(contribution=kept["note"].contribution, by=cast.by)
+def _publish_note(context: SeedContext, state: dict[str, Note]) -> None:
+    lifecycle_actions.publish(contribution=state["note"].contribution, by=context.by)
 
 
-def _answer_note(cast: SeedContext, content: dict[str, Any], kept: dict[str, Note]) -> None:
+def _answer_note(context: SeedContext, content: dict[str, Any], state: dict[str, Note]) -> None:
     if content["fate"] != NoteFate.TAKEN:
         notes_actions.answer_note(
-            note=kept["note"], user=cast.coordinator, fate=NoteFate(content["fate"]), words=content["answer"]
+            note=state["note"], user=context.coordinator, fate=NoteFate(content["fate"]), words=content["answer"]
         )
         return
     notes_actions.accept_note(
-        note=kept["note"],
-        user=cast.coordinator,
+        note=state["note"],
+        user=context.coordinator,
         content={"text": content["proposed"]},
         why=content["why"],
         words=content["answer"],

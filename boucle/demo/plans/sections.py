@@ -50,15 +50,15 @@ def _list_section_steps(
         yield build_step(content["archived"]["ago"], _archive_section, content["archived"]["note"])
 
 
-def _create_section(cast: SeedContext, number: str, content: dict[str, Any]) -> None:
-    user = cast.coordinator
+def _create_section(context: SeedContext, number: str, content: dict[str, Any]) -> None:
+    user = context.coordinator
     section = sections_actions.add_section(
-        plan=cast.plan,
+        plan=context.plan,
         user=user,
         title=content["title"],
         text=content.get("first") or content["text"],
-        parent=cast.sections.get(number.rpartition(".")[0]),
-        keeper=cast.keeper if content.get("keeper") else None,
+        parent=context.sections.get(number.rpartition(".")[0]),
+        keeper=context.keeper if content.get("keeper") else None,
         **{name: content[name] for name in SECTION_FIELDS if name in content},
     )
     points = {**dict.fromkeys(content.get("points", ()), False), **dict.fromkeys(content.get("part", ()), True)}
@@ -67,17 +67,17 @@ def _create_section(cast: SeedContext, number: str, content: dict[str, Any]) -> 
         sections_actions.add_measure(section=section, user=user, **measure)
     if "staff" in content:
         sections_actions.save_staff_text(section=section, user=user, text=content["staff"])
-    cast.sections[number] = reload_section(section)
+    context.sections[number] = reload_section(section)
 
 
-def _seed_entries(cast: SeedContext, number: str, lines: list[dict[str, Any]]) -> None:
-    section = cast.sections[number]
+def _seed_entries(context: SeedContext, number: str, lines: list[dict[str, Any]]) -> None:
+    section = context.sections[number]
     model = types.BY_CONTENT[section.content].model
     for line in lines:
         fields = {name: value for name, value in line.items() if name != "contact"}
         entries_actions.add_entry(
             section=section,
-            user=cast.coordinator,
+            user=context.coordinator,
             model=model,
             fields=_resolve_references(section, fields),
             contact=build_contact(line.get("contact")),
@@ -92,33 +92,37 @@ def _resolve_references(section: Section, fields: dict[str, Any]) -> dict[str, A
     return fields
 
 
-def _publish_section(cast: SeedContext, number: str) -> None:
-    cast.sections[number] = sections_actions.publish_section(section=cast.sections[number], user=cast.coordinator)
+def _publish_section(context: SeedContext, number: str) -> None:
+    context.sections[number] = sections_actions.publish_section(
+        section=context.sections[number], user=context.coordinator
+    )
 
 
-def _revise_section(cast: SeedContext, number: str, text: str, note: str) -> None:
-    cast.sections[number] = sections_actions.revise_section(
-        section=reload_section(cast.sections[number]),
-        user=cast.coordinator,
+def _revise_section(context: SeedContext, number: str, text: str, note: str) -> None:
+    context.sections[number] = sections_actions.revise_section(
+        section=reload_section(context.sections[number]),
+        user=context.coordinator,
         content={"text": text},
         note=note,
     )
 
 
-def _verify_section(cast: SeedContext, number: str) -> None:
-    cast.sections[number] = sections_actions.verify_section(
-        section=reload_section(cast.sections[number]), user=cast.coordinator
+def _verify_section(context: SeedContext, number: str) -> None:
+    context.sections[number] = sections_actions.verify_section(
+        section=reload_section(context.sections[number]), user=context.coordinator
     )
 
 
-def _verify_entries(cast: SeedContext, number: str) -> None:
-    entries_actions.verify_entries(section=cast.sections[number], user=cast.coordinator)
+def _verify_entries(context: SeedContext, number: str) -> None:
+    entries_actions.verify_entries(section=context.sections[number], user=context.coordinator)
 
 
-def _archive_section(cast: SeedContext, number: str, note: str) -> None:
-    sections_actions.archive_section(section=reload_section(cast.sections[number]), user=cast.coordinator, note=note)
+def _archive_section(context: SeedContext, number: str, note: str) -> None:
+    sections_actions.archive_section(
+        section=reload_section(context.sections[number]), user=context.coordinator, note=note
+    )
 
 
-def _seed_milestone(cast: SeedContext, content: dict[str, Any]) -> None:
+def _seed_milestone(context: SeedContext, content: dict[str, Any]) -> None:
     fields = {"type": MilestoneType(content["type"]), "on": clock.today(), "note": content["note"]}
-    actions.add_milestone(plan=cast.plan, user=cast.coordinator, **fields)
+    actions.add_milestone(plan=context.plan, user=context.coordinator, **fields)

@@ -1,4 +1,4 @@
-"""The landing page's offer to try the demo."""
+"""Template tag that shows the "try the demo" buttons on the landing page."""
 
 from typing import Any
 

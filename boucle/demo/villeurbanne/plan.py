@@ -57,7 +57,6 @@ def seed_past_exercise(scenario: Scenario, mayor: User) -> None:
 
 
 def finish_tasks_due(situation: Situation, user: User, *, before: datetime) -> None:
-    """Finish each open task at its deadline."""
     for task in Task.objects.open().filter(situation=situation, due_at__lt=before).order_by("due_at", "pk"):
         assert task.due_at is not None
         with clock.freeze(task.due_at):

@@ -20,7 +20,6 @@ def can_facilitate(consultation: Consultation, user: accounts_queries.AnyUser) -
 
 
 def check_facilitate(consultation: Consultation, user: accounts_queries.AnyUser) -> None:
-    """Raise ForbiddenError unless the user is a facilitator, or a coordinator of the territory."""
     if not can_facilitate(consultation, user):
         raise ForbiddenError(_("This page is for this consultation’s facilitators only."))
 
@@ -47,7 +46,6 @@ def check_not_closed(consultation: Consultation) -> None:
 
 
 def check_can_name_groups(consultation: Consultation) -> None:
-    """Raise NotAllowedError unless the consultation is an opinion map that has started and is not yet decided."""
     if consultation.method != Method.OPINIONS or consultation.opened_at is None:
         raise NotAllowedError(_("There are no groups to name."))
     if consultation.stage == Stage.DECIDED:
@@ -62,7 +60,6 @@ def check_accepts_votes(consultation: Consultation) -> None:
 
 
 def check_not_stopped(consultation: Consultation) -> None:
-    """Raise NotAllowedError if a Delphi's stopping rule forbids another round."""
     stop_reason = verdicts.get_stop_reason(consultation)
     if stop_reason:
         raise NotAllowedError(_("%(why)s Close the consultation: its results are then public.") % {"why": stop_reason})

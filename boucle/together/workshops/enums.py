@@ -58,7 +58,7 @@ class DateAnswer(models.IntegerChoices):
 
 
 class AccessNeed(models.TextChoices):
-    """An accessibility need; only the number of people who have it is stored."""
+    """An accessibility need. Only the number of people with each need is stored."""
 
     STEP_FREE = "step_free", _("step-free access")
     HEARING = "hearing", _("sign language or captions")

@@ -81,7 +81,7 @@ class Step(models.Model):
     source = models.ForeignKey(
         "self", models.SET_NULL, null=True, blank=True, related_name="uses"
     )  # the step that provides its input cards
-    other_sources = models.JSONField(default=list)  # numbers of further steps that do
+    other_sources = models.JSONField(default=list)  # numbers of any further source steps
     began_at = models.DateTimeField(null=True, blank=True)
     ends_at = models.DateTimeField(null=True, blank=True)
     seconds_left = models.PositiveIntegerField(null=True, blank=True)  # set while paused
@@ -114,7 +114,10 @@ class Step(models.Model):
         return next(reversed(self.progress.get("speakers", [])), None)
 
     def get_worksheet(self, participant_id: int) -> int:
-        """Return the brainwriting worksheet that a participant holds. It has the id of its first holder."""
+        """Return the id of the brainwriting worksheet that a participant holds.
+
+        A worksheet's id is the id of the first participant who held it.
+        """
         return int(self.progress.get("worksheets", {}).get(str(participant_id), participant_id))
 
     @property
@@ -172,7 +175,7 @@ class Participant(models.Model):
 
     @property
     def is_on_paper(self) -> bool:
-        """A paper voter leaves as they join, so that they are given no seat or speaking turn."""
+        """Whether this is a paper voter. They are created as having left, so they get no seat or speaking turn."""
         return self.left_at == self.joined_at
 
 
@@ -259,8 +262,10 @@ class Card(models.Model):
     step = models.ForeignKey(Step, models.CASCADE, related_name="cards")
     text = models.TextField(max_length=2000)
     lane = models.PositiveSmallIntegerField(default=0)  # column index
-    subject = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+")  # in a grid
-    worksheet = models.PositiveBigIntegerField(null=True, blank=True)  # in brainwriting
+    subject = models.ForeignKey(
+        "self", models.SET_NULL, null=True, blank=True, related_name="+"
+    )  # the card it comments on
+    worksheet = models.PositiveBigIntegerField(null=True, blank=True)  # id of its brainwriting worksheet
     role = models.CharField(max_length=200, blank=True)  # the role that its author was playing
     is_highlighted = models.BooleanField(default=False)  # a table's key point for the plenary
     sheet = models.JSONField(default=list)  # a model's Markdown text for each criterion
@@ -293,7 +298,7 @@ class Card(models.Model):
 
     @property
     def cell(self) -> str:
-        """The key of the list that shows it on a board."""
+        """The key of the board cell that holds this card: its subject or worksheet, then its column."""
         return f"{self.subject_id or self.worksheet or 0}-{self.lane}"
 
     @property

@@ -26,7 +26,9 @@ def check_facilitate(workshop: Workshop, user: accounts_queries.AnyUser) -> None
 
 
 def check_lead(step: Step, user: Leader) -> None:
-    """Raise unless the workshop has not ended and the user facilitates it or is the rapporteur of the step's table."""
+    """Raise unless the user is a facilitator or the rapporteur of the step's table. Also raise if the workshop has
+    ended.
+    """
     if isinstance(user, User):
         check_facilitate(step.workshop, user)
     elif not Table.objects.filter(steps=step, rapporteur=user).exists():

@@ -13,7 +13,7 @@ from boucle.together.workshops.tables import views as tables_views
 
 app_name = "workshops"
 
-# Released as routes of their own.
+# These commands had their own routes in an earlier release, so the routes are kept.
 RELEASED_COMMANDS = (
     "event photos photos/remove go clock end hand-over steps paper move aside group ungroup hands become".split()
 )

@@ -49,7 +49,6 @@ class AnswerForm(forms.Form):
         return {"value": value}
 
     def get_raw_value(self, form_data: dict[str, Any]) -> Any:
-        """Return the raw value to validate, empty if nothing was entered."""
         return form_data.get("value")
 
     def clean(self) -> dict[str, Any]:

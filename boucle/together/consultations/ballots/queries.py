@@ -22,7 +22,7 @@ class BallotLine:
 
 @dataclass(frozen=True)
 class BallotProgress:
-    """The state of a participant's ballot. Each of `lines` has its own page, and all the `options` share one page."""
+    """The state of a participant's ballot. Each item in `lines` has its own page, and all `options` share one page."""
 
     round: Round
     ballot: Ballot | None

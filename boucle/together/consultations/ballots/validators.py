@@ -17,7 +17,6 @@ MAX_NUMBER = 10**12  # absolute value
 
 
 def require_open_round(round_: Round | None) -> Round:
-    """Return the round if it still accepts answers. Raise NotAllowedError otherwise."""
     if round_ is None or not round_.is_open:
         raise NotAllowedError(_("No round is open: answers are no longer accepted, and those submitted are kept."))
     if round_.closes_at is not None and clock.now() >= round_.closes_at:

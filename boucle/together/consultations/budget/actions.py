@@ -34,8 +34,8 @@ from boucle.together.consultations.models import (
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
 
 
-def locate(territory: Territory, address: str, position: str = "") -> dict[str, Any]:
-    """Return a project's `settings`: its address, and its point if one is given or the address is known."""
+def build_location_settings(territory: Territory, address: str, position: str = "") -> dict[str, Any]:
+    """Return a project's address and coordinates, for `Item.settings`. `position` takes precedence over `address`."""
     point = geocoder.find_point(position or address, inside=territory) if position or address else None
     return {name: value for name, value in (("address", address), ("point", point and list(point))) if value}
 
@@ -60,7 +60,7 @@ def import_projects(
         key = text.fold(project.title)
         if key in saved:
             raise NotAllowedError(_("Two projects are called “%(title)s”: rename one.") % {"title": project.title[:60]})
-        place = locate(locked.contribution.territory, project.address, project.position)
+        place = build_location_settings(locked.contribution.territory, project.address, project.position)
         fields = {"detail": project.detail, "cost": project.cost, "settings": place}
         if key in existing:
             saved[key] = setup_consultation.update_item(item=existing[key], user=user, **fields)
@@ -72,7 +72,10 @@ def import_projects(
 
 
 def split_totals(consultation: Consultation, totals: Mapping[Item, int], count: int) -> list[PaperBallot]:
-    """Return `count` valid ballots with these totals. Raise NotAllowedError if the rule needs the real ballots."""
+    """Invent `count` valid ballots that add up to `totals`.
+
+    Raise NotAllowedError if that is impossible, or if the rule needs the real ballots (equal shares, rankings).
+    """
     rule = consultation.rule
     if rule.get("allocation") == "equal-shares" or rule.get("ballot") == BallotType.RANKING:
         raise NotAllowedError(_("This rule depends on each ballot, so totals are not enough: import a row per ballot."))
@@ -104,7 +107,7 @@ def _find_error(consultation: Consultation, ballot: PaperBallot) -> str:
 def import_ballots(
     *, round_: Round, user: User, ballots: Sequence[PaperBallot], is_totals: bool = False, is_repeat: bool = False
 ) -> None:
-    """Count all the ballots or none. The same content is accepted again only with `is_repeat`."""
+    """Save all the ballots or none. Ballots identical to an earlier import are refused unless `is_repeat` is true."""
     consultation = setup_consultation.lock_consultation(round_.consultation)
     rules.check_facilitate(consultation, user)
     validators.require_open_round(Round.objects.get(pk=round_.pk))
@@ -115,7 +118,8 @@ def import_ballots(
     if not is_repeat and round_.paper_imports.filter(digest=digest).exists():
         raise NotAllowedError(_("These ballots are already counted."))
     errors = {
-        ballot.line: _find_error(consultation, ballot) or _record_coded(round_, user, ballot) for ballot in ballots
+        ballot.line: _find_error(consultation, ballot) or _record_if_has_code(round_, user, ballot)
+        for ballot in ballots
     }
     spreadsheets.raise_errors([spreadsheets.format_error(line, error) for line, error in errors.items() if error])
     _create_walk_in_ballots(round_, user, [ballot for ballot in ballots if not ballot.code])
@@ -123,8 +127,8 @@ def import_ballots(
     territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
 
 
-def _record_coded(round_: Round, user: User, ballot: PaperBallot) -> str:
-    """Record a ballot that has an access code, and return the error if it is refused."""
+def _record_if_has_code(round_: Round, user: User, ballot: PaperBallot) -> str:
+    """Record the ballot if it has an access code. Return the error message, or "" if there is none."""
     try:
         if ballot.code:
             paper.record_paper_ballot(round=round_, user=user, answers=ballot.votes, code=ballot.code)

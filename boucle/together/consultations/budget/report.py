@@ -16,7 +16,6 @@ from boucle.together.consultations.results.sections import describe_turnout
 
 
 def build_budget_report(consultation: Consultation) -> Report:
-    """Build the report, omitting the figures if there are so few voters that they would reveal a ballot."""
     budget_results = results.compute_budget(consultation)
     participation = public.get_public_turnout(consultation)
     is_few = budget_results.voters < consultation.minimum_cell
@@ -125,7 +124,7 @@ def _build_recompute_section(consultation: Consultation, budget_results: BudgetR
 def _list_checklist_lines(
     consultation: Consultation, participation: public.PublicTurnout, budget_results: BudgetResults, is_few: bool
 ) -> Iterator[Line]:
-    yield from checklist.list_first_lines(consultation)
+    yield from checklist.list_question_and_method_lines(consultation)
     yield from _list_option_lines(consultation, budget_results)
     yield from checklist.list_people_lines(consultation, participation)
     yield checklist.build_dates_line(consultation)
@@ -136,7 +135,9 @@ def _list_checklist_lines(
         yield Line(_("Result under other rules"), _format_rule_differences(budget_results))
     yield from checklist.list_suppression_lines(consultation)
     yield checklist.build_protocol_deviations_line()
-    yield from checklist.list_last_lines(_("Anonymous ballots, the rule, and the command that counts them."))
+    yield from checklist.list_limitations_and_data_lines(
+        _("Anonymous ballots, the rule, and the command that counts them.")
+    )
 
 
 def _list_option_lines(consultation: Consultation, budget_results: BudgetResults) -> Iterator[Line]:

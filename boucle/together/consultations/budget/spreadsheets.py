@@ -1,4 +1,4 @@
-"""Parse spreadsheets of projects and of paper ballots. A file with any error is rejected whole, with every error."""
+"""Parse spreadsheets of projects and of paper ballots. One error rejects the whole file."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -15,7 +15,7 @@ from boucle.together.consultations.models import Item
 MAX_PROJECTS, MAX_BALLOTS, MAX_ERRORS = 500, 5000, 20
 TITLE_WORDS = ("titre", "intitule", "nom", "libelle", "projet", "title", "name", "project")
 NUMBER_WORDS = ("n", "no", "num", "numero", "number", "id", "ref", "reference")
-# A column goes to the first field that has one of its words.
+# A column is matched to the first field whose list contains a word of the column header.
 PROJECT_WORDS = {
     "cost": ("cout", "montant", "budget", "prix", "cost", "amount"),
     "detail": ("description", "descriptif", "detail", "details", "resume", "presentation", "summary"),
@@ -153,7 +153,7 @@ def parse_ballots(file: BinaryIO, items: Sequence[Item]) -> list[PaperBallot]:
     for row in rows:
         cells = {item: row.cells[column] for column, item in by_column.items() if column in row.cells}
         votes = {item: _parse_votes(cell) for item, cell in cells.items()}
-        errors += [_format_unclear(row.line, cells[item]) for item, value in votes.items() if value is None]
+        errors += [_format_not_a_number(row.line, cells[item]) for item, value in votes.items() if value is None]
         code = row.cells.get(others.get("code", ""), "")
         ballots.append(PaperBallot(row.line, code, {item: value for item, value in votes.items() if value}))
     raise_errors(errors)
@@ -165,7 +165,7 @@ def _parse_votes(cell: str) -> int | None:
     return _parse_whole_number(cell) if is_ticked is None else int(is_ticked)
 
 
-def _format_unclear(line: int, cell: str) -> str:
+def _format_not_a_number(line: int, cell: str) -> str:
     return format_error(line, _("“%(value)s” is not a number.") % {"value": cell[:40]})
 
 
@@ -177,7 +177,7 @@ def parse_totals(file: BinaryIO, items: Sequence[Item]) -> dict[Item, int]:
         raise ValidationError(_("Totals need two columns, named “Project” and “Votes”."))
     totals, errors = {}, []
     for row in rows:
-        # The title is trusted before the number, which may be the spreadsheet's own.
+        # Prefer the title: the number may be a row number rather than the project's number.
         label = row.cells.get(matched.get("title") or matched["number"], "")
         item, cell = find_item(items, label), row.cells.get(matched["votes"], "0")
         votes = _parse_whole_number(cell)
@@ -185,7 +185,7 @@ def parse_totals(file: BinaryIO, items: Sequence[Item]) -> dict[Item, int]:
             message = _("“%(name)s” is not a project of this vote, or is listed twice.") % {"name": label[:60]}
             errors.append(format_error(row.line, message))
         elif votes is None:
-            errors.append(_format_unclear(row.line, cell))
+            errors.append(_format_not_a_number(row.line, cell))
         else:
             totals[item] = votes
     raise_errors(errors)

@@ -52,7 +52,7 @@ class CodedText:
 class QuoteCandidate:
     """An answer that may be quoted, and its current quote if it has one.
 
-    `group` is empty if the group is small enough to identify the author. Not even the facilitator sees it then.
+    `group` is empty if the group is small enough to identify the author, even for the facilitator.
     """
 
     answer: Answer
@@ -168,9 +168,9 @@ class ItemReasons:
 
 
 def list_reasons(consultation: Consultation) -> list[ItemReasons]:
-    """Return the reasons given in closed rounds, by item, in one query.
+    """Return the reasons given in closed rounds, by item.
 
-    The answers themselves are left out, because a recognisable reason would reveal who gave that answer.
+    The ratings are left out, because a reader who recognised a reason's author would learn their rating.
     """
     sent = Answer.objects.filter(
         item__consultation=consultation, sheet__is_sent=True, sheet__round__closed_at__isnull=False

@@ -30,7 +30,10 @@ class Theme:
 
 @dataclass(frozen=True)
 class ThemeTable:
-    """`respondents` wrote at least one open answer. Groups small enough to identify somebody are left out."""
+    """The themes of a Delphi. `respondents` counts the people who wrote at least one open answer.
+
+    Groups small enough to identify somebody are left out.
+    """
 
     respondents: int
     groups: tuple[tuple[str, int], ...]  # name, respondents
@@ -46,11 +49,11 @@ def get_synthesis(consultation: Consultation) -> str:
 
 
 def load_quotes(consultation: Consultation) -> dict[tuple[int, UUID], Quote]:
-    """Return the published quotes by code and answer, whether they were ticked for the theme or for an item."""
+    """Return the published quotes by (code id, answer id), including the quotes of items derived from the code."""
     rows = Quote.objects.filter(answer__item__consultation=consultation, answer__may_quote=True).annotate(
         code_id=Coalesce("coding__code", "item__origins")
     )
-    # A theme's own row comes last, and so is the one kept.
+    # Quotes attached to a theme sort last, so they override those attached to an item.
     ordered = sorted(rows, key=lambda quote: (quote.coding_id is not None, -quote.pk))
     return {(quote.code_id, quote.answer_id): quote for quote in ordered if quote.code_id}
 
@@ -81,7 +84,7 @@ def build_theme_table(consultation: Consultation) -> ThemeTable:
 
 
 def build_public_theme_table(consultation: Consultation) -> ThemeTable:
-    """Return the themes, or none if so few people wrote that a theme would be somebody's answer."""
+    """Return the theme table, or an empty one if there are too few respondents to stay anonymous."""
     table = build_theme_table(consultation)
     return table if table.respondents >= consultation.minimum_cell else ThemeTable(0, (), ())
 

@@ -57,7 +57,6 @@ def save_proposal(*, consultation: Consultation, user: User, text: str) -> Versi
 
 @transaction.atomic
 def start_consent(*, consultation: Consultation, user: User) -> Round:
-    """Open the process at its first step. Raise if there is no proposal."""
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     consent_rules.check_consent_method(locked)
@@ -163,7 +162,7 @@ def lift_objection(*, objection: Objection, participant: Participant, resolution
 
 @transaction.atomic
 def settle_objection(*, objection: Objection, user: User, fate: ObjectionOutcome, resolution: str) -> Objection:
-    """Mark an objection as lifted or upheld. Integrating one requires `amend_proposal`."""
+    """Mark an objection as lifted or upheld. Use `amend_proposal` to mark an objection as integrated."""
     consultation = lock_consultation(objection.consultation)
     rules.check_facilitate(consultation, user)
     consent_rules.check_step(consultation, ConsentStep.OBJECT, ConsentStep.INTEGRATE)

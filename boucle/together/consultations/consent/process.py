@@ -64,7 +64,7 @@ class ProposalHistory:
 
 @dataclass(frozen=True)
 class ConsentResult:
-    """The final votes judged by consent, consensus and majority. `is_shown` is False if too few people voted."""
+    """The final votes, judged by consent, consensus and majority. `is_shown` is False if too few people voted."""
 
     compared: tally.Comparison
     answered: int
@@ -92,11 +92,11 @@ def load_proposal_history(consultation: Consultation, participant: Participant |
     objections = list(
         Objection.objects.filter(consultation=consultation).select_related("version", "resolved_in").order_by("id")
     )
-    given = _assign_pseudonym_numbers(consultation, [*remarks, *objections])
+    number_by_participant = _assign_pseudonym_numbers(consultation, [*remarks, *objections])
 
     def number_remarks(rows: list[Remark] | list[Objection]) -> list[NumberedRemark]:
         mine = participant.pk if participant else None
-        numbered = [NumberedRemark(row, given[str(row.voice_id)], row.voice_id == mine) for row in rows]
+        numbered = [NumberedRemark(row, number_by_participant[str(row.voice_id)], row.voice_id == mine) for row in rows]
         return sorted(numbered, key=lambda remark: (remark.number, remark.row.pk))
 
     return ProposalHistory(
@@ -126,7 +126,7 @@ def _diff_versions(versions: list[Version]) -> list[VersionDiff]:
 
 
 def compute_result(consultation: Consultation) -> ConsentResult:
-    """Tally the final votes. Call only once the result may be shown."""
+    """Tally the final votes. The caller must check that the result may be shown."""
     values = _select_final_votes(consultation).values_list("value", flat=True)
     votes = [TALLY_VALUES[value] if value is not None else tally.ABSTAIN for value in values]
     poll = tally.poll(votes, (tally.YES, tally.NO, tally.ABSTAIN), consultation.panel.filter(left_on=None).count())
@@ -147,7 +147,6 @@ def _select_final_votes(consultation: Consultation) -> QuerySet[Answer]:
 
 
 def count_final_votes(consultation: Consultation) -> int:
-    """Count the participants who cast a final vote."""
     return _select_final_votes(consultation).values("sheet__voice").distinct().count()
 
 

@@ -1,4 +1,4 @@
-"""Count the invitees who responded at the objections step; silence does not count as consent."""
+"""Count the people who responded at the objections step, since silence does not count as consent."""
 
 from dataclasses import dataclass
 

@@ -20,7 +20,6 @@ from boucle.together.consultations.vote import results
 
 
 def build_consent_report(consultation: Consultation) -> Report:
-    """Build the report, omitting the vote counts if too few people answered."""
     history = process.load_proposal_history(consultation)
     result = process.compute_result(consultation) if consultation.is_over else None
     participation = public.get_public_turnout(consultation)
@@ -155,7 +154,7 @@ def _list_checklist_lines(
     history: ProposalHistory,
     result: ConsentResult | None,
 ) -> Iterator[Line]:
-    yield from checklist.list_first_lines(consultation)
+    yield from checklist.list_question_and_method_lines(consultation)
     yield Line(_("Facilitation and conflicts of interest"), "")
     yield Line(_("Who wrote the first proposal, and from what"), "")
     yield from checklist.list_people_lines(consultation, participation)
@@ -168,7 +167,9 @@ def _list_checklist_lines(
     yield _build_review_line(consultation)
     yield from checklist.list_suppression_lines(consultation)
     yield checklist.build_protocol_deviations_line()
-    yield from checklist.list_last_lines(_("Texts, objections and their outcomes, the rule, and the list of receipts."))
+    yield from checklist.list_limitations_and_data_lines(
+        _("Texts, objections and their outcomes, the rule, and the list of receipts.")
+    )
 
 
 def _list_process_lines(history: ProposalHistory) -> Iterator[Line]:

@@ -21,7 +21,6 @@ def check_consent_method(consultation: Consultation) -> None:
 
 
 def check_step(consultation: Consultation, *steps: ConsentStep) -> None:
-    """Raise NotAllowedError unless the consent process is open and at one of `steps`."""
     check_consent_method(consultation)
     if consultation.stage != Stage.OPEN:
         raise NotAllowedError(_("You cannot contribute at the moment: the proposal is not open yet, or is closed."))
@@ -78,7 +77,6 @@ def _check_objections_settled(consultation: Consultation) -> None:
 
 
 def check_enough_responses(consultation: Consultation) -> None:
-    """Raise NotAllowedError if the process is at the objections step and too few people have responded."""
     if consultation.step != ConsentStep.OBJECT:
         return
     counts = quorum.count_responses(consultation)

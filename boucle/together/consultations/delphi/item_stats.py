@@ -122,13 +122,13 @@ def _list_all_groups_in_order(lines: Sequence[GroupStats], names: Iterable[str])
     )
 
 
-def _compute_scale_stats(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+def _compute_scale_stats(feedback_base: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
     values: Numbers = [queries.get_rating(item, value) for value, _group in rows]
     item_rule = queries.adapt_rule_to_item(item, rule, [value for value in values if value is not None])
     summary = delphi_summary.summarize(values, item_rule)
     groups = delphi_groups.summarize_groups(values, [group for _value, group in rows], item_rule)
     return replace(
-        made,
+        feedback_base,
         scale=(*item_rule.scale, item_rule.step),
         distribution=tuple(zip(item_rule.marks, summary.distribution, strict=True)),
         q1=summary.q1,
@@ -145,10 +145,10 @@ def _build_group_stats(group: delphi_groups.Group) -> GroupStats:
     return GroupStats(group.name, summary.n, summary.q1, summary.median, summary.q3, is_hidden=False)
 
 
-def _compute_estimate_stats(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+def _compute_estimate_stats(feedback_base: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
     all_values = [float(value[part]) for value, _group in rows for part in queries.ESTIMATE_PARTS]
     fitted_rule = queries.adapt_rule_to_item(item, rule, all_values)
-    feedback = _compute_scale_stats(made, item, rows, fitted_rule)
+    feedback = _compute_scale_stats(feedback_base, item, rows, fitted_rule)
     parts = []
     for part in queries.ESTIMATE_PARTS:
         quartiles = quantiles.quartiles([float(value[part]) for value, _group in rows], rule.quantile)
@@ -156,25 +156,29 @@ def _compute_estimate_stats(made: Feedback, item: Item, rows: Rows, rule: Rule) 
     return replace(feedback, scale=(*fitted_rule.scale, fitted_rule.step), parts=tuple(parts))
 
 
-def _compute_choice_stats(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
-    counts = [sum(index in value for value, _group in rows) for index in range(len(made.options))]
-    return replace(made, distribution=tuple(zip(made.options, counts, strict=True)))
+def _compute_choice_stats(feedback_base: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+    counts = [sum(index in value for value, _group in rows) for index in range(len(feedback_base.options))]
+    return replace(feedback_base, distribution=tuple(zip(feedback_base.options, counts, strict=True)))
 
 
-def _compute_ranking_stats(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+def _compute_ranking_stats(feedback_base: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
     ranking = delphi_kinds.ranking([_convert_order_to_ranks(value) for value, _group in rows])
-    return replace(made, distribution=tuple(zip(made.options, ranking.mean_ranks, strict=True)), concordance=ranking.w)
+    return replace(
+        feedback_base,
+        distribution=tuple(zip(feedback_base.options, ranking.mean_ranks, strict=True)),
+        concordance=ranking.w,
+    )
 
 
 def _convert_order_to_ranks(order: Sequence[int]) -> list[float | None]:
     return [float(order.index(index) + 1) for index in range(len(order))]
 
 
-def _compute_placement_stats(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+def _compute_placement_stats(feedback_base: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
     low, high = queries.PLACEMENT_SCALE
     plane = replace(rule, scale=(low, high), step=10.0, ipras=False, seventy_fifteen=None)
     placement = delphi_kinds.placement([value for value, _group in rows], plane)
-    return replace(made, scale=(low, high, 10.0), cloud=placement.cloud)
+    return replace(feedback_base, scale=(low, high, 10.0), cloud=placement.cloud)
 
 
 COMPUTE_BY_TYPE: dict[ItemType, Callable[[Feedback, Item, Rows, Rule], Feedback]] = {

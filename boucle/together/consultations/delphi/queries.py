@@ -49,7 +49,7 @@ def _does_rule_apply(item: Item, rule: Rule) -> bool:
 
 
 def adapt_rule_to_item(item: Item, rule: Rule, values: Sequence[float]) -> Rule:
-    """Return a copy of the rule on the item's own scale, to compute statistics for items that get no verdict."""
+    """Return the rule with the item's own scale. This is used to compute statistics for items that get no verdict."""
     scale = _get_scale(item)
     if scale == rule.scale:
         return rule
@@ -82,7 +82,7 @@ class SubmittedAnswer:
 
 @dataclass(frozen=True)
 class DelphiAnswers:
-    """A Delphi's closed rounds, their items and the submitted answers, sorted by pseudonym, round and item."""
+    """A Delphi's closed rounds, their items and the submitted answers. `submitted` is sorted by pseudonym."""
 
     consultation: Consultation
     rule: Rule
@@ -145,7 +145,6 @@ class DelphiAnswers:
 
 
 def load_answers(consultation: Consultation) -> DelphiAnswers:
-    """Load all answers in three queries. Raise TranslatableError if the rule is invalid."""
     rule = parse_rule(consultation)
     rounds = tuple(consultation.rounds.filter(closed_at__isnull=False).order_by("number"))
     items, rounds_by_item = _list_asked_items(rounds)
@@ -156,7 +155,7 @@ def load_answers(consultation: Consultation) -> DelphiAnswers:
 def _drop_unanswered_rounds(
     rounds_by_item: dict[int, tuple[int, ...]], lines: Sequence[SubmittedAnswer]
 ) -> dict[int, tuple[int, ...]]:
-    """Drop the rounds in which nobody answered an item. An item that was never answered at all keeps its rounds."""
+    """Drop the rounds in which nobody answered an item. An item with no answers in any round keeps all its rounds."""
     answered = {(line.item, line.round) for line in lines}
     return {
         item: tuple(number for number in numbers if (item, number) in answered) or numbers

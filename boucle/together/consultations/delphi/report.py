@@ -19,7 +19,6 @@ from boucle.together.consultations.setup import rule_text
 
 
 def build_delphi_report(consultation: Consultation) -> Report:
-    """Build the report, without statistics if they would reveal someone's answer."""
     answers = queries.load_answers(consultation)
     judged = [] if answers.is_hidden else verdicts.compute_item_verdicts(answers)
     turnout = queries.count_turnout(answers)
@@ -136,14 +135,14 @@ def _build_recompute_section(consultation: Consultation) -> Section:
 
 
 def _list_checklist_lines(answers: DelphiAnswers, judged: list[JudgedItem], turnout: PanelTurnout) -> Iterator[Line]:
-    yield from checklist.list_first_lines(answers.consultation)
+    yield from checklist.list_question_and_method_lines(answers.consultation)
     yield Line(_("Steering committee and how it was appointed"), "")
     yield Line(_("Preparatory work"), "")
     yield from _list_panel_lines(answers, turnout)
     yield from _list_round_lines(answers)
     yield from _list_rule_lines(answers)
     yield from _list_result_lines(answers, judged, turnout)
-    yield from checklist.list_last_lines(_("Answers without names, rule, and the command."))
+    yield from checklist.list_limitations_and_data_lines(_("Answers without names, rule, and the command."))
 
 
 def _list_panel_lines(answers: DelphiAnswers, turnout: PanelTurnout) -> Iterator[Line]:

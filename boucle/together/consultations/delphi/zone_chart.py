@@ -68,9 +68,10 @@ def _build_zone_rows(answers: DelphiAnswers, judged: JudgedItem, cut: ZoneBounds
 
 
 def _build_previous_row(answers: DelphiAnswers, judged: JudgedItem, cut: ZoneBounds) -> Row:
-    """Build the chart row of the previous round, leaving out the people who have since dropped out.
+    """Build the chart row of the previous round, without the people who have since dropped out.
 
-    If that would reveal the ratings of a few dropouts, they are not left out.
+    If the dropouts are too few to stay anonymous, they are included, because leaving them out would reveal their
+    ratings.
     """
     assert judged.previous_round is not None
     earlier = _list_ratings(answers, judged, judged.previous_round)

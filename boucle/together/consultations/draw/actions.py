@@ -25,8 +25,8 @@ NAMES_RETENTION = timedelta(days=7)  # time to invite those who were drawn
 def queue_draw(*, consultation: Consultation, user: User, files: draw_files.DrawFiles, seed: int) -> Draw:
     """Queue a draw and return it.
 
-    If a draw with the same files and seed exists, return that draw instead, and restore its names from the files if
-    they were purged.
+    If a draw with the same files and seed exists, return that draw. The names of the people drawn are then restored
+    from the files, in case they were purged.
     """
     rules.check_facilitate(consultation, user)
     rules.check_not_closed(consultation)
@@ -47,7 +47,6 @@ def _restore_names(draw: Draw, people: dict[str, list[str]]) -> None:
 
 
 def claim_draw() -> Draw | None:
-    """Atomically claim a draw that is waiting or whose lease has expired."""
     now = clock.now()
     due = Draw.objects.filter(Q(state=DrawState.WAITING) | Q(state=DrawState.RUNNING, taken_at__lte=now - LEASE))
     for pk in list(due.order_by("id").values_list("pk", flat=True)):

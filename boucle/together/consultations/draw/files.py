@@ -1,4 +1,4 @@
-"""Parse a draw's pool and quota files, and present its result."""
+"""Parse a draw's pool and quota files, convert them to and from a Draw row, and present the draw's result."""
 
 import hashlib
 import io
@@ -113,7 +113,6 @@ def hash_files(files: DrawFiles, seed: int) -> str:
 
 
 def run_sortition(draw: Draw) -> sortition.DrawnPanel:
-    """Draw the panel from the stored pool and quotas. Raise TranslatableError if the quotas are infeasible."""
     return sortition.draw(_load_pool(draw), _load_quotas(draw), draw.seed, draw.size)
 
 

@@ -10,9 +10,9 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.draw import actions
 from boucle.together.consultations.draw import files as draw_files
+from boucle.together.consultations.draw.forms import DrawForm
 from boucle.together.consultations.enums import DrawState
 from boucle.together.consultations.models import Consultation, Draw
-from boucle.together.consultations.panel.views import DrawForm
 from boucle.together.consultations.views.facilitate import layout
 
 

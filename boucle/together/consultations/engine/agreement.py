@@ -59,7 +59,7 @@ def kappa(
 def percent_agreement(units: Iterable[Sequence[Hashable | None]]) -> float | None:
     """Return the share (0 to 1) of coder pairs that agree, or None if no unit was coded twice.
 
-    A unit is the list of the coders' values for one answer, with None for a coder who did not see it.
+    A unit lists each coder's value for one answer. The value is None if the coder did not read the answer.
     """
     agreeing = pairs = 0
     for counts in _count_pairable_values(units):

@@ -154,7 +154,10 @@ def find_exclusion(asked: Problem, index: int) -> Reason | None:
 
 
 def greedy(asked: Problem, *, skips: bool = True) -> Allocation:
-    """Fund projects from the most voted, skipping those that do not fit. If `skips` is false, stop at the first."""
+    """Fund projects from the most voted, skipping those that do not fit the budget.
+
+    If `skips` is false, stop at the first project that does not fit.
+    """
     explained = fund_in_order(asked, {}, asked.budget, code=FUNDED, skips=skips)
     return build_allocation(asked, explained)
 
@@ -204,7 +207,7 @@ def build_allocation(asked: Problem, explained: dict[int, Reason]) -> Allocation
 def tied(asked: Problem, found: Allocation) -> frozenset[str]:
     """Return the projects whose outcome was decided only by their id.
 
-    Each of them ties with a project that has the opposite outcome: same points, same voters and same cost.
+    Each has the same points, number of voters and cost as a project with the opposite outcome.
     """
     ties: dict[tuple[int, int, int], list[Reason]] = {}
     for reason in found.explained.values():

@@ -106,7 +106,6 @@ def compute_points(ballot: Ballot, rule: Rule) -> dict[str, int]:
 
 
 def count(ballots: Iterable[Ballot], rule: Rule) -> dict[str, Count]:
-    """Count voters and points for every item, sorted by name, including items without votes."""
     voters = dict.fromkeys(sorted(rule.items), 0)
     total = dict(voters)
     for ballot in ballots:

@@ -30,7 +30,7 @@ def measure_stability(
 ) -> Stability:
     """Estimate the stability of the groups by bootstrap resampling of the participants in `sample`.
 
-    `matrix` and `labels` cover all participants. If `sample` holds only some of them, the result understates stability.
+    `matrix` and `labels` cover all participants. If `sample` is a subset of them, the result understates stability.
     """
     group_count = int(labels.max()) + 1
     scores = [_score_resample(matrix, labels, sample, group_count, (seed, iteration)) for iteration in range(resamples)]

@@ -16,9 +16,10 @@ MAJORITY = 0.5
 
 @dataclass(frozen=True)
 class MajorityStatement:
-    """A statement on which most participants vote alike. `way` says whether they agree or disagree.
+    """A statement on which most participants vote alike.
 
-    The statement is given by its column index. `rank` is its share of such votes, multiplied by its z-score.
+    `statement` is its column index, and `way` is "agree" or "disagree". `p` is the smoothed share of those votes, `z_p`
+    is the z-score of `p`, and `rank` is their product.
     """
 
     statement: int
@@ -51,7 +52,7 @@ def compute_consensus(counts: Counts, way: str = representative.AGREE) -> NDArra
 
 
 def bridges(counts: Counts, shown: int = representative.MAX_SHOWN) -> list[Bridge]:
-    """Return the statements on which every group's majority votes alike, best first. It needs at least two groups."""
+    """Return the statements on which every group's majority votes alike, best first. A single group gives none."""
     candidates = []
     for way in (representative.AGREE, representative.DISAGREE):
         least = _compute_shares(counts, way).min(axis=0, initial=1)

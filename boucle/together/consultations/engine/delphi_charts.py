@@ -35,7 +35,7 @@ class QuartileRow:
     """A group's quartiles. If the group is hidden they are None, and `note` is shown instead."""
 
     name: str
-    label: str  # at the right: "8 answers"
+    label: str  # shown on the right, such as "8 answers"
     q1: float | None = None
     median: float | None = None
     q3: float | None = None

@@ -34,9 +34,8 @@ def summarize_groups(values: Answers, names: Sequence[str], rule: Rule) -> tuple
 def select_visible_groups(counts: Mapping[str, int], minimum: int) -> frozenset[str]:
     """Return the groups that may be shown alongside the total.
 
-    Groups smaller than `minimum` are hidden. If the hidden groups together are still smaller than `minimum`,
-    subtracting from the total would reveal them. The smallest visible groups are then hidden too, until that is no
-    longer so.
+    Groups smaller than `minimum` are hidden. If the hidden groups total less than `minimum`, a reader could find their
+    answers by subtraction, so the smallest visible group is hidden too.
     """
     visible = sorted((count, name) for name, count in counts.items() if count >= minimum)
     hidden = sum(count for count in counts.values() if count < minimum)

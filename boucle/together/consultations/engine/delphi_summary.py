@@ -105,7 +105,6 @@ def compute_mean(opinions: SortedOpinions) -> float:
 
 
 def compute_sd(opinions: SortedOpinions) -> float | None:
-    """Return the sample standard deviation, exactly 0 if all values are equal."""
     if opinions.size < 2:
         return None
     return float(opinions.std(ddof=1)) if opinions[0] < opinions[-1] else 0.0

@@ -49,8 +49,6 @@ class Stop:
 
 @dataclass(frozen=True)
 class Rule:
-    """A parsed rule; see `delphi_rule` for each key."""
-
     scale: tuple[float, float]
     step: float
     quantile: str = "linear"

@@ -15,7 +15,10 @@ from boucle.together.consultations.engine.stability import AnswersByParticipant
 
 @dataclass(frozen=True)
 class Cohort:
-    """The previous round's statistics for one cohort, the stayers or the leavers. They are None if hidden or empty."""
+    """The previous round's statistics for the people who stayed, or for those who left.
+
+    `median` and `dissenting` are None if the cohort is hidden or empty.
+    """
 
     n: int  # people who had an opinion in the previous round
     median: float | None
@@ -45,10 +48,10 @@ def compare_panels(before: Iterable[str], after: Iterable[str]) -> PanelChange:
 
 
 def dropout(before: AnswersByParticipant, after: AnswersByParticipant, method: str, minimum_cell: int = 1) -> Dropout:
-    """Compare the previous ratings of two cohorts: the people who answered the item again, and those who did not.
+    """Compare the previous ratings of the people who answered the item again with those of the people who did not.
 
-    Answering "no opinion" counts as answering. `method` is the quantile method. If either cohort is smaller than
-    `minimum_cell`, both are hidden. Pass `minimum_cell=1` for a facilitator, who can see the answers.
+    "No opinion" counts as an answer. `method` is the quantile method. If either cohort has members, but fewer than
+    `minimum_cell`, the statistics of both are hidden.
     """
     stayed = quantiles.sort_opinions(value for name, value in before.items() if name in after)
     left = quantiles.sort_opinions(value for name, value in before.items() if name not in after)

@@ -1,10 +1,11 @@
 """Match named opinion groups to the groups of a later map.
 
-A group's profile gives, per statement, its mean vote minus everybody's mean vote (-2 to 2), so unanimous statements
-carry no weight. Two pseudo-votes are added so that a single vote counts little. Similarity is the cosine of two
-profiles on the statements that both voted on. In the five Polis conversations used by the tests, a group computed from
-half its members scores 0.67 to 0.98 against itself and at most 0.25 against another. MIN_SIMILARITY lies between the
-two.
+A group's profile gives, for each statement, the group's mean vote minus everybody's mean vote (-2 to 2). Two neutral
+votes are added so that a single vote counts little. Similarity is the cosine of two profiles, on the statements that
+both groups voted on.
+
+MIN_SIMILARITY was chosen on five Polis conversations. There, half of a group scores 0.67 to 0.98 against the whole
+group, and at most 0.25 against another group.
 """
 
 import math

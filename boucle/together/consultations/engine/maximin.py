@@ -18,7 +18,10 @@ Floats = NDArray[np.float64]
 
 @dataclass(frozen=True)
 class PanelProblem:
-    """A panel selection problem. `members` counts the people per type, and `holds` is a 0/1 (quota, type) matrix."""
+    """A panel selection problem. A *type* is a set of people with the same value in every category.
+
+    `members` counts the people of each type. `holds[quota, type]` is 1 if the type counts towards the quota.
+    """
 
     members: Floats
     holds: "scipy.sparse.csr_array"
@@ -99,10 +102,10 @@ def _find_covering_panels(problem: PanelProblem) -> list[Composition]:
 def _solve_master_problem(
     found: NDArray[np.int64], members: Floats, drawable: NDArray[np.bool_]
 ) -> tuple[Floats, Floats, float]:
-    """Return the maximin lottery over these panels, the dual price per person of each type, and the minimum
-    probability.
+    """Solve the linear program over the panels in `found`.
 
-    Prices sum to 1 over all people.
+    Return each panel's probability, the dual price of one person of each type, and the lowest selection probability.
+    The prices sum to 1 over all people.
     """
     probabilities = (found / members).T[drawable]
     panels, types = len(found), len(probabilities)

@@ -65,7 +65,7 @@ class Map:
 
 def chart(votes: Votes, limits: Limits | None = None) -> Map:
     """Compute the opinion map. The PCA takes time proportional to people × statements²."""
-    # Threads would sum in a varying order, and are slower at these sizes.
+    # Use one thread: with several, rounding varies between runs, and these small matrices take longer.
     with threadpoolctl.threadpool_limits(limits=1):
         return _compute_map(votes, limits or Limits())
 

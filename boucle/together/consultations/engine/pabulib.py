@@ -56,7 +56,6 @@ class Election:
 
 
 def read(text: str) -> Election:
-    """Parse a file's text. Raise TranslatableError naming the section and line of a problem."""
     sections = pabulib_sections.split_sections(text)
     meta = {row["key"]: row["value"] for _, row in sections["META"]}
     vote_type = meta.get("vote_type", "")

@@ -1,13 +1,13 @@
-"""Split per-option totals over a known number of ballots, so that they can join a count made of ballots."""
+"""Invent ballots from per-option totals, so that paper totals can be counted together with real ballots."""
 
 import heapq
 from collections.abc import Mapping
 
 
 def split_totals(totals: Mapping[int, int], ballots: int, weights: Mapping[int, int]) -> list[dict[int, int]]:
-    """Return ballots whose votes add up to `totals`, as evenly loaded as possible.
+    """Return `ballots` ballots whose votes add up to `totals`, spreading the votes as evenly as possible.
 
-    `weights` is what one vote for an option uses of a ballot's allowance: its cost, or 1.
+    `weights` gives the weight of one vote for each option: the option's cost on a knapsack ballot, and otherwise 1.
     """
     result: list[dict[int, int]] = [{} for _ in range(ballots)]
     loads = [0] * ballots

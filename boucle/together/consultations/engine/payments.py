@@ -1,4 +1,4 @@
-"""One equal shares count: balances, payments and funding order; `equal_shares` describes the rule."""
+"""Run one count of the Method of Equal Shares for a given share per voter. `equal_shares` describes the method."""
 
 import heapq
 from dataclasses import dataclass
@@ -18,7 +18,9 @@ Floats = NDArray[np.float64]
 
 @dataclass(frozen=True)
 class Payment:
-    """A project's funding. `at` is its index, and `paid` holds each supporter's payment in `Supporters.who` order."""
+    """The payment for one project. `at` is the project's index, and `paid` has one amount per entry of
+    `Supporters.who`.
+    """
 
     at: int
     rho: float
@@ -27,7 +29,10 @@ class Payment:
 
 @dataclass
 class Supporters:
-    """A project's supporters and their utilities (`worth`). `least` is the lowest rho: cost / total utility."""
+    """A project's supporters (`who`) and their utilities (`worth`).
+
+    `least` is the project's lowest possible rho: its cost divided by the total utility.
+    """
 
     who: NDArray[np.intp]
     worth: Floats
@@ -73,9 +78,9 @@ class SharesProblem:
 
 
 class FundedPrefix:
-    """A cache of the first projects funded, which are those that every supporter can afford.
+    """A cache of the first projects funded, as long as every supporter can pay their full part.
 
-    A higher share would fund the same projects with the same payments, so each new count starts after them.
+    A larger share per voter funds these projects with the same payments, so each new count starts after them.
     """
 
     def __init__(self, count: SharesProblem) -> None:
@@ -88,11 +93,11 @@ class FundedPrefix:
             )
         ]
         self.reached = 0
-        self.purse = CountState(np.zeros(count.asked.given.shape[0]), 0, [], set())
+        self.prefix_state = CountState(np.zeros(count.asked.given.shape[0]), 0, [], set())
 
     def begin(self, amount: float) -> CountState:
         """Return the starting state for a share of `amount` per voter, with the cached projects already paid for."""
-        state = self.purse
+        state = self.prefix_state
         while self.reached < len(self.line):
             index = self.line[self.reached]
             supporters = self.count.supporters[index]
@@ -138,10 +143,10 @@ def simulate_payments(count: SharesProblem, amount: float, prefix: FundedPrefix 
 
 
 def _find_min_rho(group: Supporters, left: Floats, floor: float, rival: float) -> tuple[float, bool]:
-    """Return the lowest rho at which the supporters cover the cost (infinite if they cannot), and whether it is exact.
+    """Return (rho, is_exact): the lowest price per unit of utility at which the supporters cover the cost.
 
-    Supporters who cannot pay their part pay all they have, and the others share the rest. The search stops early with a
-    lower bound once rho exceeds `rival`, the next project's rho.
+    rho is infinite if they cannot cover it. Supporters who cannot pay their part pay all they have, and the others
+    share the rest. Once rho exceeds `rival`, the next project's rho, the search stops and returns a lower bound.
     """
     if not group.cost:
         return 0.0, True

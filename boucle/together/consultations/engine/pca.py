@@ -1,8 +1,9 @@
 """Project participants on the first two principal components of their votes.
 
-A missing vote takes its column's mean. That pulls sparse voters to the centre, so each position is scaled by
-√(statements / votes cast). Source: Small et al., "Polis: Scaling Deliberation by Mapping High Dimensional Opinion
-Spaces", Recerca 26 (2021).
+A missing vote is replaced by the statement's mean vote. This pulls people with few votes towards the centre, so each
+position is multiplied by √(statements / votes cast).
+
+Source: Small et al., "Polis: Scaling Deliberation by Mapping High Dimensional Opinion Spaces", Recerca 26 (2021).
 """
 
 from dataclasses import dataclass

@@ -35,8 +35,6 @@ METHODS = (
 
 @dataclass(frozen=True)
 class Quartiles:
-    """Quartiles in the unit of the answers. They are None if there are no opinions."""
-
     q1: float | None
     median: float | None
     q3: float | None
@@ -64,7 +62,6 @@ def sort_opinions(values: Answers) -> SortedOpinions:
 
 
 def compute_quantiles(values: Answers, shares: Sequence[float], method: str) -> list[float | None]:
-    """Return the quantiles at `shares` (0 to 1). They are all None if there are no opinions."""
     validate_method(method)
     opinions = sort_opinions(values)
     if opinions.size == 0:

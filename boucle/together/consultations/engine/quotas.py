@@ -51,7 +51,9 @@ class Pool:
 
 @dataclass(frozen=True)
 class Relaxation:
-    """A change that makes the quotas feasible: one `bound` (min or max) goes from `asked` to `needed`."""
+    """A change to one quota that helps to make a panel feasible. `bound` ("min" or "max") goes from `asked` to
+    `needed`.
+    """
 
     category: str
     value: str
@@ -107,7 +109,6 @@ def _parse_count(row: Mapping[str, str], column: str, line: int) -> int:
 
 
 def parse_pool(rows: Iterable[tuple[int, Mapping[str, str]]], quotas: Sequence[Quota]) -> Pool:
-    """Parse (line number, row) pairs with an id and a key for each category that has quotas."""
     categories = tuple(sorted({quota.category for quota in quotas}))
     values = {(quota.category, fold(quota.value)): quota.value for quota in quotas}
     people: dict[str, Traits] = {}

@@ -39,8 +39,8 @@ def pick_next_statement(
 ) -> Id | None:
     """Pick a random unseen statement in proportion to its weight, or return None if all are seen.
 
-    The pick is seeded by the participant and how many statements they have seen, so that a reload shows the same one.
-    `statements` must be sorted.
+    The random seed depends on the participant and on how many statements they have seen, so reloading the page shows
+    the same statement. `statements` must be sorted.
     """
     unseen = [index for index, statement in enumerate(statements) if statement not in seen]
     if not unseen:

@@ -57,7 +57,6 @@ class Lottery:
 
 
 def draw(pool: quotas.Pool, asked: Sequence[quotas.Quota], seed: int, size: int | None = None) -> DrawnPanel:
-    """Draw a panel by maximin sortition. Raise TranslatableError or InfeasibleError if the quotas cannot be met."""
     chosen = quotas.choose_size(asked, size, len(pool.people))
     return _run_lottery(build_lottery(pool, asked, chosen), pool, asked, seed)
 
@@ -142,5 +141,4 @@ def _pick_composition(lottery: Lottery, at: float) -> tuple[int, ...]:
 
 
 def _hash_to_fraction(text: str) -> float:
-    """Hash a text to a number from 0 to 1, identically on every platform."""
     return int.from_bytes(hashlib.sha256(text.encode()).digest()) / 2**256

@@ -1,8 +1,8 @@
 """Measure how stable the same people's answers are between two rounds.
 
 Only people with an opinion in both rounds count, so that dropping out is not mistaken for a change of mind (see
-`dropout`). `stable` relies on the rule's thresholds and never on a p-value, because a test on a small panel is rarely
-significant.
+`dropout`). `Stability.stable` uses the rule's thresholds and not the p-values, because a test on a small panel is
+rarely significant.
 """
 
 from collections.abc import Mapping

@@ -96,7 +96,6 @@ def _run_bootstrap(votes: Votes, opinion_map: opinions.Map, limits: opinions.Lim
 
 
 def _adjusted_rand_index(labels: Labels, others: Labels) -> float:
-    """Adjusted Rand index of two clusterings of the same people (Hubert and Arabie 1985)."""
     from sklearn import metrics  # lazy: importing it takes two seconds
 
     return float(metrics.adjusted_rand_score(labels, others))

@@ -55,7 +55,7 @@ class Quote(models.Model):
     """An excerpt anonymized by the facilitator and published, with consent, under a theme or next to an item."""
 
     answer = models.ForeignKey(Answer, models.CASCADE, related_name="quotes")
-    # One of the two is set. `coding.actions.quotes` keeps a theme and the items derived from it in step.
+    # Either `item` or `coding` is set. `coding.actions.quotes` keeps the copies of one quote identical.
     item = models.ForeignKey(Item, models.CASCADE, null=True, blank=True, related_name="quotes")
     coding = models.ForeignKey(Coding, models.CASCADE, null=True, blank=True, related_name="quotes")
     side = models.CharField(max_length=7, choices=Side.choices, default=Side.NONE)

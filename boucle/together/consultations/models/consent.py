@@ -24,7 +24,7 @@ class Version(models.Model):
 
 
 class Remark(models.Model):
-    """A participant's clarifying question or reaction. Only a question gets an answer."""
+    """A participant's question, reaction or "no objection". Only a question gets an `answer`."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="remarks")
     voice = models.ForeignKey(Participant, models.CASCADE, related_name="remarks")

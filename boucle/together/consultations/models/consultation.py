@@ -77,7 +77,7 @@ class Consultation(models.Model):
 
 
 class Coder(models.Model):
-    """A user who may code a consultation's open answers. Only a co-facilitator sees the rest of it."""
+    """A user who may code a consultation's open answers. With `is_facilitator`, the user is also a co-facilitator."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="coders")
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, related_name="+")

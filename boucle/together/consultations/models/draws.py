@@ -33,7 +33,7 @@ class Draw(models.Model):
     asked_at = models.DateTimeField()
     taken_at = models.DateTimeField(
         null=True, blank=True
-    )  # the worker's last heartbeat; once it is stale, another worker claims the draw
+    )  # the worker's last heartbeat; another worker claims the draw if this is too old
     finished_at = models.DateTimeField(null=True, blank=True)
     names_until = models.DateTimeField(null=True, blank=True)  # when a finished draw's `people` is erased
 

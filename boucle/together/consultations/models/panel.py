@@ -12,7 +12,8 @@ class Panellist(models.Model):
     """A person invited to a consultation. Their name and email are in `Contact`.
 
     The row stores dates but no times, because a time could link the person to a ballot. In an anonymous consultation,
-    every date is the invitation date, because a real date would reveal the round in which the person came or left.
+    `came_on` and `left_on` hold the invitation date, because the real date would reveal the round in which the person
+    came or left.
     """
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="panel")

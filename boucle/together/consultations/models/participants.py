@@ -14,8 +14,7 @@ from boucle.together.consultations.models.rounds import Item, Round
 class Participant(models.Model):
     """A person who answers a consultation.
 
-    Their `code_hash` differs from their panellist's, so the two rows can be linked only by someone who has the access
-    code.
+    Participant and Panellist rows store different hashes of the same access code, so the hashes do not link them.
     """
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
@@ -35,7 +34,7 @@ class Participant(models.Model):
 
 
 class ParticipantPass(models.Model):
-    """An additional access code for a participant, added when its holder presented both codes."""
+    """An additional access code that leads to an existing participant."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     voice = models.ForeignKey(Participant, models.CASCADE, related_name="passes")
@@ -82,8 +81,8 @@ class Ballot(models.Model):
 class Answer(models.Model):
     """A participant's answer to an item.
 
-    The form of `value` depends on the item type: text, a number, {"low", "best", "high"}, a list of options, a ranking,
-    [x, y], or true for a selected option. Null means "no opinion".
+    The form of `value` depends on the item type: text, a number, {"low", "best", "high"}, a list of option indexes, or
+    [x, y]. Null means "no opinion".
     """
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
@@ -102,7 +101,6 @@ class Answer(models.Model):
 
     @property
     def text(self) -> str:
-        """The value of an answer to an open question."""
         return str(self.value or "")
 
 

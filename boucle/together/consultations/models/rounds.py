@@ -67,7 +67,7 @@ class Item(models.Model):
     )  # the submitted statement
     verdict = models.CharField(max_length=14, blank=True)  # set at the close of the round that settled it
     settled_in = models.ForeignKey(Round, models.SET_NULL, null=True, blank=True, related_name="settled")
-    # Withdrawn by moderation: no longer asked, but its answers still count.
+    # Withdrawn by moderation: no longer asked. Its votes still count on an opinion map, but in no other results.
     is_withdrawn = models.BooleanField(default=False)
 
     class Meta:
@@ -86,7 +86,7 @@ class Item(models.Model):
 
 
 class ItemImage(models.Model):
-    """The picture of a project, in its own table so that loading items does not load it."""
+    """The picture of a project. It has its own table so that item queries do not load image bytes."""
 
     item = models.OneToOneField(Item, models.CASCADE, primary_key=True, related_name="image")
     content = models.BinaryField()  # WebP
@@ -99,7 +99,7 @@ class ItemImage(models.Model):
 
 
 class PaperImport(models.Model):
-    """A spreadsheet of paper ballots that was counted. Its digest prevents counting it twice."""
+    """A record of an imported spreadsheet of paper ballots. `digest` prevents importing the same ballots twice."""
 
     round = models.ForeignKey(Round, models.CASCADE, related_name="paper_imports")
     digest = models.CharField(max_length=64)

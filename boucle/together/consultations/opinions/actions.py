@@ -37,7 +37,7 @@ def submit_statement(
 ) -> lifecycle_actions.ProposalResult:
     """Submit a statement for moderation, once per `form_key`.
 
-    Raise NotAllowedError if the consultation accepts none, or the text is empty or too long.
+    Raise NotAllowedError if the consultation does not accept statements, or the text is empty or too long.
     """
     rules.check_not_closed(consultation)
     if not consultation.is_open_to_statements:
@@ -104,7 +104,7 @@ def cast_vote(*, participant: Participant, item: Item, value: object) -> Vote:
 def name_group(
     *, consultation: Consultation, user: User, name: str, sentence: str = "", leans: group_matching.Profile
 ) -> GroupName:
-    """Name the group with this profile, replacing any previous name.
+    """Name the opinion group whose voting profile is `leans`, replacing any previous name.
 
     Raise NotAllowedError if the name is empty or taken, or once the consultation is decided.
     """

@@ -19,7 +19,7 @@ from boucle.together.consultations.opinions.maps import OpinionMap, OwnPosition
 from boucle.together.consultations.queries import formatting
 
 GROUP_LETTERS = "ABCDE"
-MAX_POINTS = 2000  # more would add weight but no information
+MAX_POINTS = 2000  # more would make the page heavier without showing more
 SCALE_PERCENTILE = 99  # of distances from the centre; points beyond it are clipped to the edge
 MAX_STATEMENTS_PER_GROUP = 2
 MAX_SHARED_STATEMENTS = 6

@@ -32,7 +32,9 @@ def list_profiles(opinion_map: OpinionMap) -> list[dict[str, float]]:
 
 
 def load_group_names(consultation: Consultation, opinion_map: OpinionMap) -> OpinionMap:
-    """Return the map with its group names added. Names change independently, so they are not cached with it."""
+    """Return the map with its group names added. Names are not cached with the map, because they can change at any
+    time.
+    """
     return apply_group_names(opinion_map, match_group_names(consultation, opinion_map))
 
 

@@ -57,7 +57,7 @@ class OpinionMap:
     intervals: list[tuple[float, float]]  # aligned with `bridging`, the bridging statements
     shared: list[bridges.MajorityStatement]
     bootstrap: sureness.BootstrapResult
-    # See `group_names`; never cached with the map.
+    # Filled in by `group_names.load_group_names`, and never cached.
     names: Mapping[int, group_matching.Name] = field(default_factory=dict)
 
     @property
@@ -79,7 +79,6 @@ class OpinionMap:
 
 
 def _get_limits(consultation: Consultation) -> opinions.Limits:
-    """Return the map's thresholds from the consultation's rule, with groups no smaller than its minimum cell size."""
     rule, defaults = consultation.rule, opinions.Limits()
     return opinions.Limits(
         votes=rule.get("minimum_votes", defaults.votes),
@@ -130,10 +129,10 @@ def _find_shared_statements(votes: Votes, totals: Counts) -> list[bridges.Majori
 
 
 def get_or_compute_map(consultation: Consultation) -> OpinionMap | None:
-    """Return the cached map, or None if it is not ready.
+    """Return the cached map, or None if there is none yet.
 
-    If there are few votes, the map is computed at once when it is missing, or when it is stale and the consultation is
-    closed.
+    With at most MAX_INLINE_VOTES votes, the map is computed at once in two cases: it is missing, or it is stale and the
+    consultation is closed.
     """
     cached = get_cached_map(consultation.pk)
     if cached is not None and not (consultation.is_over and _is_map_stale(consultation, cached)):

@@ -1,7 +1,7 @@
 """Load votes as numpy columns, without model instances, and choose a participant's next statements.
 
-Participants appear under a 15-digit pseudonym, an HMAC of their id. It is stable across an installation's exports and
-maps, and reveals neither identity nor arrival order.
+Participants appear under a 15-digit pseudonym, an HMAC of their id. The pseudonym is the same in every export and map
+of a consultation, and reveals neither identity nor arrival order.
 """
 
 import hashlib
@@ -162,7 +162,7 @@ class OwnVote:
 
 
 def build_voting_queue(participant: Participant) -> VotingQueue:
-    """Pick the next statements deterministically, so that a reload shows the same one."""
+    """Pick the next statements deterministically, so that reloading the page shows the same statement."""
     statements = _list_asked_statements(participant.consultation)
     voted = set(get_latest_votes(participant)) & {item.pk for item in statements}
     by_id = {item.pk: item for item in statements}
@@ -215,7 +215,7 @@ def count_by_statement(consultation: Consultation, keys: list[int]) -> Counts:
 
 
 def _get_cached_counts(consultation_id: int) -> CountsByItem:
-    """Return the cached vote counts. Once they expire, one request refreshes them while others use the stale ones."""
+    """Return the cached vote counts. When they expire, one request refreshes them and others use the old counts."""
     tally = tally_cache.get(consultation_id, CachedTally())
     if tally.at and time.monotonic() - tally.at < TALLY_TTL_SECONDS:
         return tally.seen

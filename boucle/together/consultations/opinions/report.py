@@ -151,7 +151,7 @@ def _build_recompute_section(data: MapData) -> Section:
 def _list_checklist_lines(
     consultation: Consultation, turnout: public.PublicTurnout, opinion_map: OpinionMap | None
 ) -> Iterator[Line]:
-    yield from checklist.list_first_lines(consultation)
+    yield from checklist.list_question_and_method_lines(consultation)
     yield from _list_statement_lines(consultation)
     yield from checklist.list_people_lines(consultation, turnout)
     yield Line(_("Participants compared with the population"), labels.describe_sample(turnout))
@@ -164,7 +164,9 @@ def _list_checklist_lines(
         yield from _list_group_lines(opinion_map)
     yield from checklist.list_suppression_lines(consultation)
     yield checklist.build_protocol_deviations_line()
-    yield from checklist.list_last_lines(_("Votes without names, statements, and the command with its seed."))
+    yield from checklist.list_limitations_and_data_lines(
+        _("Votes without names, statements, and the command with its seed.")
+    )
 
 
 def _list_statement_lines(consultation: Consultation) -> Iterator[Line]:

@@ -38,9 +38,11 @@ def invite_person(
 ) -> Invitation:
     """Invite a person, unless they are already on the panel.
 
-    A person is recognised by email address and name, because a household may share an address, or, without an address,
-    by name and group. The invitation is sent at once if a round is open, and otherwise when the next round opens. Raise
-    NotAllowedError if both name and email are missing, or if the consultation is closed.
+    A person is recognised by email address and name together, because a household may share an address. A person
+    without an address is recognised by name and group.
+
+    The invitation is sent at once if a round is open, and otherwise when the next round opens. Raise NotAllowedError if
+    both name and email are missing, or if the consultation is closed.
     """
     rules.check_facilitate(consultation, user)
     rules.check_not_closed(consultation)
@@ -48,13 +50,16 @@ def invite_person(
         raise NotAllowedError(_("Enter a name or an email address."))
     candidates = _list_candidates(consultation, details, group)
     for panellist in candidates:
-        if _claim_panellist(panellist, details.name):
+        if _match_or_set_name(panellist, details.name):
             return Invitation(panellist, "", False)
     return replace(_create_panellist(consultation, details, group), shares_email=bool(candidates))
 
 
-def _claim_panellist(panellist: Panellist, name: str) -> bool:
-    """Return whether `name` may be this panellist's. A nameless one takes it, so that a second name is someone else."""
+def _match_or_set_name(panellist: Panellist, name: str) -> bool:
+    """Return whether `name` is empty or matches the panellist's name.
+
+    A panellist without a name matches, and `name` is saved as their name.
+    """
     contact = panellist.contact
     if contact is None or not name:
         return True
@@ -133,9 +138,9 @@ def remind_nonrespondents(*, round: Round, user: User) -> int:  # noqa: A002  # 
 
 @transaction.atomic
 def issue_extra_code(*, panellist: Panellist, user: User) -> Invitation:
-    """Issue another access code, by email if possible; earlier codes remain valid.
+    """Issue another access code, and email it if possible. Earlier codes remain valid.
 
-    This works the same whether or not the panellist has answered, so it does not reveal who has.
+    The facilitator sees the same result whether or not the panellist has answered.
     """
     rules.check_facilitate(panellist.consultation, user)
     rules.check_not_closed(panellist.consultation)
@@ -154,10 +159,7 @@ def opt_out(*, panellist: Panellist) -> None:
 
 @transaction.atomic
 def remove_panellist(*, panellist: Panellist, user: User) -> None:
-    """Remove a panellist on the facilitator's behalf.
-
-    The panel list shows a removal even in an anonymous consultation, whereas it hides opt-outs there.
-    """
+    """Remove a panellist on the facilitator's behalf. Unlike an opt-out, a removal always shows in the panel list."""
     rules.check_facilitate(panellist.consultation, user)
     opt_out(panellist=panellist)
     panellist.is_struck = True

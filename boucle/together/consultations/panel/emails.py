@@ -1,4 +1,4 @@
-"""Emails to the panel. Each carries a new private link, so a participant only needs the latest one."""
+"""Emails to the panel. Most carry a new private link, so a participant only needs the latest email."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -45,7 +45,6 @@ def list_email_statuses(
 def _send_panel_email(
     panellist: Panellist, code: str, template: Template, *, dedupe_key: str, context: Mapping[str, Any] | None = None
 ) -> None:
-    """Queue an email with a private link built from `code`, if the panellist has an email address."""
     contact, consultation = panellist.contact, panellist.consultation
     if contact is None or not contact.email:
         return
@@ -141,9 +140,10 @@ def send_new_link(panellist: Panellist) -> None:
 
 
 def send_code(panellist: Panellist, code: str, *, dedupe_key: str) -> None:
-    """Queue an email with an access code.
+    """Queue an email with an access code. Someone who has already opened an opinion map gets the email without the
+    code.
 
-    It uses the reminder template, so that the email is purged with the reminders when the round closes.
+    The email uses the reminder template, so that it is purged with the reminders when an anonymous round closes.
     """
     is_map = panellist.consultation.method == Method.OPINIONS and panellist.has_said
     round_ = lookups.find_open_round(panellist.consultation)

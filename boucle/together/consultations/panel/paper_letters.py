@@ -25,7 +25,6 @@ from boucle.together.consultations.views.facilitate import layout
 
 @transaction.atomic
 def issue_letter_codes(*, panellists: Iterable[Panellist], user: User) -> list[Invitation]:
-    """Issue a new code for each panellist, to print at once; earlier codes remain valid."""
     return [actions.issue_extra_code(panellist=panellist, user=user) for panellist in panellists]
 
 
@@ -103,9 +102,9 @@ def _log_contact_access(people: list[Panellist], user: User) -> None:
 
 
 def _get_default_selection(consultation: Consultation, candidates: list[Panellist]) -> set[int]:
-    """Return the ids of the panellists to preselect for printing, who are those that never used their access code.
+    """Return the ids of the panellists to preselect for printing: those who have never used their access code.
 
-    An anonymous consultation must not reveal who has used a code. It preselects everybody before the first round, and
+    An anonymous consultation must not reveal who has used a code, so it preselects everybody before the first round and
     nobody afterwards.
     """
     if consultation.is_anonymous:

@@ -5,7 +5,6 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -28,12 +27,6 @@ from boucle.together.consultations.views.facilitate import layout
 
 MAX_FILE_BYTES = 2_000_000
 ACCEPTED_EXTENSIONS = ".xlsx,.xls,.ods,.csv,.tsv,.txt"
-MAX_SEED = 2**31 - 1  # limit of the database column
-
-
-def _validate_file_size(file: Any) -> None:
-    if file.size > MAX_FILE_BYTES:
-        raise ValidationError(_("This file is larger than 2 MB: split it."))
 
 
 class GroupField(forms.ModelChoiceField):  # type: ignore[type-arg]  # no type argument at run time
@@ -94,34 +87,6 @@ class GroupForm(forms.Form):
     name = forms.CharField(label=gettext_lazy("Group"), max_length=80)
     population = forms.IntegerField(
         label=gettext_lazy("Number in the territory"), min_value=1, max_value=10**9, required=False
-    )
-
-
-class DrawForm(forms.Form):
-    pool = forms.FileField(
-        label=gettext_lazy("Pool for the draw (pool.csv)"),
-        help_text=gettext_lazy("Columns: id, then one for each category; name and email to invite."),
-        widget=forms.FileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
-        validators=[_validate_file_size],
-    )
-    quotas = forms.FileField(
-        label=gettext_lazy("The quotas (quotas.csv)"),
-        help_text=gettext_lazy("Columns: category, value, min, max."),
-        widget=forms.FileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
-        validators=[_validate_file_size],
-    )
-    seed = forms.IntegerField(
-        label=gettext_lazy("Public seed"),
-        help_text=gettext_lazy("A number that nobody here chose: a lottery result, a date announced beforehand."),
-        min_value=0,
-        max_value=MAX_SEED,
-    )
-    size = forms.IntegerField(
-        label=gettext_lazy("People to draw"),
-        help_text=gettext_lazy("Leave blank for the midpoint of what the quotas allow."),
-        min_value=1,
-        max_value=2000,
-        required=False,
     )
 
 
@@ -249,7 +214,6 @@ def import_people(request: HttpRequest, reference: str) -> HttpResponseBase:
 def _invite_list(
     consultation: Consultation, user: Any, form: ImportPeopleForm, notes: list[str]
 ) -> list[imports.InvitedRow]:
-    """Invite the people in the form's list. Raise NotAllowedError if the list cannot be parsed."""
     file = form.cleaned_data["file"]
     source = io.BytesIO(file.read()) if file else io.BytesIO(form.cleaned_data["text"].encode())
     try:

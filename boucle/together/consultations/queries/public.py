@@ -1,6 +1,6 @@
-"""Public turnout figures of a consultation, compared with the panel and the population. No answers are read.
+"""Queries for a consultation's public pages: turnout, open rounds and the origins of items.
 
-Counts are shown while the consultation runs. Small groups are hidden, because their count would reveal who answered.
+Turnout is shown while the consultation runs. Small groups are hidden, because their count would reveal who answered.
 """
 
 from dataclasses import dataclass
@@ -86,7 +86,7 @@ def get_public_turnout(consultation: Consultation) -> PublicTurnout:
 
 
 def can_show_count(consultation: Consultation, count: int) -> bool:
-    """Return whether a count may be shown. In an anonymous consultation, a small one could identify someone."""
+    """Return False if the consultation is anonymous and the count is small enough to identify someone."""
     return not consultation.is_anonymous or count >= consultation.minimum_cell
 
 

@@ -11,9 +11,9 @@ Key = TypeVar("Key", bound=Hashable)
 def select_visible_groups(sizes: Mapping[Key, int], minimum: int) -> frozenset[Key]:
     """Return the groups that may be shown alongside a known total.
 
-    Groups under `minimum` are hidden. If the hidden groups total less than `minimum`, subtraction would reveal them, so
-    the smallest visible group is hidden too. Empty groups follow the same rule. Otherwise a reader could tell a group
-    of zero from a group of one.
+    Groups under `minimum` are hidden. If the hidden groups total less than `minimum`, a reader could find their size by
+    subtraction, so the smallest visible group is hidden too. Empty groups are hidden like any small group, so that a
+    reader cannot tell 0 from 1.
     """
     visible = {key for key, size in sizes.items() if size >= minimum}
     hidden = [size for key, size in sizes.items() if key not in visible]

@@ -21,5 +21,5 @@ REPORT_BUILDERS: dict[Method, Callable[[Consultation], Report]] = {
 
 
 def build_method_report(consultation: Consultation) -> Report:
-    """Raise NotReadyError while the results are being computed."""
+    """Build the report for the consultation's method. Raise NotReadyError while the results are being computed."""
     return REPORT_BUILDERS[Method(consultation.method)](consultation)

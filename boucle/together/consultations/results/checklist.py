@@ -14,7 +14,7 @@ from boucle.together.consultations.results.report import Line
 from boucle.together.consultations.setup import rule_text
 
 
-def list_first_lines(consultation: Consultation) -> Iterator[Line]:
+def list_question_and_method_lines(consultation: Consultation) -> Iterator[Line]:
     yield Line(
         _("The title names the method"), f"{consultation.contribution.title} ({consultation.get_method_display()})"
     )
@@ -82,7 +82,7 @@ def build_protocol_deviations_line() -> Line:
     return Line(_("Departures from the protocol"), _("The rule could not be changed after the first round opened."))
 
 
-def list_last_lines(published: str) -> Iterator[Line]:
+def list_limitations_and_data_lines(published: str) -> Iterator[Line]:
     """Yield the checklist lines on limitations, funding and open data. `published` describes the downloads."""
     yield Line(_("Limitations, as seen by participants"), "")
     yield Line(_("Funding"), "")

@@ -109,7 +109,6 @@ def to_report_table(table: figure.Table) -> Table:
 
 
 def list_decision_sections(consultation: Consultation) -> Iterator[Section]:
-    """Yield the section on the decision, if there is one."""
     decision = decisions_queries.find_decision(consultation)
     if decision is None:
         return

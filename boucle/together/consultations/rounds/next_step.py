@@ -58,7 +58,7 @@ def get_next_step(consultation: Consultation, rounds: Sequence[Round]) -> Facili
 
 
 def _can_notify_participants(consultation: Consultation) -> bool:
-    """Return whether participants can be emailed. They cannot in a public consultation without a panel."""
+    """Return False for a public consultation without a panel, which has no email addresses."""
     return consultation.access != Access.PUBLIC or consultation.panel.exists()
 
 

@@ -28,7 +28,6 @@ def get_or_404(reference: str) -> Consultation:
 
 
 def get_public_or_404(reference: str) -> Consultation:
-    """Return the consultation, or raise Http404 if it is a draft or no longer public."""
     consultation = get_or_404(reference)
     if not is_public(consultation):
         raise Http404

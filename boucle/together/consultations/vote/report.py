@@ -14,7 +14,6 @@ from boucle.together.consultations.vote.charts import VoteSummary
 
 
 def build_vote_report(consultation: Consultation) -> Report:
-    """Build the report, without counts if they would reveal someone's vote."""
     cast = results.list_cast_votes(consultation)
     too_few = len(cast) < consultation.minimum_cell
     summaries = (
@@ -98,7 +97,7 @@ def _build_recompute_section(consultation: Consultation) -> Section:
 def _list_checklist_lines(
     consultation: Consultation, turnout: public.PublicTurnout, summaries: list[VoteSummary], paper_count: int
 ) -> Iterator[Line]:
-    yield from checklist.list_first_lines(consultation)
+    yield from checklist.list_question_and_method_lines(consultation)
     yield Line(_("Who wrote the question, and what was read before voting"), "")
     yield from checklist.list_people_lines(consultation, turnout)
     yield checklist.build_dates_line(consultation)
@@ -109,7 +108,9 @@ def _list_checklist_lines(
         yield Line(_("Result, question %(number)s") % {"number": summary.number}, f"{verdict} {summary.quorum}".strip())
     yield from checklist.list_suppression_lines(consultation)
     yield checklist.build_protocol_deviations_line()
-    yield from checklist.list_last_lines(_("Ballots without names, the rule, and the list of receipts."))
+    yield from checklist.list_limitations_and_data_lines(
+        _("Ballots without names, the rule, and the list of receipts.")
+    )
 
 
 def _list_secrecy_lines(turnout: public.PublicTurnout, paper_count: int) -> Iterator[Line]:

@@ -31,7 +31,7 @@ THEME_FIELD_BY_SIDE = {side: f"{side.value}_themes" for side in Side}
 
 
 class ThemesField(forms.MultipleChoiceField):
-    """A field that displays the top-level themes but accepts any theme in `known`, since imports use subthemes."""
+    """A theme field that lists the top-level themes but accepts any slug in `known`, because imports use subthemes."""
 
     widget = forms.CheckboxSelectMultiple
     known: frozenset[str] = frozenset()

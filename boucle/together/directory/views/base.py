@@ -13,7 +13,7 @@ from boucle.foundation.situations.views import layout
 
 
 def get_visible_actor(request: HttpRequest, reference: str) -> Actor:
-    """Return the actor and set the page context. Raise Http404 unless the reader may see it."""
+    """Set the page context and return the actor. Raise Http404 unless the user may see the actor."""
     actor = lookups.find_by_reference(reference)
     if actor is None or not lifecycle_rules.can_see(
         actor.contribution, lifecycle_rules.Principal(user=current_user.get_member_or_none(request))

@@ -16,18 +16,18 @@ from boucle.together.workshops.formats.projects import MAX_FIELD_LENGTH, PROJECT
 from boucle.together.workshops.models import Card, Step
 
 
-class SharedForm(forms.Form):
-    """A form that posts back what it first showed, so that simultaneous edits can be merged."""
+class ConcurrentEditForm(forms.Form):
+    """A form that posts its initial values back in hidden `seen_*` fields, so that simultaneous edits can be merged."""
 
-    def remember(self, names: Sequence[str]) -> None:
+    def add_seen_fields(self, names: Sequence[str]) -> None:
         for name in names:
             self.fields[f"seen_{name}"] = forms.CharField(
                 widget=forms.HiddenInput, required=False, initial=self.initial.get(name, "")
             )
 
 
-class ProjectForm(SharedForm):
-    """A project sheet as participants fill it in. `card` is the sheet, the card that it is about, or None."""
+class ProjectForm(ConcurrentEditForm):
+    """The participants' form for a project sheet. `card` is the sheet, an earlier card to start from, or None."""
 
     title = LineField(
         label=_("Name of the project"), max_length=2000, error_messages={"required": _("Enter a project name.")}
@@ -67,7 +67,7 @@ class ProjectForm(SharedForm):
             for name in ("title", "carrier", "due_on", *(line.name for line in PROJECT_FIELDS))
             if name in self.fields
         ]
-        self.remember(self.names)
+        self.add_seen_fields(self.names)
 
     def adapt_fields(self) -> None:
         if self.task is not None:  # only a facilitator changes a task
@@ -80,7 +80,7 @@ class ProjectForm(SharedForm):
 
 
 class ConfirmProjectForm(ProjectForm):
-    """A project sheet as a facilitator confirms it."""
+    """The facilitator's form for a project sheet, which requires an owner and a deadline."""
 
     owner = EmailField(
         label=_("The email address of their account"),
@@ -101,7 +101,7 @@ class ConfirmProjectForm(ProjectForm):
         return user
 
 
-class ModelSheetForm(SharedForm):
+class ModelSheetForm(ConcurrentEditForm):
     name = LineField(label=_("Name of the model"), max_length=2000)
 
     def __init__(self, data: Any, files: Any, *, card: Card, quotes: Sequence[Quote], chosen: Sequence[Quote]) -> None:
@@ -117,7 +117,7 @@ class ModelSheetForm(SharedForm):
         self.fields["text_0"].help_text = _(
             "Begin a line with “>” for a quote, or “-” for a list. A video is a link: [title](https://…)."
         )
-        self.remember(self.criteria)
+        self.add_seen_fields(self.criteria)
         if self.quotes:
             self.fields["quotes"] = forms.TypedMultipleChoiceField(
                 label=_("Quotes from consultations"),

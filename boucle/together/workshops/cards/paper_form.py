@@ -1,4 +1,4 @@
-"""Read the paper ballot form, and show it again with its entries when it is refused."""
+"""Parse the paper ballot form, and render it again with the submitted values after an error."""
 
 from collections.abc import Iterable
 
@@ -25,7 +25,7 @@ def parse_answers(data: QueryDict, card_ids: Iterable[int]) -> dict[int, PaperAn
     return answers
 
 
-def render_refused(request: HttpRequest, step: Step, error: str, back_url: str) -> HttpResponse:
+def render_with_error(request: HttpRequest, step: Step, error: str, back_url: str) -> HttpResponse:
     cards = load_board(step.workshop, step).list_inputs(step)
     context = {
         "step": step,

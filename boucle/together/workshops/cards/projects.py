@@ -1,4 +1,4 @@
-"""The content of a project sheet."""
+"""Read the fields and deadline of a project sheet."""
 
 from datetime import date
 
@@ -8,7 +8,7 @@ from boucle.together.workshops.models import Card
 
 
 def get_fields(card: Card) -> dict[str, str]:
-    """Return a sheet's fields by name. Once it is confirmed, its task says who is responsible and by when."""
+    """Return a project sheet's fields by name. For a confirmed sheet, the owner and deadline come from its task."""
     fields = {**card.project, "title": card.text}
     if card.task is not None:
         due_at = card.task.due_at

@@ -10,7 +10,7 @@ from boucle.together.workshops.engine import similarity, themes
 from boucle.together.workshops.models import Card, Step
 from boucle.together.workshops.steps.board import Board
 
-MAX_SUGGESTIONS = 8  # of each sort at a time; more appear as these are handled
+MAX_SUGGESTIONS = 8  # for themes and for duplicates separately
 MAX_COMPARED_CARDS = 1000
 
 

@@ -2,7 +2,10 @@
 
 
 def merge_text(base: str, current: str, edited: str, separator: str = "\n") -> str:
-    """Apply the change from `base` to `edited` to `current`. A line that both changed is kept in both versions."""
+    """Three-way merge by line of `current` and `edited`, two edits of `base`.
+
+    If both changed the same line, both versions of the line are kept.
+    """
     if current == base:
         return edited
     before, after = base.split(separator), edited.split(separator)

@@ -1,7 +1,7 @@
-"""Propose themes for short texts, each named with one or two of their words.
+"""Propose themes for short texts, and name each theme with one or two words from its texts.
 
-A theme is the most frequent keyword that remains, with the keyword that most often accompanies it. Sentence vectors, if
-given, then add texts that are close in meaning but share neither word.
+The most frequent keyword and the keyword most often found with it form a theme. This repeats on the remaining texts. If
+sentence vectors are given, texts that are close in meaning are then added.
 """
 
 import re
@@ -83,7 +83,7 @@ def _extend_by_meaning(groups: list[list[int]], vectors: np.ndarray) -> list[lis
 
 
 def _name_theme(words: list[list[tuple[str, str]]], texts: list[str]) -> str:
-    """Return the two commonest keywords, as a phrase if the texts use them so."""
+    """Return the two commonest keywords, as a phrase if they appear side by side in the texts."""
     counts = Counter(stem for pairs in words for stem in dict(pairs)).most_common(2)
     top = [stem for stem, count in counts if count == counts[0][1] or count > 1]
     forms = [Counter(word for pairs in words for found, word in pairs if found == stem) for stem in top]

@@ -14,7 +14,7 @@ TOPIC = 0  # in `FormatStep.takes`: the table's question, or else the cards that
 class FormatStep:
     """A step of a format. `takes` holds the 1-based positions of the steps that provide its cards.
 
-    The title, instruction, minutes and settings override those of its kind.
+    `kind` is a key of `STEP_KINDS`. The title, instruction, minutes and settings override that preset's.
     """
 
     kind: str

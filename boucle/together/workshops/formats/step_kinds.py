@@ -10,7 +10,7 @@ from boucle.together.workshops.enums import TYPES_WITH_INPUTS, StepType
 
 @dataclass(frozen=True)
 class StepKind:
-    """A preset step. Its texts are lazy, and are stored in the language of the workshop's creator."""
+    """A preset step. Its texts are lazy translations, and are saved in the language of the user who adds the step."""
 
     way: StepType
     title: Any

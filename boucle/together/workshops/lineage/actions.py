@@ -50,7 +50,7 @@ def import_themes(*, step: Step, user: User, keys: Collection[str]) -> list[Card
 def propose_plan_change(
     *, card: Card, user: User, section: Section, reason: str, proposed: str, form_key: UUID | None = None
 ) -> Note:
-    """Submit a new text for a plan section. It is moderated and answered like any other proposal."""
+    """Propose a new text for a plan section, as an ordinary plan note linked to the card."""
     workshop = card.step.workshop
     rules.check_facilitate(workshop, user)
     by = lifecycle_rules.Principal(user=user)
@@ -69,7 +69,7 @@ def propose_plan_change(
 
 
 def notify_plan_decision(sender: object, note: Note, **options: Any) -> None:
-    """Email the decision on a proposed change to the participants of the workshop that it came from."""
+    """Email the decision on a proposed plan change to the participants of the workshop that proposed it."""
     for workshop in Workshop.objects.filter(steps__cards__became=note.pk).distinct():
         emails.notify_participants(
             workshop,

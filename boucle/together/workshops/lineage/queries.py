@@ -25,7 +25,7 @@ MAX_CONSULTATIONS = 20
 
 @dataclass(frozen=True)
 class Theme:
-    """A code of a consultation, or one of its questions, with the quotes that may be shown."""
+    """A codebook code or an item of a consultation, with the quotes that may be shown."""
 
     key: str
     label: str
@@ -50,7 +50,10 @@ class PlanChange:
 
 
 def list_themes(workshop: Workshop, user: User) -> list[Theme]:
-    """Return the themes of the latest consultations that the user facilitates in or around the workshop's territory."""
+    """Return the themes of the latest consultations that the user may facilitate.
+
+    Only the user's own consultations and those within the workshop's territory are considered.
+    """
     territory = workshop.contribution.territory
     nearby = Q(contribution__territory__outward__outside=territory) | Q(facilitator=user)
     rows = Consultation.objects.filter(nearby).exclude(stage=Stage.DRAFT).select_related("contribution").distinct()
@@ -73,7 +76,7 @@ def _list_consultation_themes(consultation: Consultation) -> list[Theme]:
 
 
 def load_quotes(cards: Iterable[Card]) -> dict[int, list[Quote]]:
-    """Return the quotes of these cards by card id, leaving out those whose author no longer agrees."""
+    """Return the cards' quotes by card id, except quotes whose author has withdrawn consent."""
     quotes: dict[int, list[Quote]] = defaultdict(list)
     links = Card.quotes.through.objects.filter(
         card__in=[card.pk for card in cards if card.consultation_id], quote__answer__may_quote=True
@@ -83,8 +86,8 @@ def load_quotes(cards: Iterable[Card]) -> dict[int, list[Quote]]:
     return quotes
 
 
-def list_open_sections(workshop: Workshop) -> QuerySet[Section]:
-    """Return the public sections of the plans of the workshop's territory, and of those within or around it."""
+def list_published_sections(workshop: Workshop) -> QuerySet[Section]:
+    """Return the published plan sections of the workshop's territory, its subdivisions and its parent territories."""
     territory = workshop.contribution.territory
     nearby = Q(plan__territory__outward__outside=territory) | Q(plan__territory__in=territory.outward.values("outside"))
     sections = Section.objects.filter(nearby, contribution__state=State.PUBLISHED, plan__opened_at__isnull=False)
@@ -96,7 +99,7 @@ def list_plan_changes(workshop: Workshop) -> list[PlanChange]:
 
 
 def build_section_panel(notes: Sequence[Note]) -> Panel | None:
-    """Show on a plan section which of its published notes came from workshops, and where their cards came from."""
+    """Build the panel of a plan section that lists the changes proposed by workshops, and the cards behind them."""
     rows = []
     for change in _list_changes(Q(contribution__in=[note.pk for note in notes if note.variety == NoteType.CHANGE])):
         workshop = change.card.step.workshop

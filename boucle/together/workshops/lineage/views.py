@@ -55,7 +55,7 @@ def propose_plan_change(request: HttpRequest, reference: str, number: int) -> Ht
     """Propose a card as a change to the plan section named by `?section=`."""
     workshop, user = access.get_facilitated_or_404(request, reference)
     card = get_object_or_404(Card, step__workshop=workshop, pk=number, is_aside=False)
-    sections = queries.list_open_sections(workshop)
+    sections = queries.list_published_sections(workshop)
     section = sections.filter(pk=parse_int(request.GET.get("section"), 0)).first()
     context = {"workshop": workshop, "card": card, "sections": sections, "section": section}
     if section is None:

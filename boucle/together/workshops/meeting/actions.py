@@ -40,7 +40,6 @@ def set_wanted_roles(*, workshop: Workshop, user: User, roles: Sequence[tuple[st
 
 @transaction.atomic
 def propose_date(*, workshop: Workshop, user: User, starts_at: datetime) -> ProposedDate:
-    """Add a date; idempotent. Raise NotAllowedError if it is past or there are too many."""
     locked = lock_workshop(workshop, user)
     if starts_at <= clock.now():
         raise NotAllowedError(_("This date has passed: choose a future one."))

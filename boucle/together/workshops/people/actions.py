@@ -104,7 +104,10 @@ def get_resume_code(participant: Participant) -> str:
 
 
 def issue_device_secret(workshop: Workshop, resume_code: str) -> str:
-    """Return a cookie value for the participant with this resume code, or an empty string. Other devices stay valid."""
+    """Return a cookie value for the participant with this resume code, or "" if the code is unknown.
+
+    The cookies on the participant's other devices stay valid.
+    """
     code = ids.normalize_code(resume_code).encode()
     for participant in workshop.participants.all():
         if hmac.compare_digest(get_resume_code(participant).encode(), code):

@@ -15,7 +15,7 @@ from boucle.together.workshops.steps.board import Board, limit_to_table
 
 
 def build_context(board: Board, participant: Participant, number: int | None) -> dict[str, Any]:
-    """Show the step with this number if it has begun, or else the current step of the plenary or of their table."""
+    """Build the context for step `number` if it has begun, and otherwise for the participant's current step."""
     workshop, seat = board.workshop, _find_seat(board, participant)
     own = board.find_step(seat.step) if seat else board.current
     asked = board.find_step(number or 0)
@@ -31,7 +31,7 @@ def build_context(board: Board, participant: Participant, number: int | None) ->
         "scopes": " ".join(["all", f"person-{participant.pk}", *_list_scopes(board, step)]),
     }
     if step is not None:
-        return context | _build_own_input(context["result"], participant)
+        return context | _build_participant_input_context(context["result"], participant)
     if workshop.stage == Stage.ENDED:
         result = Result(board)
         return context | {
@@ -50,7 +50,7 @@ def _find_seat(board: Board, participant: Participant) -> Table | None:
 
 
 def _list_scopes(board: Board, step: Step | None) -> list[str]:
-    """List the events that make the page reload, including a late card in a step that feeds this one."""
+    """List the live-event scopes that make the page reload. They include changes to the cards of the source steps."""
     if step is None:
         return []
     scopes = [
@@ -63,7 +63,7 @@ def _list_scopes(board: Board, step: Step | None) -> list[str]:
     return scopes + [f"cards-{source.number}" for source in upstream]
 
 
-def _build_own_input(result: StepResult, participant: Participant) -> dict[str, Any]:
+def _build_participant_input_context(result: StepResult, participant: Participant) -> dict[str, Any]:
     step = result.step
     if step.way == StepType.ROTATION and result.board.is_current(step):
         worksheet = step.get_worksheet(participant.pk)

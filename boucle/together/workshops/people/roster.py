@@ -24,7 +24,9 @@ def participant_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     """List the participants with their resume codes, seat them, or merge somebody who joined twice."""
     workshop, user = access.get_facilitated_or_404(request, reference)
     if request.method == "POST":
-        form_actions.run_with_message(request, _("Your changes are saved."), lambda: _apply(request, workshop, user))
+        form_actions.run_with_message(
+            request, _("Your changes are saved."), lambda: _merge_or_seat(request, workshop, user)
+        )
         return redirect(request.get_full_path())
     board = load_board(workshop)
     breakouts = [step for step in board.steps if step.way == StepType.BREAKOUT]
@@ -41,7 +43,7 @@ def participant_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     )
 
 
-def _apply(request: HttpRequest, workshop: Workshop, user: User) -> None:
+def _merge_or_seat(request: HttpRequest, workshop: Workshop, user: User) -> None:
     participant = _get_posted_participant(request, workshop, "participant")
     if "duplicate" in request.POST:
         duplicate = _get_posted_participant(request, workshop, "duplicate")

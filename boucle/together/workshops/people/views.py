@@ -91,13 +91,13 @@ def take_part(request: HttpRequest, code: str) -> HttpResponseBase:
         )
         return page_cache.mark_private(render(request, "workshops/people/step.html", context))
     if "resume_code" in request.POST:
-        return _resume(request, workshop)
+        return _resume_with_code(request, workshop)
     form = JoinForm(form_actions.get_post_data(request))
     joined: list[str] = []
     if form_actions.run_form_action(
         form, lambda: joined.append(actions.join_workshop(workshop=workshop, **form.cleaned_data)[1])
     ):
-        return _admit(workshop, joined[0])
+        return _redirect_with_cookie(workshop, joined[0])
     return render(
         request,
         "workshops/people/join.html",
@@ -106,11 +106,11 @@ def take_part(request: HttpRequest, code: str) -> HttpResponseBase:
     )
 
 
-def _resume(request: HttpRequest, workshop: Workshop) -> HttpResponseBase:
+def _resume_with_code(request: HttpRequest, workshop: Workshop) -> HttpResponseBase:
     if not guard_actions.allow_request(request, scope="workshop-resume", limit=MAX_RESUME_ATTEMPTS):
         error = _("Too many attempts from this network. Try again in an hour.")
     elif secret := actions.issue_device_secret(workshop, request.POST["resume_code"]):
-        return _admit(workshop, secret)
+        return _redirect_with_cookie(workshop, secret)
     else:
         error = _("This resume code is unknown. The facilitator can give you yours.")
     return render(
@@ -121,7 +121,7 @@ def _resume(request: HttpRequest, workshop: Workshop) -> HttpResponseBase:
     )
 
 
-def _admit(workshop: Workshop, secret: str) -> HttpResponseBase:
+def _redirect_with_cookie(workshop: Workshop, secret: str) -> HttpResponseBase:
     response = redirect("workshops:take_part", workshop.code)
     cookies.set_participant_cookie(response, workshop, secret)
     return response
@@ -161,7 +161,7 @@ def save_card(request: HttpRequest, step: Step, participant: Participant) -> Non
         card = get_object_or_404(Card, step__workshop=step.workshop_id, pk=number)
         cards.update_own_card(card=card, author=participant, text=None if "withdraw" in request.POST else text)
         return
-    about = cards.find_card_about(step, get_post_int(request, "about") or get_post_int(request, "origin"))
+    about = cards.find_earlier_card(step, get_post_int(request, "about") or get_post_int(request, "origin"))
     place = cards.Place(get_post_int(request, "lane"), about, get_post_int(request, "worksheet"))
     cards.create_card(step=step, text=text, place=place, author=participant, form_key=access.get_form_key(request))
 

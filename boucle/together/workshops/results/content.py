@@ -1,4 +1,4 @@
-"""A workshop's content, labels and open data columns as a contribution."""
+"""What the contribution registry needs for workshops: content, field labels and open data columns."""
 
 from operator import attrgetter
 from typing import Any

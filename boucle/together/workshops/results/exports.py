@@ -46,7 +46,9 @@ def render_votes_csv(result: Result) -> bytes:
 
 
 def _list_cards(result: Result, with_aside: bool) -> list[dict[str, Any]]:
-    """A card's `dots` are summed over all dot votes; `x` and `y` are its medians in the last step that placed it."""
+    """Serialize the cards. `dots` is the sum over all dot votes, and `x` and `y` are the medians of the latest
+    placement.
+    """
     figures: dict[int, dict[str, Any]] = defaultdict(lambda: {"dots": 0, "x": None, "y": None})
     for vote in result.votes:
         for tally in vote.count.tallies:

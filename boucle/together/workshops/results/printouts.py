@@ -30,7 +30,6 @@ def render_board_pdf(result: StepResult) -> bytes:
 
 
 def render_ballots_pdf(result: StepResult, url: str) -> bytes:
-    """Render paper ballots for a dot vote, as many per sheet as fit."""
     dots = result.step.dots
     rule = ngettext("Tick at most %(dots)d box.", "Tick at most %(dots)d boxes, on one line or several.", dots)
     content = {

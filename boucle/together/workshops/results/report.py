@@ -19,9 +19,10 @@ MAX_COLUMNS = 4  # models side by side
 
 @dataclass(frozen=True)
 class Block:
-    """A heading, paragraph, markdown, quote, list, table, plane or photo.
+    """One block of a report. `kind` is heading, paragraph, markdown, quote, list, table, columns, plane or photo.
 
-    A list's `items` are each a text followed by its sub-items. A table's `rows` hold cells, each a list of lines.
+    In a list, each entry of `items` is a text followed by its sub-items. In a table, each cell of `rows` is a list of
+    lines.
     """
 
     kind: str
@@ -69,7 +70,7 @@ def build_report(result: Result) -> list[Block]:
 
 
 def build_step(result: StepResult, level: int, skipped: set[int]) -> list[Block]:
-    """Lay out one step under headings of this level. Plain lists leave out the `skipped` cards."""
+    """Lay out one step, with headings at `level`. Cards whose ids are in `skipped` are left out of plain lists."""
     way = result.step.way
     if result.step.is_vote:
         return list(_build_vote(result)) if result.count.tallies else []

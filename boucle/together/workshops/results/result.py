@@ -131,7 +131,7 @@ class StepResult:
 
     @cached_property
     def comparisons(self) -> list["StepResult"]:
-        """In a synthesis, the tables' closed placements, and their grids unless those are merged."""
+        """For a summary step, the tables' closed two-axis votes, and the tables' grids that are not in `grids`."""
         results = [StepResult(self.board, step) for table in self.tables for step in table.steps]
         merged = [grid.step for grid in self.grids]
         return [
@@ -143,7 +143,9 @@ class StepResult:
 
     @cached_property
     def grids(self) -> list["StepResult"]:
-        """In a synthesis, the model grids to merge, if several tables filled in the same one."""
+        """For a summary step, the tables' model grids that have the same criteria and are shown as one. Empty if fewer
+        than 2.
+        """
         steps = [step for table in self.tables for step in table.steps] if self.step.way == StepType.SUMMARY else []
         grids = [grid for step in steps if step.way == StepType.GRID and (grid := StepResult(self.board, step)).sheets]
         same = [grid for grid in grids if grid.step.lanes == grids[0].step.lanes]
@@ -151,7 +153,7 @@ class StepResult:
 
     @cached_property
     def subjects(self) -> list[Card]:
-        """What a grid's cards are about: its inputs, and former inputs that still have cards."""
+        """The cards that a grid compares: its input cards, and former inputs that still have comments."""
         inputs = [card for grid in self.grids or [self] for card in grid.inputs]
         used = [self.board.cards.get(entry.card.subject_id or 0) for entry in self.entries]
         return [card for card in dict.fromkeys([*inputs, *used]) if card is not None and not card.is_aside]

@@ -173,7 +173,7 @@ def photo_detail(request: HttpRequest, reference: str, key: str) -> HttpResponse
     photos = Photo.objects.filter(step__workshop__contribution__reference=reference, key=key).exclude(
         card__is_aside=True
     )
-    # Participants have no account. The key of a sheet's image is a hash, which only their pages reveal.
+    # While the workshop is open, model sheet images need no login: their URL holds a hash that cannot be guessed.
     photo = photos.filter(card__isnull=False, step__workshop__stage=Stage.OPEN).first()
     if photo is None:
         _load_visible_result(request, reference)
@@ -186,7 +186,7 @@ def photo_detail(request: HttpRequest, reference: str, key: str) -> HttpResponse
 @require_safe
 def download_kit(request: HttpRequest, reference: str) -> HttpResponse:
     """Download the agenda and blank cards as PDF. Facilitators only."""
-    result = _load_visible_result(request, reference, is_private=True)  # it has the notes and the join code
+    result = _load_visible_result(request, reference, is_private=True)  # the kit includes private notes
     return _attachment_response(
         printouts.render_kit_pdf(result, _build_join_url(request, result)), "application/pdf", "kit.pdf"
     )

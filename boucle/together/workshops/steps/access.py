@@ -1,4 +1,4 @@
-"""Find the workshop of a request, for its facilitators or by its join code."""
+"""Helpers shared by workshop views: workshop lookup, form keys, dashboard URLs and the error page."""
 
 from uuid import UUID
 
@@ -31,7 +31,7 @@ def get_workshop_or_404(request: HttpRequest, code: str) -> Workshop:
     workshop = people_actions.find_workshop_by_code(code)
     if workshop is None:
         raise Http404
-    if not live_views.is_background_write(request):  # which renders no page
+    if not live_views.is_background_write(request):  # background writes render no page
         layout.set_nearest_page_context(request, workshop.contribution.territory)
     return workshop
 
@@ -44,7 +44,10 @@ def get_form_key(request: HttpRequest) -> UUID | None:
 
 
 def build_dashboard_url(workshop: Workshop, number: int) -> str:
-    """Return the dashboard of a step. That of a current step follows the plenary or the table from then on."""
+    """Return the URL of a step's dashboard.
+
+    For a current step, the URL omits the step number, so that the page follows when the next step starts.
+    """
     board = load_board(Workshop.objects.get(pk=workshop.pk))
     step: Step | None = board.find_step(number)
     url = reverse("workshops:lead", args=[workshop.contribution.reference])
@@ -54,6 +57,6 @@ def build_dashboard_url(workshop: Workshop, number: int) -> str:
 
 
 def render_refusal(request: HttpRequest, message: str, back_url: str) -> HttpResponse:
-    """Show why a submission was refused, with its text so that it is not lost."""
+    """Render an error page that repeats the submitted text, so that the user can copy it."""
     context = {"error_message": message, "submitted_text": request.POST.get("text", ""), "back_url": back_url}
     return page_cache.mark_private(render(request, "workshops/people/error.html", context, status=422))

@@ -17,8 +17,6 @@ from boucle.together.workshops.steps import tallies
 
 @dataclass
 class Board:
-    """A snapshot of a workshop. Its rows are fetched on first use."""
-
     workshop: Workshop
     last_event: int  # read before the rows, so that later changes arrive as live events
     only_table: int | None = None  # if set, the cards and votes of other tables are not loaded
@@ -95,7 +93,9 @@ class Board:
         return [step for step in self.steps if step.table_id == table_id]
 
     def list_tables(self, step: Step) -> list[Table]:
-        """Return the tables of a breakout step, or those that a synthesis step reports on."""
+        """Return the tables of `step` if it is a breakout step, and otherwise those of the last breakout step before
+        it.
+        """
         before = [one.pk for one in self.steps[: self.steps.index(step) + 1] if one.way == StepType.BREAKOUT]
         return [table for table in self.tables if table.breakout_id in before[-1:]]
 
@@ -117,7 +117,9 @@ class Board:
         return [one for one in earlier if one.pk == step.source_id or one.number in step.other_sources]
 
     def list_inputs(self, step: Step) -> list[Card]:
-        """Return the cards that a step works on. From its breakout step, a table gets its topic if it has one."""
+        """Return the cards that a step works on. If a source is the table's breakout step, it provides the table's
+        topic.
+        """
         cards: list[Card] = []
         for source in self.list_sources(step):
             if step.table is None or source.pk != step.table.breakout_id:
@@ -127,7 +129,7 @@ class Board:
         return [card for card in dict.fromkeys(cards) if not card.is_aside]
 
     def list_outputs(self, step: Step) -> list[Card]:
-        """Return the cards that a step passes on. Tied cards all pass until the tie is settled."""
+        """Return the cards that a step passes to later steps. Until a tie is settled, all tied cards are passed."""
         if step.pk not in self._outputs:
             self._outputs[step.pk] = self._compute_outputs(step)
         return self._outputs[step.pk]
@@ -140,7 +142,7 @@ class Board:
         return self.list_created(step) if step.way in (*TYPES_WITH_OWN_CARDS, StepType.TALK) else self.list_inputs(step)
 
     def list_members(self, card: Card) -> list[Card]:
-        """Return the cards of a group, looking through the groups that were merged into it."""
+        """Return the cards of a group, including the cards of the groups nested in it."""
         return [member for member in self._list_descendants(card) if member.step.way != StepType.GROUP]
 
     def list_key_cards(self, table: Table) -> list[Card]:
@@ -167,7 +169,7 @@ class Board:
         return self._counts[step.pk]
 
     def find_ballot_card(self, step: Step, card_id: int) -> Card | None:
-        """Return this card if it is on the ballot, or else the group on the ballot that it has joined."""
+        """Return the card if it is on the ballot, or else its enclosing group that is on the ballot, or None."""
         ballot, card = self.list_inputs(step), self.cards.get(card_id)
         while card is not None and card not in ballot:
             card = None if card.is_aside else self.cards.get(card.group_id or 0)
@@ -245,7 +247,7 @@ class Board:
 
 
 def load_board(workshop: Workshop, step: Step | None = None) -> Board:
-    """Load the board. With a table's `step`, skip the other tables, unless an earlier breakout may feed this one."""
+    """Load the board. If `step` belongs to a table, the other tables may be left out (see `limit_to_table`)."""
     board = Board(workshop, live_queries.get_last_event_number(workshop.channel))
     if step is not None and step.table_id is not None:
         limit_to_table(board, step)
@@ -253,5 +255,6 @@ def load_board(workshop: Workshop, step: Step | None = None) -> Board:
 
 
 def limit_to_table(board: Board, step: Step) -> None:
+    """Skip the other tables' cards and votes, unless there are several breakout steps, which may feed each other."""
     if sum(one.way == StepType.BREAKOUT for one in board.steps) == 1:
         board.only_table = step.table_id

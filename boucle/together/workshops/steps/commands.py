@@ -1,4 +1,4 @@
-"""The buttons with which a facilitator runs any step, and a rapporteur those of their table."""
+"""Handlers for the dashboard buttons that both facilitators and table rapporteurs can use."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -28,7 +28,7 @@ from boucle.together.workshops.tables import actions as tables_actions
 
 @dataclass
 class Command:
-    """A posted form. `shown` is the number of the step to display afterwards."""
+    """A POST from a dashboard button. `shown` is the number of the step to display afterwards."""
 
     request: HttpRequest
     workshop: Workshop
@@ -47,7 +47,7 @@ class Command:
 
     @property
     def place(self) -> cards.Place:
-        return cards.Place(self.get_int("lane"), cards.find_card_about(self.step, self.get_int("about")))
+        return cards.Place(self.get_int("lane"), cards.find_earlier_card(self.step, self.get_int("about")))
 
     def get_text(self, name: str) -> str:
         return self.request.POST.get(name, "")
@@ -77,7 +77,7 @@ def run(
     if live_views.is_background_write(request):
         return live_views.acknowledge(error)
     if error and handler is _record_paper_ballot:
-        return paper_form.render_refused(request, command.step, error, get_url(command.shown))
+        return paper_form.render_with_error(request, command.step, error, get_url(command.shown))
     if error and command.get_text("text").strip():
         return access.render_refusal(request, error, get_url(command.shown))
     if error or message:
@@ -122,7 +122,7 @@ def _add_paper_cards(command: Command) -> str:
 
 
 def _move_card(command: Command) -> None:
-    seen_lane = get_post_int(command.request, "seen_lane", command.card.lane)  # where the page showed it
+    seen_lane = get_post_int(command.request, "seen_lane", command.card.lane)  # the column shown on the page
     cards.move_card(card=command.card, user=command.user, place=command.place, seen_lane=seen_lane)
 
 

@@ -41,7 +41,7 @@ def build_step_context(board: Board, step: Step | None) -> dict[str, Any]:
 
 
 def build_room_context(board: Board, step: Step | None) -> dict[str, Any]:
-    """Add the live counts of a dashboard or a projection."""
+    """Return the step's context plus the attendance counts shown on dashboards and projector screens."""
     present = board.list_present(step.table_id if step else None)
     remote = sum(person.is_remote for person in present)
     context = build_step_context(board, step) | {"in_room": len(present) - remote, "remote": remote}
@@ -52,7 +52,7 @@ def build_room_context(board: Board, step: Step | None) -> dict[str, Any]:
 
 
 def build_lead_context(board: Board, step: Step) -> dict[str, Any]:
-    """Add what a facilitator or a rapporteur needs to run the step."""
+    """Return the room context plus what a facilitator or a rapporteur needs to run the step."""
     context = build_room_context(board, step)
     table: Table | None = context["table"]
     current = board.find_step(table.step) if table else board.current

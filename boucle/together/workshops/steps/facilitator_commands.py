@@ -1,4 +1,4 @@
-"""The buttons that only facilitators have: the programme, tables, photos, sharing, and ending the workshop."""
+"""Handlers for the dashboard buttons that only facilitators can use."""
 
 from django.shortcuts import get_object_or_404
 from django.utils.translation import gettext as _
@@ -82,7 +82,7 @@ def _convert_card(command: commands.Command) -> str:
     return _("“%(title)s” is proposed. A referent decides on it.") % {"title": contribution.title}
 
 
-def _find_account(command: commands.Command) -> User:
+def _get_posted_account(command: commands.Command) -> User:
     other = User.objects.filter(email__iexact=command.get_text("email").strip(), is_active=True).first()
     if other is None:
         raise NotAllowedError(_("No account has this address: invite the person first."))
@@ -90,14 +90,14 @@ def _find_account(command: commands.Command) -> User:
 
 
 def _hand_over(command: commands.Command) -> str:
-    other = _find_account(command)
+    other = _get_posted_account(command)
     steps_workshop.hand_over(workshop=command.workshop, user=_get_user(command), to=other)
     command.workshop.facilitator = other
     return _("%(name)s is now the facilitator.") % {"name": other.name or other.email}
 
 
-def _share(command: commands.Command) -> str:
-    other = _find_account(command)
+def _add_cofacilitator(command: commands.Command) -> str:
+    other = _get_posted_account(command)
     steps_workshop.add_cofacilitator(workshop=command.workshop, user=_get_user(command), other=other)
     return _("%(name)s is now a co-facilitator.") % {"name": other.name or other.email}
 
@@ -110,7 +110,7 @@ HANDLERS: dict[str, commands.Handler] = commands.HANDLERS | {
     "photos/remove": _delete_photo,
     "become": _convert_card,
     "hand-over": _hand_over,
-    "share": _share,
+    "share": _add_cofacilitator,
     "unshare": lambda one: steps_workshop.remove_cofacilitator(
         workshop=one.workshop, user=_get_user(one), other_id=one.get_int("user")
     ),

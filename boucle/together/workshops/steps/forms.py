@@ -31,8 +31,6 @@ STEP_FIELDS = ("title", "instruction", "help", "minutes", "starts_at", "lanes") 
 
 
 class LinesField(forms.CharField):
-    """A list, entered one item per line."""
-
     def __init__(self, *, max_lines: int, max_line_length: int, **options: Any) -> None:
         super().__init__(widget=textarea(5), required=False, **options)
         self.max_lines, self.max_line_length = max_lines, max_line_length
@@ -81,8 +79,6 @@ class WorkshopForm(DetailsForm):
 
 
 class StepForm(forms.Form):
-    """A step's texts and timing, and the settings of its type."""
-
     title = LineField(
         label=_("Name of the step"), max_length=120, error_messages={"required": _("Enter a name for the step.")}
     )

@@ -21,7 +21,7 @@ POLL_OPTIONS = {
 
 @dataclass
 class Tally:
-    """The votes on one card in one step, including those cast on its members before they were grouped."""
+    """The votes on one card in one step. For a group, this includes the earlier votes on the group's cards."""
 
     card: Card
     marks: list[Mark]
@@ -113,7 +113,7 @@ def _count_dots(step: Step, tallies: list[Tally]) -> None:
 
 def _select_winners(step: Step, tallies: list[Tally]) -> Count:
     selection = ranking.select_winners({tally.card.pk: tally.dots for tally in tallies}, step.winner_count)
-    # A decision holds only for the tie that it settled: late paper ballots may create another.
+    # Late paper ballots may create a different tie, to which the saved tie-break does not apply.
     is_settled = step.progress.get("tie") == [sorted(selection.tied), selection.places]
     chosen = {*selection.winners, *(step.progress["tie_winners"] if is_settled else ())}
     for tally in tallies:
@@ -122,7 +122,7 @@ def _select_winners(step: Step, tallies: list[Tally]) -> Count:
 
 
 def _count_consent(tally: Tally) -> None:
-    # If one person answered on several cards of a group, their most reserved answer counts.
+    # If one person answered on several cards of a group, their least favourable answer counts.
     answers = {mark.participant_id: mark for mark in sorted(tally.marks, key=lambda mark: -mark.value)}.values()
     poll = consultations_tally.poll(
         [POLL_OPTIONS[mark.value] for mark in answers if mark.value in POLL_OPTIONS], list(POLL_OPTIONS.values()), 0

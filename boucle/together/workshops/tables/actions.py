@@ -76,10 +76,10 @@ def delete_table(*, table: Table, user: User) -> None:
 
 
 def open_tables(breakout: Step) -> None:
-    """Start the tables that have not begun, dealing out topics and seats if the step is set to."""
+    """Start the tables that have not begun. Assign topics and seats if the breakout step's settings ask for it."""
     waiting = list(breakout.tables.filter(step=0))
     if breakout.settings.get("deals_topics"):
-        topics.deal_topics(load_board(breakout.workshop), breakout)
+        topics.assign_topics(load_board(breakout.workshop), breakout)
     for step in Step.objects.filter(table__in=waiting, position=1):
         running.start_step(step)
     if breakout.settings.get("assigns_seats"):
@@ -94,7 +94,7 @@ def distribute_seats(*, breakout: Step, user: User) -> None:
 
 
 def seat_remaining(breakout: Step) -> None:
-    """Seat everybody who has no table at the emptiest one, in order of role so that roles are mixed."""
+    """Seat each unseated participant at the emptiest table. People are sorted by role, so that roles are mixed."""
     base.lock_step(breakout)
     tables = list(breakout.tables.all())
     if not tables:
@@ -144,7 +144,7 @@ def volunteer_as_rapporteur(*, table: Table, participant: Participant) -> None:
 
 @transaction.atomic
 def save_summary(*, step: Step, user: rules.Leader, summary: str, seen: str) -> None:
-    """Save the summary of a step's table, merging it with whatever was saved since `seen` was displayed."""
+    """Save the summary of a step's table, merging simultaneous edits. `seen` is the summary before the user's edit."""
     locked = base.lock_step(step, user)
     table = Table.objects.select_for_update().filter(pk=locked.table_id or 0).first()
     if table is None:

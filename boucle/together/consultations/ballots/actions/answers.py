@@ -65,10 +65,7 @@ def _admit_panellist(panellist: Panellist, code: str) -> Participant:
 
 
 def _check_not_replaced(participant: Participant, panellist: Panellist | None) -> None:
-    """Raise NotAllowedError if the access code was replaced by a newer one.
-
-    This keeps an invited person from answering twice.
-    """
+    """Raise NotAllowedError if an invited person's code was replaced, so that they cannot answer twice."""
     if participant.consultation.access != Access.PUBLIC and panellist is None:
         raise NotAllowedError(_("This code was replaced by another one: use the newest letter, or the newest email."))
 
@@ -212,13 +209,11 @@ def finish_voting(*, participant: Participant, code: str) -> None:
 
 
 def _check_ballot_totals(consultation: Consultation, ballot: Ballot) -> None:
-    """Raise NotAllowedError if a budget ballot exceeds the allowed number of dots or total cost."""
     if consultation.method == Method.BUDGET:
         validators.check_option_totals(consultation, list(ballot.answers.select_related("item")))
 
 
 def mark_ballot_sent(ballot: Ballot) -> None:
-    """Mark the ballot as submitted, and compute its receipt from the current answers."""
     ballot.is_sent = True
     ballot.salt = ballot.salt or secrets.token_hex(16)
     ballot.receipt = compute_receipt(

@@ -19,10 +19,10 @@ from boucle.together.consultations.queries import lookups
 
 
 def record_attendance(round_: Round, code: str, *, is_again: bool = False) -> None:
-    """Record that the panellist who owns `code` took part in the round. Call it inside a transaction.
+    """Record that the panellist who owns `code` took part in the round. Call this inside a transaction.
 
-    Raise NotAllowedError if the round has closed meanwhile, because a late row would never be purged. Unless `is_again`
-    is true, also raise if the panellist already took part, which they must have done with another code.
+    Raise NotAllowedError if the round has closed meanwhile, because a late row would never be purged. Also raise if
+    `is_again` is false and attendance is already recorded: the panellist has then answered with another code.
     """
     validators.require_open_round(Round.objects.select_for_update(no_key=True).get(pk=round_.pk))
     panellist = lookups.find_panellist_by_code(code)
@@ -45,7 +45,8 @@ def _mark_has_answered(panellist: Panellist) -> None:
 def get_privacy_safe_date(panellist: Panellist) -> date:
     """Return the date to record for a panellist's action, which is normally today.
 
-    In an anonymous consultation it is the invitation date, because today's date would reveal the round.
+    An anonymous consultation records the invitation date instead. Today's date would reveal the round in which the
+    person acted.
     """
     today = clock.today()
     return (panellist.invited_on or today) if panellist.consultation.is_anonymous else today

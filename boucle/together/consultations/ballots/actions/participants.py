@@ -1,7 +1,8 @@
 """Issue additional access codes, and create or merge their participants.
 
-No column links a panellist to a participant. A new code therefore creates a new participant, unless its holder also
-presents an earlier code, or a Delphi's link key applies. A person submits one ballot per round, whatever the code.
+In an anonymous consultation, no column links a panellist to a participant, so a new code normally creates a new
+participant. There are two exceptions: the holder also presents an earlier code (`merge_codes`), or the consultation has
+a `link_key` (`derive_participant_id`).
 """
 
 import secrets
@@ -17,7 +18,7 @@ from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.models import Panellist, PanelPass, Participant, ParticipantPass
 from boucle.together.consultations.queries import lookups
 
-ANONYMITY_SET_SIZE = 20  # the number of panellists among whom the one who gets a new code is hidden
+ANONYMITY_SET_SIZE = 20  # rows created when a single code is issued: the real one plus decoys
 
 
 class AlreadyAnsweredError(NotAllowedError):
@@ -27,8 +28,8 @@ class AlreadyAnsweredError(NotAllowedError):
 def issue_codes(panellists: Iterable[Panellist]) -> dict[int, str]:
     """Create a new access code for each panellist, and return the codes by panellist id. Earlier codes stay valid.
 
-    In an anonymous consultation, other panellists get decoy rows. Otherwise the one person with a new code could be
-    matched with the one new participant. When a single code is issued, only a sample of the panel gets decoys.
+    In an anonymous consultation, the other panellists also get a PanelPass row, with a code that nobody knows. These
+    decoys hide who received a real code. When a single code is issued, only a sample of the panel gets decoys.
     """
     people = list(panellists)
     new_codes = {panellist.pk: codes.generate_code() for panellist in people}
@@ -62,9 +63,10 @@ def get_or_create_for_code(panellist: Panellist, code: str) -> Participant:
 
 
 def derive_participant_id(panellist: Panellist) -> UUID | None:
-    """Return the id that every emailed code of this panellist leads to, or None if there is no link key.
+    """Compute a panellist's participant id from the consultation's secret `link_key`, or return None without a key.
 
-    People without an email address get None: the facilitator prints their codes, and could read their answers.
+    Every code emailed to the panellist then leads to the same participant. Panellists without an email address get
+    None, because the facilitator prints their codes and could use one to read their earlier answers.
     """
     key = panellist.consultation.link_key
     if key is None or panellist.contact is None or not panellist.contact.email:

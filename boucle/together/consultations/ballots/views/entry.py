@@ -104,8 +104,8 @@ def enter_code(request: HttpRequest) -> HttpResponseBase:
 def participant_home(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Show what the participant has to do now.
 
-    If the round has a single unanswered item, redirect to that item. There is no redirect if the overview has something
-    to read first, or if the consultation accepts statements.
+    If the round has a single question and it is unanswered, redirect to that question. The redirect is skipped if the
+    round has an introduction, the participant is a late newcomer, or the consultation accepts statements.
     """
     round_ = lookups.find_open_round(participant.consultation)
     if round_ is None or participant.consultation.has_ended or participant.consultation.method == Method.OPINIONS:
@@ -160,7 +160,6 @@ def join_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 def _join_and_respond(request: HttpRequest, consultation: Consultation, form: JoinForm) -> HttpResponseBase:
-    """Sign the visitor up, then redirect to their new code or say that it was emailed."""
     if consultation.access == Access.MAIL:
         panel_actions.sign_up(consultation=consultation, email=form.cleaned_data["email"], group=form.group())
         return page_cache.mark_private(

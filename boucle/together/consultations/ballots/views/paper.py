@@ -49,7 +49,6 @@ def _parse_estimate(text: str) -> dict[str, str]:
 
 
 def _parse_option_indexes(text: str) -> list[Any]:
-    """Convert printed 1-based numbers to 0-based indexes."""
     return [int(part) - 1 if part.isascii() and part.isdigit() else part for part in _split_input(text)]
 
 
@@ -130,7 +129,6 @@ def _build_answer_field(item: Item) -> forms.CharField:
 
 
 def parse_paper_answer(item: Item, text: str) -> Any:
-    """Return the cleaned value, None for an empty field. Raise NotAllowedError if it is invalid."""
     if not text.strip():
         return None
     parser = PARSERS.get(ItemType(item.type))

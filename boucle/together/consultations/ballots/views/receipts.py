@@ -13,7 +13,6 @@ from boucle.together.consultations.views import layout
 
 
 def format_receipt_text(consultation: Consultation, ballot: Ballot) -> str:
-    """Return plain text with the receipt, the salt, the answers and a command to verify them."""
     canonical = receipts.get_canonical_answers(ballot)
     lines = [
         _("Receipt for %(title)s, round %(number)s")

@@ -30,7 +30,7 @@ class ImagesInput(forms.FileInput):
 
 
 class ImagesField(ImageField):
-    """Several pictures, cleaned to WebP bytes by file name without extension."""
+    """A multiple image upload. The cleaned value maps each file name, without its extension, to WebP bytes."""
 
     widget = ImagesInput(attrs=ImageField.widget.attrs)
 

@@ -18,7 +18,7 @@ IMAGE_MAX_AGE = 3600
 
 
 def _get_visible_or_404(request: HttpRequest, reference: str) -> tuple[Consultation, bool]:
-    """Return the budget, and whether the user facilitates it and so may see the projects not yet put to the vote."""
+    """Return the consultation and whether the user facilitates it. Only a facilitator may see a draft."""
     consultation = layout.get_or_404(reference)
     is_facilitator = rules.can_facilitate(consultation, request.user)
     if consultation.method != Method.BUDGET or not (is_facilitator or layout.is_public(consultation)):

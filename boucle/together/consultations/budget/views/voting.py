@@ -104,7 +104,7 @@ class BallotForm(forms.Form):
             yield BallotRow(line.item, bound, chosen == str(line.item.number), _format_money(line.item.cost))
 
     def amount_used(self) -> int:
-        """Return the dots, ticks or money entered, even if the form is invalid."""
+        """Return the number of dots or ticks entered, or their total cost. This works even if the form is invalid."""
         values = [(row.item, _parse_points(row.field.value())) for row in self.rows() if row.field is not None]
         if self.kind == BallotType.KNAPSACK:
             return sum(item.cost or 0 for item, value in values if value)

@@ -35,7 +35,6 @@ class QuotedPassage:
 
 @transaction.atomic
 def add_code(*, consultation: Consultation, user: User, label: str, definition: str = "", facet: str = "") -> Code:
-    """Add a code to the codebook. Raise for an empty or duplicate label."""
     locked = setup_consultation.lock_consultation(consultation)
     rules.check_code_answers(locked, user)
     fields = _clean_code_fields(locked, label, definition, facet)
@@ -55,7 +54,6 @@ def update_code(*, code: Code, user: User, label: str, definition: str = "", fac
 
 @transaction.atomic
 def remove_code(*, code: Code, user: User) -> None:
-    """Delete a code. Raise if it is applied to an answer, or if an item was derived from it."""
     rules.check_code_answers(code.consultation, user)
     if code.codings.exists() or code.items.exists():
         raise NotAllowedError(_("This code is in use: remove it from the answers first, or edit its label."))
@@ -144,9 +142,9 @@ def create_item_from_codes(
 
 @transaction.atomic
 def set_quotes(*, item: Item, user: User, passages: Iterable[QuotedPassage]) -> list[Quote]:
-    """Replace the quotes shown with an item, rewording or withdrawing them under its themes too.
+    """Replace the quotes shown with an item. The same quotes under the item's themes are reworded or withdrawn too.
 
-    Raises if an author did not consent, or a quote is empty or too long.
+    Raise NotAllowedError if an author did not consent, or a quote is empty or too long.
     """
     consultation = setup_consultation.lock_consultation(item.consultation)
     rules.check_facilitate(consultation, user)
@@ -162,17 +160,17 @@ def set_quotes(*, item: Item, user: User, passages: Iterable[QuotedPassage]) -> 
     for answer_id in list(withdrawn.values_list("answer", flat=True)):
         quotes.select_copies(answer_id, item.origins.all()).delete()
     withdrawn.delete()
-    row = [_save_quote(item, passage) for passage in given.values()]
+    saved = [_save_quote(item, passage) for passage in given.values()]
     territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
-    return row
+    return saved
 
 
-def _save_quote(item: Item, passages: QuotedPassage) -> Quote:
-    text = quotes.clean_quote(passages.text)
+def _save_quote(item: Item, passage: QuotedPassage) -> Quote:
+    text = quotes.clean_quote(passage.text)
     if not text:
         raise NotAllowedError(_("Enter the text to publish, or untick the box."))
-    if not item.quotes.filter(answer=passages.answer, text=text).exists():
-        quotes.select_copies(passages.answer, item.origins.all()).update(text=text)
-    fields = {"text": text, "side": Side(passages.side), "said": max(1, passages.count)}
-    row, _created = Quote.objects.update_or_create(item=item, answer_id=passages.answer, defaults=fields)
+    if not item.quotes.filter(answer=passage.answer, text=text).exists():
+        quotes.select_copies(passage.answer, item.origins.all()).update(text=text)
+    fields = {"text": text, "side": Side(passage.side), "said": max(1, passage.count)}
+    row, _created = Quote.objects.update_or_create(item=item, answer_id=passage.answer, defaults=fields)
     return row

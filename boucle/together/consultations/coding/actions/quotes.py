@@ -28,7 +28,7 @@ def select_copies(answer_id: UUID, codes: Iterable[Code]) -> QuerySet[Quote]:
 
 
 def set_theme_quote(coding: Coding, text: str) -> None:
-    """Publish or reword the quote of a coded answer. An empty text withdraws it."""
+    """Publish or reword the quote of a coded answer. An empty `text` withdraws the quote."""
     copies = select_copies(coding.answer_id, [coding.code])
     if not text:
         copies.delete()
@@ -39,6 +39,6 @@ def set_theme_quote(coding: Coding, text: str) -> None:
 
 
 def copy_theme_quotes(item: Item) -> None:
-    """Show next to a new item the quotes already published under the themes that it derives from."""
+    """Attach to a new item the quotes already published under the themes from which the item derives."""
     for quote in Quote.objects.filter(coding__code__items=item):
         Quote.objects.get_or_create(answer_id=quote.answer_id, item=item, defaults={"text": quote.text})

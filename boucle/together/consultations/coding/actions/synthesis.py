@@ -24,7 +24,7 @@ from boucle.together.consultations.setup.actions.consultation import lock_consul
 
 @transaction.atomic
 def save_synthesis(*, consultation: Consultation, user: User, text: str, quotes: Mapping[int, str]) -> None:
-    """Save the text, and the public quote of each coding id in `quotes`. An empty quote is not published."""
+    """Save the synthesis and its quotes. `quotes` maps a coding id to the text to publish, or to "" for no quote."""
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     Synthesis.objects.update_or_create(consultation=locked, defaults={"text": core_text.clean(text)})
@@ -48,9 +48,10 @@ def format_email_body(consultation: Consultation) -> str:
 
 @transaction.atomic
 def send_synthesis(*, consultation: Consultation, user: User) -> int:
-    """Queue the synthesis for each panellist with an email address, once per content. Return their number.
+    """Email the synthesis to the panel, and return the number of panellists who have an email address.
 
-    The number includes those who opted out and get nothing, because an anonymous consultation does not reveal them.
+    Nobody gets the same text twice. Panellists who opted out get no email but are counted, so that the number does not
+    reveal opt-outs.
     """
     rules.check_facilitate(consultation, user)
     language = consultation.contribution.language

@@ -53,7 +53,7 @@ def remove_passage(*, consultation: Consultation, user: User, coding_id: int, st
 
 @transaction.atomic
 def merge_codes(*, consultation: Consultation, user: User, codes: Sequence[Code], label: str = "") -> Code:
-    """Merge codes into one, with every coder's passages and quotes. Without a label, the most used one is kept."""
+    """Merge codes into one, keeping every coder's passages and quotes. `label` defaults to the most used label."""
     locked = lock_consultation(consultation)
     rules.check_code_answers(locked, user)
     if len(codes) < 2:

@@ -21,7 +21,7 @@ from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Coding, Consultation
 from boucle.together.consultations.views.facilitate import layout
 
-MAX_CANDIDATES = 300  # each is two form fields, and Django accepts a thousand
+MAX_CANDIDATES = 300  # each quote needs two form fields, and Django accepts 1,000 fields per request
 
 
 class SynthesisForm(forms.Form):
@@ -40,7 +40,7 @@ def edit_synthesis(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Compare the themes by group, choose their quotes, write the synthesis and email it to the panel."""
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI)
     if "send" in request.POST:
-        form_actions.run_with_message(request, "", lambda: _send(request, consultation, user))
+        form_actions.run_with_message(request, "", lambda: _send_and_report(request, consultation, user))
         return layout.redirect_to_route("synthesis", consultation)
     rows = _list_quote_rows(consultation, request.POST)
     form = SynthesisForm(form_actions.get_post_data(request), initial={"text": themes.get_synthesis(consultation)})
@@ -61,7 +61,7 @@ def edit_synthesis(request: HttpRequest, reference: str) -> HttpResponseBase:
     return layout.render_page(request, consultation, "coding/synthesis", context)
 
 
-def _send(request: HttpRequest, consultation: Consultation, user: User) -> None:
+def _send_and_report(request: HttpRequest, consultation: Consultation, user: User) -> None:
     count = synthesis_actions.send_synthesis(consultation=consultation, user=user)
     message = ngettext(
         "The synthesis is queued for the %(count)d invited address, unless it opted out or already has this version.",

@@ -44,7 +44,6 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 
 def run(options: Mapping[str, Any]) -> dict[str, Any]:
-    """Recompute the verdicts and return them as JSON data. Raise CommandError for invalid input."""
     rule = _read_rule(options["rule"])
     is_full = bool(options.get("full"))
     answers = _read_answers(options["answers"], rule)

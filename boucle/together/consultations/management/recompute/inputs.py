@@ -15,7 +15,6 @@ DELIMITERS = ",;\t"
 
 
 def read_text(path: Path) -> str:
-    """Return a text file or workbook as text. Raise CommandError if it is unreadable or empty."""
     try:
         with path.open("rb") as file:
             text = csv_text.read_as_csv(file)

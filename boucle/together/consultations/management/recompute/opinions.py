@@ -56,7 +56,6 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 
 def run(options: Mapping[str, Any]) -> dict[str, Any]:
-    """Recompute the opinion map and return it as JSON data. Raise CommandError for invalid input."""
     lines = polis.read_votes(options["votes"])
     votes = consultations_votes.collect(lines.participants, lines.statements, lines.values, lines.timestamps)
     path = options.get("groups")

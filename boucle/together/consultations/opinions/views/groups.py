@@ -88,17 +88,17 @@ def _list_named_groups(
     bound_form: forms.GroupNameForm | None,
 ) -> list[NamedGroup]:
     items = {item.number: item for item in consultation.items.all()}
-    portraits = charts.build_group_profiles(group_names.apply_group_names(opinion_map, names), items)
+    profiles = charts.build_group_profiles(group_names.apply_group_names(opinion_map, names), items)
     return [
         NamedGroup(
-            portrait,
-            formatting.format_people_count(portrait.size),
+            profile,
+            formatting.format_people_count(profile.size),
             names.by_group.get(group),
             bound_form
-            if bound_form is not None and bound_form.data.get("letter") == portrait.letter
-            else _build_name_form(consultation, portrait.letter, leans, names.by_group.get(group)),
+            if bound_form is not None and bound_form.data.get("letter") == profile.letter
+            else _build_name_form(consultation, profile.letter, leans, names.by_group.get(group)),
         )
-        for group, (portrait, leans) in enumerate(zip(portraits, group_names.list_profiles(opinion_map), strict=True))
+        for group, (profile, leans) in enumerate(zip(profiles, group_names.list_profiles(opinion_map), strict=True))
     ]
 
 

@@ -180,7 +180,7 @@ def _try_as_system(action: Callable[..., Round], round_: Round) -> int:
 
 
 def save_round_verdicts(*, consultation: Consultation, round: Round) -> list[Item]:  # noqa: A002  # the model's name
-    """Save the verdict of each item that this round settled, and clear that of items that are no longer settled.
+    """Save the verdict of each item that this round settled, and clear the verdict of the round's unsettled items.
 
     Settled items are not proposed for the next round. This runs in the transaction that closes the round.
     """

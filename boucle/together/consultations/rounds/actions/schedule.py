@@ -26,7 +26,6 @@ def update_round(
     opens_at: datetime | None = None,
     closes_at: datetime | None = None,
 ) -> Round:
-    """Replace a planned round's items and dates. Raise NotAllowedError once it has been opened."""
     consultation = lock_consultation(round.consultation)
     rules.check_facilitate(consultation, user)
     current = Round.objects.get(pk=round.pk)

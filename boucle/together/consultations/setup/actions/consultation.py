@@ -82,7 +82,6 @@ def _save_initial_settings(consultation: Consultation, facilitator: User, settin
 
 @transaction.atomic
 def update_rule(*, consultation: Consultation, user: User, rule: Any) -> Consultation:
-    """Save the decision rule. Raise NotAllowedError if it is locked or invalid."""
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     rules.check_rule_unlocked(locked)
@@ -138,7 +137,6 @@ def create_item(consultation: Consultation, type: ItemType, text: str, **fields:
 
 @transaction.atomic
 def update_item(*, item: Item, user: User, **fields: Any) -> Item:
-    """Update an item. Raise NotAllowedError if it has already been asked."""
     rules.check_facilitate(item.consultation, user)
     check_never_asked(item)
     for name, value in fields.items():
@@ -174,7 +172,7 @@ EDITABLE_SETTINGS = frozenset({"is_hidden", "is_open_to_statements", "minimum_ce
 def update_settings(*, consultation: Consultation, user: User, title: str, text: str, **settings: Any) -> Consultation:
     """Update a consultation's title, text and editable settings.
 
-    Raise NotAllowedError once the first round has opened, because people have answered on those terms.
+    Raise NotAllowedError once the first round has opened, because people may already have answered.
     """
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)

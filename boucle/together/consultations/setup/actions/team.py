@@ -50,6 +50,5 @@ def add_coder(*, consultation: Consultation, user: User, email: str, is_facilita
 
 @transaction.atomic
 def remove_coder(*, coder: Coder, user: User) -> None:
-    """Revoke a coder's or a co-facilitator's access; their codings stay."""
     rules.check_facilitate(coder.consultation, user)
     coder.delete()

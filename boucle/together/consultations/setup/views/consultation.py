@@ -51,8 +51,6 @@ MAX_COUNT = 10**9
 
 
 class SettingsForm(forms.Form):
-    """Settings that can change until the first round opens."""
-
     title = forms.CharField(
         label=gettext_lazy("The question, as people will read it"),
         help_text=gettext_lazy("One sentence that everybody understands: “What should be done before a power cut?”"),
@@ -100,8 +98,6 @@ class SettingsForm(forms.Form):
 
 
 class CreateConsultationForm(SettingsForm):
-    """A form to create a consultation. It has the editable settings, plus those that cannot change later."""
-
     method = forms.ChoiceField(
         label=gettext_lazy("Method"),
         choices=[(method.value, method.label) for method in Method],

@@ -208,9 +208,11 @@ def _build_item_form(consultation: Consultation, type_: ItemType, data: Any = No
 def _save_item(consultation: Consultation, user: User, form: ItemForm, item: Item | None = None) -> None:
     fields = form.item_fields()
     if form.type == ItemType.OPTION and (item is None or "address" in form.changed_data):
-        fields["settings"] = budget_actions.locate(consultation.contribution.territory, form.cleaned_data["address"])
+        fields["settings"] = budget_actions.build_location_settings(
+            consultation.contribution.territory, form.cleaned_data["address"]
+        )
     elif form.type == ItemType.OPTION:
-        del fields["settings"]  # keeps an imported point
+        del fields["settings"]  # the address is unchanged, so keep any imported coordinates
     if item is None:
         item = setup_consultation.add_item(consultation=consultation, user=user, type=form.type, **fields)
     else:

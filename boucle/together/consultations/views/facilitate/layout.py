@@ -66,7 +66,7 @@ def get_facilitated_or_404(
     method: Method | None = None,
     check: Callable[[Consultation, Any], None] = rules.check_facilitate,
 ) -> tuple[Consultation, User]:
-    """Return (consultation, user) after `check` has verified the user's permission.
+    """Set the page context and return (consultation, user). `check` raises if the user lacks permission.
 
     Raise Http404 if the consultation does not exist or does not use `method`.
     """
@@ -114,7 +114,10 @@ def flash_saved(request: HttpRequest) -> None:
 
 
 def get_coordinated_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
-    """Return the territory and the user. Raise Http404 if it is unknown, PermissionDenied unless they coordinate it."""
+    """Set the page context and return (territory, user).
+
+    Raise Http404 for an unknown territory, and a permission error unless the user coordinates it.
+    """
     territory = territories_queries.find_by_slug(slug)
     if territory is None:
         raise Http404

@@ -24,7 +24,7 @@ MAX_PAPER_CARDS = 200  # per submission
 
 @dataclass(frozen=True)
 class Place:
-    """Where a new card goes: its column, the card that it is about or rephrases, and its brainwriting worksheet."""
+    """Where a new card goes. `lane` is the column, and `about` is the earlier card that it comments on or rephrases."""
 
     lane: int = 0
     about: Card | None = None
@@ -110,7 +110,8 @@ def create_cards_from_paper(
 def update_own_card(*, card: Card, author: Participant, text: str | None) -> None:
     """Change the text of an author's card, or withdraw the card if `text` is None.
 
-    Neither is allowed once the card is grouped, voted on or taken up, because others relied on its wording.
+    Raise NotAllowedError once the card is grouped, voted on or used by another card, because other people have relied
+    on its wording.
     """
     locked = lock_card(card)
     rules.check_accepts_input(locked.step)
@@ -125,14 +126,14 @@ def update_own_card(*, card: Card, author: Participant, text: str | None) -> Non
     ):
         raise NotAllowedError(_("This card has been grouped, voted on or taken up, and can no longer be changed."))
     if text is None:
-        _save(locked, is_aside=True, reason=_("Withdrawn by its author."))
+        _save_and_broadcast(locked, is_aside=True, reason=_("Withdrawn by its author."))
     else:
-        _save(locked, text=clean_card_text(text))
+        _save_and_broadcast(locked, text=clean_card_text(text))
 
 
 @transaction.atomic
 def update_card_text(*, card: Card, user: rules.Leader, text: str) -> None:
-    _save(_lock_for_leader(card, user), text=clean_card_text(text))
+    _save_and_broadcast(_lock_for_leader(card, user), text=clean_card_text(text))
 
 
 @transaction.atomic
@@ -145,29 +146,31 @@ def move_card(*, card: Card, user: rules.Leader, place: Place, seen_lane: int) -
             _("Somebody just moved this card to “%(lane)s”. Look, then move it again.") % {"lane": name}
         )
     subject_id = place.about.pk if place.about and locked.step.way == StepType.GRID else locked.subject_id
-    _save(locked, lane=_get_valid_lane(locked.step, place.lane), subject_id=subject_id)
+    _save_and_broadcast(locked, lane=_get_valid_lane(locked.step, place.lane), subject_id=subject_id)
 
 
 @transaction.atomic
 def set_aside(*, card: Card, user: rules.Leader, reason: str = "", is_aside: bool = True) -> None:
-    """Take a card off the board, or put it back."""
-    _save(
+    _save_and_broadcast(
         _lock_for_leader(card, user), is_aside=is_aside, reason=core_text.clean_line(reason)[:300] if is_aside else ""
     )
 
 
 @transaction.atomic
 def set_highlighted(*, card: Card, user: rules.Leader, is_highlighted: bool) -> None:
-    _save(_lock_for_leader(card, user), is_highlighted=is_highlighted)
+    _save_and_broadcast(_lock_for_leader(card, user), is_highlighted=is_highlighted)
 
 
 @transaction.atomic
 def group_cards(*, step: Step, user: rules.Leader, cards: Iterable[Card], name: str) -> Card:
-    """Group cards under a name. If one of them is already a group, the others join it. Their votes follow them."""
+    """Group cards under a name. If one of the cards is already a group, the others join that group.
+
+    Votes on the cards then count for the group.
+    """
     step = base.lock_step(step, user)
     rules.check_step_type(step, StepType.GROUP)
     board, ids = load_board(step.workshop, step), [card.pk for card in cards]
-    # A card that was grouped meanwhile stands for its group, so a repeated submission creates nothing.
+    # Replace each already grouped card by its group, so that a repeated submission creates no second group.
     chosen = [
         card for card in board.list_shown(step) if {card.pk, *(one.pk for one in board.list_members(card))} & set(ids)
     ]
@@ -198,8 +201,8 @@ def ungroup_card(*, card: Card, user: rules.Leader) -> None:
     base.reload_step_pages(step)
 
 
-def find_card_about(step: Step, card_id: int) -> Card | None:
-    """Return the card of an earlier step that a new card refers to, if there is one with this id."""
+def find_earlier_card(step: Step, card_id: int) -> Card | None:
+    """Return the card with this id if it belongs to another step that has begun or comes earlier, or else None."""
     if not card_id:
         return None
     earlier = Q(step__began_at__isnull=False) | Q(step__table=step.table_id, step__position__lt=step.position)
@@ -223,7 +226,7 @@ def _lock_for_leader(card: Card, user: rules.Leader) -> Card:
     return locked
 
 
-def _save(card: Card, **fields: object) -> None:
+def _save_and_broadcast(card: Card, **fields: object) -> None:
     for name, value in fields.items():
         setattr(card, name, value)
     card.save(update_fields=list(fields))
@@ -233,7 +236,7 @@ def _save(card: Card, **fields: object) -> None:
 def broadcast_card(card: Card) -> None:
     step = card.step
     if step.began_at is None or step.way not in WRITING_TYPES:
-        # Every page receives every event, so the text of a step that has not begun is left out.
+        # Send no card text: every participant receives the event, and the step may not have begun.
         live_actions.broadcast(step.workshop.channel, reload=f"step-{step.number}", on=step.number)
         return
     live_actions.broadcast(

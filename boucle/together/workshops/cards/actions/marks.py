@@ -19,7 +19,7 @@ from boucle.together.workshops.steps.actions import base, topics
 from boucle.together.workshops.steps.board import Board, load_board
 
 MAX_PAPER_VOTES = 10_000
-MAX_NETWORK_DELAY = timedelta(seconds=4)  # by which two answers of one device may seem to be out of order
+MAX_NETWORK_DELAY = timedelta(seconds=4)  # tolerance when comparing the times of two answers
 
 
 @transaction.atomic
@@ -45,7 +45,7 @@ def place_dots(*, step: Step, participant: Participant, dots: Mapping[int, int])
 
 @transaction.atomic
 def record_paper_votes(*, step: Step, user: rules.Leader, totals: Mapping[int, int]) -> None:
-    """Set the total of paper votes and raised hands of each card id. A closed vote accepts them too."""
+    """Save the number of paper votes and raised hands for each card id. This is allowed after the vote has closed."""
     step = base.lock_step(step, user)
     rules.check_step_type(step, StepType.DOTS)
     board = load_board(step.workshop, step)
@@ -61,7 +61,7 @@ def record_paper_votes(*, step: Step, user: rules.Leader, totals: Mapping[int, i
     if step.closed_at is None:
         base.refresh_counts(step.workshop)
     else:
-        topics.redeal_topics(step.workshop)
+        topics.reassign_topics(step.workshop)
         base.reload_step_pages(step)
 
 
@@ -118,7 +118,10 @@ def _replace_mark(board: Board, step: Step, participant: Participant, card_id: i
 
 
 def _delete_earlier(marks: QuerySet[Mark]) -> None:
-    """Make way for a new answer. Raise NotAllowedError if it waited in an outbox and is older than these marks."""
+    """Delete the marks that a new answer replaces.
+
+    Raise NotAllowedError if the new answer was queued offline and is older than those marks.
+    """
     if clock.backdated_to.get() and marks.filter(cast_at__gt=clock.acted_at() + MAX_NETWORK_DELAY).exists():
         raise NotAllowedError(_("You have answered since, on another device. That later answer is the one counted."))
     marks.delete()

@@ -29,7 +29,10 @@ class PaperAnswer:
 
 @transaction.atomic
 def record_paper_ballot(*, step: Step, user: rules.Leader, nickname: str, answers: Mapping[int, PaperAnswer]) -> None:
-    """Record answers by card id, even after the close. Entering the same nickname again corrects them."""
+    """Record one person's answers by card id, even after the vote has closed.
+
+    Entering the same nickname again replaces that person's answers.
+    """
     locked = base.lock_step(step, user)
     rules.check_step_type(locked, StepType.CONSENT, StepType.PLANE)
     rules.check_accepts_input(locked)
@@ -46,7 +49,7 @@ def record_paper_ballot(*, step: Step, user: rules.Leader, nickname: str, answer
         else:
             raise NotAllowedError(_("Choose an answer for each reason entered."))
     if locked.closed_at is not None:
-        topics.redeal_topics(locked.workshop)
+        topics.reassign_topics(locked.workshop)
         base.reload_step_pages(locked)
 
 

@@ -27,9 +27,10 @@ DUE_TIME = time(18)
 
 @dataclass(frozen=True)
 class SheetEdit:
-    """One person's edit. `seen` holds the fields as their form first showed them.
+    """One person's edit of a project sheet.
 
-    `card` is the sheet, or the earlier card that it is about, or None for a blank sheet.
+    `seen` holds the values that the form showed before the edit. `card` is the sheet to edit, an earlier card to start
+    a sheet from, or None for a blank sheet.
     """
 
     fields: Mapping[str, str]  # title, carrier, due_on (ISO 8601) and the PROJECT_FIELDS
@@ -40,10 +41,10 @@ class SheetEdit:
 
 @transaction.atomic
 def draft_project(*, step: Step, participant: Participant, edit: SheetEdit) -> Card:
-    """Save a participant's edit. It creates no task, since participants have no account."""
+    """Save a participant's edit of a project sheet. Only `confirm_project` creates a task."""
     locked = base.lock_step(step)
     rules.check_accepts_input(locked)
-    return _save_sheet(locked, edit, participant)
+    return _save_project_sheet(locked, edit, participant)
 
 
 @transaction.atomic
@@ -51,7 +52,7 @@ def confirm_project(*, step: Step, user: User, edit: SheetEdit, owner: User | No
     """Save a facilitator's edit, and create or update the project's task. `owner` is the account to remind."""
     locked = base.lock_step(step)
     rules.check_facilitate(locked.workshop, user)
-    card, workshop = _save_sheet(locked, edit, None), locked.workshop.contribution
+    card, workshop = _save_project_sheet(locked, edit, None), locked.workshop.contribution
     due_on = card.project.get("due_on")
     lines = [f"**{line.label}** {card.project[line.name]}" for line in PROJECT_FIELDS if line.name in card.project]
     draft = tasks_actions.TaskDraft(
@@ -72,7 +73,7 @@ def confirm_project(*, step: Step, user: User, edit: SheetEdit, owner: User | No
     return card
 
 
-def _save_sheet(step: Step, edit: SheetEdit, author: Participant | None) -> Card:
+def _save_project_sheet(step: Step, edit: SheetEdit, author: Participant | None) -> Card:
     rules.check_step_type(step, StepType.PROJECT)
     card = _find_sheet(step, edit.card)
     if card is None:
@@ -87,7 +88,7 @@ def _save_sheet(step: Step, edit: SheetEdit, author: Participant | None) -> Card
             replaced = current if current not in (seen, fields[name]) else ""
         else:
             fields[name] = merge.merge_text(seen, current, edited, " / " if name in ("title", "carrier") else "\n")
-    if replaced:  # somebody else's date, saved meanwhile: the field holds one, so the other is kept as text
+    if replaced:  # somebody else saved another deadline meanwhile: keep it as a note
         note = _("Other deadline proposed: %(day)s.") % {"day": date_format(datetime.fromisoformat(replaced), "j F Y")}
         fields["timed"] = f"{fields.get('timed', '')}\n{note}".strip()
     card.text = cards.clean_card_text(fields.pop("title"))
@@ -98,7 +99,7 @@ def _save_sheet(step: Step, edit: SheetEdit, author: Participant | None) -> Card
 
 
 def _find_sheet(step: Step, card: Card | None) -> Card | None:
-    """Return the sheet itself, or the sheet about this card that somebody else started meanwhile."""
+    """Return `card` if it is a project sheet of this step, or else the sheet already started from `card`, if any."""
     if card is None:
         return None
     sheets = step.cards.select_related("task")

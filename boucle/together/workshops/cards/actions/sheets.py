@@ -1,4 +1,4 @@
-"""Save the prepared sheet of a model."""
+"""Save a model sheet, which describes one of the planning models that a workshop compares."""
 
 from collections.abc import Sequence
 
@@ -18,7 +18,7 @@ from boucle.together.workshops.models import Card
 def save_model_sheet(
     *, card: Card, user: User, name: str, texts: Sequence[tuple[str, str]], quotes: Sequence[Quote]
 ) -> None:
-    """Save a model's name, quotes and texts. Each text is a pair: as the form first showed it, and as edited."""
+    """Save a model's name, texts and quotes. `texts` holds one (original, edited) pair per criterion."""
     locked = cards.lock_card(card)
     rules.check_lead(locked.step, user)
     rules.check_step_type(locked.step, StepType.MODELS)

@@ -39,5 +39,5 @@ def reload_step_pages(step: Step) -> None:
 
 
 def refresh_counts(workshop: Workshop) -> None:
-    """Refresh the dashboards and projections, but no participant's page."""
+    """Tell open dashboards and projector screens to refresh. Participants' pages do not reload."""
     live_actions.broadcast(workshop.channel, counts=True)

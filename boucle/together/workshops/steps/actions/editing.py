@@ -23,7 +23,6 @@ EDITABLE_FIELDS = frozenset(
 
 
 def create_format_steps(workshop: Workshop, format_code: str, table: Table | None = None) -> list[Step]:
-    """Append a format's steps to the programme of a table or of the plenary."""
     created: list[Step] = []
     for preset in ALL_FORMATS[format_code].steps:
         sources = [table.breakout if table and index == TOPIC else created[index - 1] for index in preset.takes]
@@ -45,14 +44,14 @@ def add_format(*, workshop: Workshop, user: User, format_code: str) -> Step:
 
 @transaction.atomic
 def add_step(*, workshop: Workshop, user: User, kind: str, table: Table | None = None) -> Step:
-    """Append a preset step. It works on the cards of the latest step that has some to pass on."""
+    """Append a preset step. If its type takes input cards, its source is the latest suitable step."""
     locked = base.lock_workshop(workshop, user)
     way = STEP_KINDS[kind].way
     if table is not None and way in PLENARY_TYPES:
         raise NotAllowedError(_("This step is only possible in plenary."))
     steps = locked.steps.filter(table=table).exclude(way__in=[StepType.TALK, StepType.ROLES])
     if way in (StepType.PLANE, StepType.GRID):
-        steps = steps.exclude(way=StepType.GRID)  # they compare the models, not the comments on them
+        steps = steps.exclude(way=StepType.GRID)  # compare the models, not another grid's comments
     if kind in ("plane", "models") and locked.steps.filter(way=StepType.MODELS).exists():
         steps = steps.filter(way=StepType.MODELS)
     source = steps.last() or (table.breakout if table else None)
@@ -77,13 +76,13 @@ def _create_step(workshop: Workshop, table: Table | None, preset: FormatStep, so
         instruction=str(preset.instruction or kind.instruction),
         help=str(kind.help),
         minutes=preset.minutes or kind.minutes,
-        lanes=models.lanes if models else _resolve(kind.lanes),
-        settings={name: _resolve(value) for name, value in (kind.settings | preset.settings).items()},
+        lanes=models.lanes if models else _translate_lazy(kind.lanes),
+        settings={name: _translate_lazy(value) for name, value in (kind.settings | preset.settings).items()},
         source=next(iter(sources), None),
         other_sources=[source.number for source in sources[1:]],
     )
     for name, *sheet in preset.models:
-        Card.objects.create(step=step, text=str(name), sheet=_resolve(tuple(sheet)), written_at=clock.now())
+        Card.objects.create(step=step, text=str(name), sheet=_translate_lazy(tuple(sheet)), written_at=clock.now())
     for number, (name, format_code) in enumerate(preset.tables, 1):
         create_table(step, str(name) or format_table_name(number), format_code, str(preset.question))
     return step
@@ -93,7 +92,7 @@ def format_table_name(number: int) -> str:
     return _("Table %(number)d") % {"number": number}
 
 
-def _resolve(value: Any) -> Any:
+def _translate_lazy(value: Any) -> Any:
     """Translate lazy texts, so that they can be stored as JSON."""
     if isinstance(value, tuple):
         return [str(item) for item in value]
@@ -120,7 +119,10 @@ def update_step(*, step: Step, user: User, **fields: Any) -> Step:
 
 
 def _update_lanes(step: Step, lanes: list[str]) -> None:
-    """Keep cards under their column when columns are renamed, moved or inserted. Grids follow their model sheets."""
+    """Rename or reorder a step's columns, keeping each card in its column.
+
+    Changing the criteria of model sheets also changes the grids that have the same criteria.
+    """
     moves = _match_lanes(step.lanes, lanes)
     if step.way == StepType.ROLES:
         players = list(step.workshop.participants.filter(scenario_role__in=step.lanes))
@@ -146,7 +148,9 @@ def _update_lanes(step: Step, lanes: list[str]) -> None:
 
 
 def _match_lanes(old: list[str], new: list[str]) -> dict[int, int]:
-    """Map old column indexes to new ones: by name, then the others in order, as renamed."""
+    """Map old column indexes to new ones. Columns are matched by name. The rest count as renamed and are matched in
+    order.
+    """
     moves = {index: new.index(name) for index, name in enumerate(old) if name in new}
     gone = [index for index in range(len(old)) if index not in moves]
     return moves | dict(zip(gone, [index for index, name in enumerate(new) if name not in old], strict=False))
@@ -154,7 +158,7 @@ def _match_lanes(old: list[str], new: list[str]) -> dict[int, int]:
 
 @transaction.atomic
 def move_step(*, step: Step, user: User, position: int) -> None:
-    """Move a step within its programme. Raise NotAllowedError if a step would precede one whose cards it takes."""
+    """Move a step within its programme. Raise NotAllowedError if a step would come before one of its source steps."""
     workshop = base.lock_workshop(step.workshop, user)
     steps = list(workshop.steps.filter(table=step.table_id))
     steps.insert(max(position - 1, 0), steps.pop(steps.index(step)))
@@ -169,7 +173,7 @@ def move_step(*, step: Step, user: User, position: int) -> None:
 
 @transaction.atomic
 def delete_step(*, step: Step, user: User) -> None:
-    """Delete a step. Raise NotAllowedError if it is under way or holds anything, so that nothing is lost."""
+    """Delete a step. Raise NotAllowedError if it has begun, has cards or votes, or is its table's only step."""
     workshop = base.lock_workshop(step.workshop, user)
     locked = base.lock_step(step)
     if locked.began_at is not None:
@@ -186,7 +190,7 @@ def delete_step(*, step: Step, user: User) -> None:
 
 
 def check_empty(steps: Q) -> None:
-    cards = Card.objects.filter(steps, is_aside=False).exclude(step__way=StepType.BREAKOUT)  # the tables' questions
+    cards = Card.objects.filter(steps, is_aside=False).exclude(step__way=StepType.BREAKOUT)  # ignore table topics
     if cards.exists() or Mark.objects.filter(steps).exists():
         raise NotAllowedError(_("It holds cards or votes and cannot be deleted."))
 

@@ -68,13 +68,13 @@ def set_vote_closed(*, step: Step, user: rules.Leader, is_closed: bool) -> None:
     locked.closed_at = (locked.closed_at or clock.now()) if is_closed else None
     locked.save(update_fields=["closed_at"])
     if is_closed:
-        topics.redeal_topics(locked.workshop)
+        topics.reassign_topics(locked.workshop)
     base.reload_step_pages(locked)
 
 
 @transaction.atomic
 def settle_tie(*, step: Step, user: rules.Leader, winners: Collection[int]) -> None:
-    """Choose which of the tied cards go on. Keeping more cards than there are places is allowed."""
+    """Choose which of the tied cards win. The facilitator may choose more cards than there are places left."""
     locked = base.lock_step(step, user)
     rules.check_step_type(locked, StepType.DOTS)
     count = load_board(locked.workshop).count(locked)
@@ -82,7 +82,7 @@ def settle_tie(*, step: Step, user: rules.Leader, winners: Collection[int]) -> N
     if not winners or not set(winners) <= set(tied):
         raise NotAllowedError(_("Tick the tied cards to keep."))
     _save_progress(locked, tie=[tied, count.tied_places], tie_winners=sorted(winners))
-    topics.redeal_topics(locked.workshop)
+    topics.reassign_topics(locked.workshop)
 
 
 @transaction.atomic
@@ -99,7 +99,10 @@ def reveal_next_event(*, step: Step, user: rules.Leader) -> None:
 
 @transaction.atomic
 def pass_turn(*, step: Step, user: rules.Leader, seen: int) -> None:
-    """Give the floor to the next person among those who have had it least. `seen` makes a double click harmless."""
+    """Give the floor to the person who has spoken least.
+
+    `seen` is the number of turns that the page showed. If it is out of date, as after a double click, nothing happens.
+    """
     locked, people = _lock_with_people(step, user, StepType.TURNS)
     speakers = locked.progress.get("speakers", [])
     if seen != len(speakers):
@@ -111,7 +114,11 @@ def pass_turn(*, step: Step, user: rules.Leader, seen: int) -> None:
 
 @transaction.atomic
 def rotate_worksheets(*, step: Step, user: rules.Leader, seen: int) -> None:
-    """Pass each brainwriting worksheet to the next person. `seen` makes a double click harmless."""
+    """Pass each brainwriting worksheet to the next person.
+
+    `seen` is the number of rotations that the page showed. If it is out of date, as after a double click, nothing
+    happens.
+    """
     locked, people = _lock_with_people(step, user, StepType.ROTATION)
     if seen != locked.progress.get("rotations", 0):
         return

@@ -1,4 +1,4 @@
-"""Deal the winners of a vote to parallel tables, and deal them again when the vote is corrected."""
+"""Assign a vote's winning cards to parallel tables as their topics, and reassign them if the vote is corrected."""
 
 from django.utils.translation import gettext as _
 
@@ -8,11 +8,18 @@ from boucle.together.workshops.steps.actions import base
 from boucle.together.workshops.steps.board import Board, load_board
 
 
-def deal_topics(board: Board, breakout: Step) -> None:
-    """Give each winner that has no table to a table that has no work yet, and no topic or an outdated one."""
-    tables = [*_list_outdated(board, breakout), *(one for one in board.list_tables(breakout) if one.topic_id is None)]
-    idle = [table for table in tables if not _has_work(board, table)]
-    for table, card in zip(idle, _list_undealt(board, breakout), strict=False):
+def assign_topics(board: Board, breakout: Step) -> None:
+    """Assign each winning card that has no table to a table that needs a topic.
+
+    A table needs a topic if it has none, or if its topic is no longer a winner. Tables that have already produced work
+    are skipped.
+    """
+    tables = [
+        *_list_tables_with_outdated_topic(board, breakout),
+        *(one for one in board.list_tables(breakout) if one.topic_id is None),
+    ]
+    idle = [table for table in tables if not _has_produced_work(board, table)]
+    for table, card in zip(idle, _list_unassigned_cards(board, breakout), strict=False):
         table.topic = card
         table.save(update_fields=["topic"])
         if table.step:
@@ -20,31 +27,33 @@ def deal_topics(board: Board, breakout: Step) -> None:
             base.reload_pages(board.workshop, f"step-{breakout.number}")
 
 
-def redeal_topics(workshop: Workshop) -> None:
+def reassign_topics(workshop: Workshop) -> None:
     board = load_board(workshop)
-    for breakout in _list_dealt(board):
-        deal_topics(board, breakout)
+    for breakout in _list_breakouts_assigning_topics(board):
+        assign_topics(board, breakout)
 
 
 def list_warnings(board: Board) -> list[str]:
     """Describe where the tables' topics no longer match the result of the vote."""
     warnings = []
-    for breakout in _list_dealt(board):
+    for breakout in _list_breakouts_assigning_topics(board):
         message = _("%(table)s is working on a question that is no longer selected. Change it in “Edit the table”.")
-        warnings += [message % {"table": table.name} for table in _list_outdated(board, breakout)]
+        warnings += [message % {"table": table.name} for table in _list_tables_with_outdated_topic(board, breakout)]
         if any(one.way == StepType.DOTS and board.count(one).has_open_tie for one in board.list_sources(breakout)):
             continue  # a tied question is not selected yet
         leaders = board.list_inputs(breakout)[: len(board.list_tables(breakout))]
         message = _("This question is selected but has no table: %(question)s")
-        warnings += [message % {"question": card.text} for card in _list_undealt(board, breakout) if card in leaders]
+        warnings += [
+            message % {"question": card.text} for card in _list_unassigned_cards(board, breakout) if card in leaders
+        ]
     return warnings
 
 
-def _list_dealt(board: Board) -> list[Step]:
+def _list_breakouts_assigning_topics(board: Board) -> list[Step]:
     return [step for step in board.steps if step.settings.get("deals_topics") and step.began_at]
 
 
-def _list_outdated(board: Board, breakout: Step) -> list[Table]:
+def _list_tables_with_outdated_topic(board: Board, breakout: Step) -> list[Table]:
     winners = board.list_inputs(breakout)
     return [
         table
@@ -53,12 +62,12 @@ def _list_outdated(board: Board, breakout: Step) -> list[Table]:
     ]
 
 
-def _list_undealt(board: Board, breakout: Step) -> list[Card]:
+def _list_unassigned_cards(board: Board, breakout: Step) -> list[Card]:
     taken = {table.topic_id for table in board.list_tables(breakout)}
     return [card for card in board.list_inputs(breakout) if card.pk not in taken]
 
 
-def _has_work(board: Board, table: Table) -> bool:
+def _has_produced_work(board: Board, table: Table) -> bool:
     """Return whether the table has begun and produced something. Cards prepared beforehand are not work."""
     steps = board.list_steps(table.pk)
     began_at = min((step.began_at for step in steps if step.began_at), default=None)

@@ -86,7 +86,7 @@ def update_workshop(
             lifecycle_actions.publish(contribution=revised, by=by)
     locked.held_at, locked.where = held_at, core_text.clean_line(where)[:200]
     locked.save(update_fields=["held_at", "where"])
-    _broadcast_step(locked)
+    _reload_and_invalidate_pages(locked)
 
 
 def generate_unique_code() -> str:
@@ -113,7 +113,7 @@ def go_to_step(*, workshop: Workshop, user: User, number: int) -> Workshop:
         tables_actions.open_tables(step)
     locked.step = number
     locked.save(update_fields=["step"])
-    _broadcast_step(locked)
+    _reload_and_invalidate_pages(locked)
     return locked
 
 
@@ -137,7 +137,7 @@ def end_workshop(*, workshop: Workshop, user: User) -> Workshop:
     locked.stage, locked.ended_at = Stage.ENDED, clock.now()
     locked.reported_at = None  # unpublish the report, which may now have cards that nobody has previewed
     locked.save(update_fields=["stage", "ended_at", "reported_at"])
-    _broadcast_step(locked)
+    _reload_and_invalidate_pages(locked)
     return locked
 
 
@@ -150,7 +150,7 @@ def set_report_public(*, workshop: Workshop, user: User, is_public: bool) -> Wor
         raise NotAllowedError(_("The workshop has not ended."))
     locked.reported_at = clock.now() if is_public else None
     locked.save(update_fields=["reported_at"])
-    _broadcast_step(locked)
+    _reload_and_invalidate_pages(locked)
     if is_public:
         # Sent only once, even if the report is published again.
         emails.notify_participants(locked, Template.WORKSHOP_OVER, dedupe_key="")
@@ -165,7 +165,7 @@ def reopen_workshop(*, workshop: Workshop, user: User) -> Workshop:
         raise NotAllowedError(_("The workshop has not ended."))
     locked.stage, locked.ended_at = Stage.OPEN, None
     locked.save(update_fields=["stage", "ended_at"])
-    _broadcast_step(locked)
+    _reload_and_invalidate_pages(locked)
     return locked
 
 
@@ -200,7 +200,7 @@ def _email_dashboard_link(workshop: Workshop, user: User) -> None:
     )
 
 
-def _broadcast_step(workshop: Workshop) -> None:
+def _reload_and_invalidate_pages(workshop: Workshop) -> None:
     """Reload open pages, and invalidate cached ones."""
     base.reload_pages(workshop)
     territories_actions.bump_revision(territory_id=workshop.contribution.territory_id)
