@@ -142,7 +142,7 @@ def test_a_pool_is_erased_once_it_was_drawn_from_and_the_names_of_the_drawn_a_we
     with clock.freeze(clock.now() + timedelta(days=8)):
         assert registry.PERIODIC_TASKS["names of draws"].run() == 1
     assert Draw.objects.get().people == {}
-    assert "are erased" in client.get(page).content.decode()
+    assert "have been erased" in client.get(page).content.decode()
     assert request_draw(client, row) == page
     assert set(Draw.objects.get().people) == set(one.found["panel"])
 
@@ -238,9 +238,9 @@ def test_without_a_worker_the_page_shows_a_notice_after_a_while() -> None:
     row = panel_row()
     client = client_for(consultations_factories.facilitator(row))
     page = request_draw(client, row)
-    assert "no worker seems to run" not in client.get(page).content.decode()
+    assert "no worker seems to be running" not in client.get(page).content.decode()
     Draw.objects.update(asked_at=clock.now() - timedelta(minutes=3))
-    assert "no worker seems to run" in client.get(page).content.decode()
+    assert "no worker seems to be running" in client.get(page).content.decode()
 
 
 def test_draws_are_listed_with_their_state_in_constant_queries() -> None:
