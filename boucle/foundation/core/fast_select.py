@@ -15,6 +15,7 @@ from django.db.models.expressions import Col
 
 M = TypeVar("M", bound=Model)
 Converter = Callable[[Any], Any]
+Rows = tuple[tuple[Any, ...], ...]
 
 
 def get_by_unique_field(model: type[M], name: str, value: str | int) -> M | None:
@@ -24,10 +25,18 @@ def get_by_unique_field(model: type[M], name: str, value: str | int) -> M | None
 
 def select(model: type[M], sql_suffix: str, *parameters: Any) -> list[M]:
     """Run a SELECT and return model instances. `sql_suffix` follows the table name and must not hold user input."""
-    statement, names, converters = _prepare_select(model, connection.vendor)
+    return build_instances(model, fetch_rows(model, sql_suffix, *parameters))
+
+
+def fetch_rows(model: type[Model], sql_suffix: str, *parameters: Any) -> Rows:
+    statement, _names, _converters = _prepare_select(model, connection.vendor)
     with connection.cursor() as cursor:
         cursor.execute(f"{statement} {sql_suffix}", parameters)
-        rows = cursor.fetchall()
+        return tuple(cursor.fetchall())
+
+
+def build_instances(model: type[M], rows: Rows) -> list[M]:
+    _statement, names, converters = _prepare_select(model, connection.vendor)
     return [
         model.from_db(
             connection.alias,

@@ -28,6 +28,13 @@ class NumberedRow:
     def phone(self) -> str:
         return str(self.row.value("k.public_phone"))
 
+    @property
+    def cache_key(self) -> str:
+        """Return a string that changes whenever a value shown by `row.html` changes."""
+        row = self.row
+        shown = [row.value(name) for name in ("c.reference", "c.title", "c.text", "k.public_phone", "t.name")]
+        return repr((self.number, shown, row.distance_m, self.open, self.is_stale))
+
 
 @dataclass(frozen=True)
 class Suggestion:

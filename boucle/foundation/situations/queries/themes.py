@@ -1,5 +1,6 @@
 """The theme tree: a few dozen rows, loaded whole in one query."""
 
+import functools
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -18,8 +19,14 @@ class Branch:
 
 
 def get_theme_tree() -> list[Branch]:
+    """Return the root branches. Their `Theme` instances are shared between requests and must not be modified."""
+    return list(_build_tree(fast_select.fetch_rows(Theme, "ORDER BY rank, slug")))
+
+
+@functools.lru_cache(maxsize=1)
+def _build_tree(rows: fast_select.Rows) -> list[Branch]:
     below: dict[int | None, list[Theme]] = defaultdict(list)
-    for theme in fast_select.select(Theme, "ORDER BY rank, slug"):
+    for theme in fast_select.build_instances(Theme, rows):
         below[theme.parent_id].append(theme)
     return [_build_branch(theme, below) for theme in below[None]]
 
