@@ -19,6 +19,7 @@ from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.core import clock, identity, ids, text
 from boucle.foundation.core.identity import Identity
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory, Within
@@ -149,7 +150,7 @@ def map_escalation_chains(
     territory_id: int, theme_ids: set[int | None], *, on: date | None = None
 ) -> dict[int | None, list[Assignment]]:
     """Return the escalation chain of each of these themes, with the same two queries."""
-    parents = dict(Theme.objects.values_list("id", "parent")) if any(theme_ids) else {}
+    parents = situations_queries.map_theme_parents() if any(theme_ids) else {}
     lineages = {each: [*_list_theme_ancestors(each, parents), None] for each in theme_ids}
     wanted = {theme for themes in lineages.values() for theme in themes if theme}
     scopes = (

@@ -18,9 +18,10 @@ Converter = Callable[[Any], Any]
 Rows = tuple[tuple[Any, ...], ...]
 
 
-def get_by_unique_field(model: type[M], name: str, value: str | int) -> M | None:
-    key = model._meta.get_field(name).column  # type: ignore[union-attr]  # a concrete field
-    return next(iter(select(model, f'WHERE "{key}" = %s', value)), None)
+def get_by_unique_field(model: type[M], name: str, value: str | int | UUID) -> M | None:
+    field = model._meta.get_field(name)
+    assert isinstance(field, Field)
+    return next(iter(select(model, f'WHERE "{field.column}" = %s', field.get_db_prep_value(value, connection))), None)
 
 
 def select(model: type[M], sql_suffix: str, *parameters: Any) -> list[M]:

@@ -1,14 +1,14 @@
 """Resolve a bearer token to an API key or a fiche."""
 
 from boucle.commons.opendata.models import ApiKey
-from boucle.foundation.core import ids
+from boucle.foundation.core import fast_select, ids
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
 
 
 def find_api_key(token: str) -> ApiKey | None:
-    keys = ApiKey.objects.select_related("territory")
-    return keys.filter(secret_hash=ids.hash_secret(token), revoked_at__isnull=True).first()
+    key = fast_select.get_by_unique_field(ApiKey, "secret_hash", ids.hash_secret(token))
+    return key if key and key.revoked_at is None else None
 
 
 def find_by_secret(token: str) -> tuple[Contribution, str] | None:

@@ -23,6 +23,7 @@ from boucle.foundation.situations.queries.themes import (
     get_theme_tree,
     list_root_themes,
     list_theme_subtree_ids,
+    map_theme_parents,
 )
 
 __all__ = [
@@ -44,4 +45,5 @@ __all__ = [
     "list_templates",
     "list_theme_subtree_ids",
     "list_themes_by_slug",
+    "map_theme_parents",
 ]

@@ -20,13 +20,22 @@ class Branch:
 
 def get_theme_tree() -> list[Branch]:
     """Return the root branches. Their `Theme` instances are shared between requests and must not be modified."""
-    return list(_build_tree(fast_select.fetch_rows(Theme, "ORDER BY rank, slug")))
+    return list(_build_tree(_fetch_theme_rows()))
+
+
+def _fetch_theme_rows() -> fast_select.Rows:
+    return fast_select.fetch_rows(Theme, "ORDER BY rank, slug")
+
+
+@functools.lru_cache(maxsize=1)
+def _build_themes(rows: fast_select.Rows) -> list[Theme]:
+    return fast_select.build_instances(Theme, rows)
 
 
 @functools.lru_cache(maxsize=1)
 def _build_tree(rows: fast_select.Rows) -> list[Branch]:
     below: dict[int | None, list[Theme]] = defaultdict(list)
-    for theme in fast_select.build_instances(Theme, rows):
+    for theme in _build_themes(rows):
         below[theme.parent_id].append(theme)
     return [_build_branch(theme, below) for theme in below[None]]
 
@@ -48,9 +57,13 @@ def build_theme_choices(branches: Iterable[Branch], depth: int = 0, indent: str 
     return choices
 
 
+def map_theme_parents() -> dict[int, int | None]:
+    return {theme.pk: theme.parent_id for theme in _build_themes(_fetch_theme_rows())}
+
+
 def list_theme_subtree_ids(theme: Theme | int) -> list[int]:
     top = theme.pk if isinstance(theme, Theme) else theme
-    parents = dict(Theme.objects.values_list("id", "parent"))
+    parents = map_theme_parents()
     return sorted(parent for parent in parents if _is_in_subtree(parent, top, parents))
 
 

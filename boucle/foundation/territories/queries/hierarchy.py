@@ -50,9 +50,9 @@ def find_by_slug(slug: str) -> Territory | None:
 
 def find_by_code(code: str) -> Territory | None:
     """Find a territory by its code. A pre-merger or district code gives the current commune."""
-    return (
-        Territory.objects.filter(code=codes.resolve_current_code(code)).first() if _is_printable_ascii(code) else None
-    )
+    if not _is_printable_ascii(code):
+        return None
+    return fast_select.get_by_unique_field(Territory, "code", codes.resolve_current_code(code))
 
 
 def _is_printable_ascii(text: str) -> bool:
