@@ -1,4 +1,4 @@
-"""The open data columns specific to articles."""
+"""The open data columns and field labels of articles."""
 
 from operator import attrgetter
 from typing import Any

@@ -1,4 +1,4 @@
-"""Copy a revision's content to the Testimony or Lesson row."""
+"""Lifecycle hooks that copy a revision's content to the Testimony or Lesson row."""
 
 from datetime import date
 from typing import Any

@@ -1,1 +1,1 @@
-"""The debrief of a crisis, the lessons that it starts, and its after-action report."""
+"""The debrief of a crisis, the lessons created from it, and the after-action report."""

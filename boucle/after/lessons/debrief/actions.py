@@ -39,10 +39,10 @@ def publish_debrief(*, room: Room, user: User, seen: str) -> None:
 
 @transaction.atomic
 def create_lesson(*, situation: Situation, user: User, key: str) -> Lesson:
-    """Turn one of the debrief's proposals into a private lesson; idempotent.
+    """Create a private lesson from one of the debrief's proposals; idempotent.
 
-    The lesson's analysis is filled in from the debrief's answers, without the lines that repeat private text, because
-    a lesson may be published.
+    The debrief's answers prefill the lesson's analysis. Lines that repeat private text are left out, because the lesson
+    may be published.
     """
     debrief = queries.find_debrief(situation)
     proposal = (

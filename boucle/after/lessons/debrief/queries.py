@@ -1,4 +1,4 @@
-"""A debrief's proposals, with the lessons that they became."""
+"""Query a crisis's debrief, the proposals in it, and the lessons created from them."""
 
 from dataclasses import dataclass
 from uuid import NAMESPACE_URL, UUID, uuid5
@@ -33,6 +33,6 @@ def select_lessons(situation: Situation) -> QuerySet[Lesson]:
 
 
 def list_proposals(debrief: Debrief) -> list[Proposal]:
-    """Return each line of the answer to "What next?"."""
+    """Return one Proposal for each line of the debrief's answer to "What next?"."""
     lines = dict.fromkeys(filter(None, (line.strip(BULLETS) for line in debrief.next.splitlines())))
     return [Proposal(line, uuid5(NAMESPACE_URL, f"debrief:{debrief.pk}:{line}")) for line in lines]

@@ -107,7 +107,7 @@ def _build_figures(situation: Situation) -> Section:
 
 
 def _find_end(situation: Situation) -> datetime | None:
-    """Return the time at which the figures judge whether a task is late."""
+    """Return when the crisis ended. Tasks are judged late or on time as of that time."""
     ended_at = Activation.objects.filter(situation=situation).values_list("ended_at", flat=True).first()
     return ended_at or situation.closed_at
 

@@ -1,4 +1,4 @@
-"""The open data columns specific to testimonies and lessons."""
+"""The open data columns and field labels of testimonies and lessons."""
 
 from collections.abc import Callable
 from operator import attrgetter

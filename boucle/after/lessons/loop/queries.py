@@ -46,7 +46,7 @@ class LoopStats:
     residents: int
     witnesses: int
     recurring: int  # lessons linked to an earlier lesson
-    touched: int
+    touched: int  # plan sections changed by a lesson
     sections: int
 
     @property

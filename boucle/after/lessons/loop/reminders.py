@@ -59,11 +59,13 @@ def list_recipients(stalled: StalledLesson) -> list[User]:
     """
     place = stalled.lesson.contribution.territory_id
     scopes = Scope.objects.filter(post=Post.COORDINATOR, territory__inward__inside=place, user__is_active=True)
-    rings: dict[int, dict[int, User]] = {}
-    for scope in scopes.annotate(far=Max("territory__inward__distance")).select_related("user").order_by("far", "pk"):
-        rings.setdefault(scope.far, {})[scope.user_id] = scope.user
-    near = [rings[far] for far in sorted(rings)][: stalled.escalation_level]
-    return list({key: user for ring in near for key, user in ring.items()}.values())
+    users_by_distance: dict[int, dict[int, User]] = {}
+    for scope in (
+        scopes.annotate(distance=Max("territory__inward__distance")).select_related("user").order_by("distance", "pk")
+    ):
+        users_by_distance.setdefault(scope.distance, {})[scope.user_id] = scope.user
+    nearest = [users_by_distance[distance] for distance in sorted(users_by_distance)][: stalled.escalation_level]
+    return list({key: user for users in nearest for key, user in users.items()}.values())
 
 
 MAX_LESSONS_PER_EMAIL = 20

@@ -1,4 +1,4 @@
-"""Lifecycle hooks: the public JSON content that testimonies and lessons add to their contribution."""
+"""Lifecycle hooks that serialize, index and format the fields of testimonies and lessons."""
 
 from typing import Any
 

@@ -101,12 +101,12 @@ def list_unpublished_rejections(testimony: Testimony) -> list[Move]:
 
     The testimony's author may read them. Only each lesson's latest refusal is returned.
     """
-    lessons_ = [
+    lesson_ids = [
         lesson.pk
         for lesson in list_lessons_from_testimony(testimony)
         if lesson.stage == Stage.REFUSED and not lesson.contribution.is_public
     ]
-    moves = Move.objects.filter(lesson__in=lessons_, target=Stage.REFUSED).order_by("lesson", "-number")
+    moves = Move.objects.filter(lesson__in=lesson_ids, target=Stage.REFUSED).order_by("lesson", "-number")
     return list({move.lesson_id: move for move in reversed(moves)}.values())
 
 

@@ -127,8 +127,8 @@ def correct_testimony(
 ) -> Testimony:
     """Revise a testimony. Raise NotAllowedError if the text is empty or the testimony is under embargo.
 
-    Also raise if the revision takes back consent to quote a public text. A revision would wait for moderation, so the
-    author must withdraw the testimony instead, which takes effect at once.
+    Revoking consent to quote a public testimony also raises. The author must withdraw the testimony instead, because a
+    withdrawal takes effect at once whereas a revision waits for moderation.
     """
     cleaned = text.clean(words)
     if not cleaned:

@@ -1,4 +1,4 @@
-"""Data classes for a booklet, a publication with Markdown chapters from which every output format is rendered."""
+"""Data classes and Markdown helpers for a booklet, the common source of every publication format."""
 
 import re
 from collections.abc import Sequence

@@ -12,7 +12,7 @@ BLOCKED_STATUSES = frozenset({401, 403, 429})  # the page exists but refuses bot
 
 @dataclass(frozen=True)
 class ProbeResult:
-    """The result of probing a URL. `state` is a LinkState value, and `answer` the status code, final URL or error."""
+    """The result of probing a URL. `state` is a LinkState; `answer` is the status code, final URL or error."""
 
     state: str
     answer: str

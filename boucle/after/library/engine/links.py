@@ -1,4 +1,4 @@
-"""Find URLs in text: in angle brackets, bare, or without a scheme."""
+"""Find, mark up and strip the URLs in a text, and redact its email addresses."""
 
 import re
 from dataclasses import dataclass

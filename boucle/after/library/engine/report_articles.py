@@ -74,10 +74,8 @@ def assign_keys(report: ReportData) -> ReportData:
     return report
 
 
-def _hash_texts(*placeholders: str) -> str:
-    return hashlib.sha256("|".join(" ".join(core_text.tokenize(word)) for word in placeholders).encode()).hexdigest()[
-        :32
-    ]
+def _hash_texts(*texts: str) -> str:
+    return hashlib.sha256("|".join(" ".join(core_text.tokenize(each)) for each in texts).encode()).hexdigest()[:32]
 
 
 def count_articles(report: ReportData) -> int:
@@ -95,10 +93,7 @@ def build_import_plan(report: ReportData, placeholders: Placeholders) -> ImportP
 
 
 class ArticlePlanner:
-    """Plans the articles of a report: numbers them, and masks the names of speakers who did not consent.
-
-    One session can be planned at a time.
-    """
+    """Plans the articles of a report: numbers them, and masks the names of speakers who did not consent."""
 
     def __init__(self, found: ReportData, words: Placeholders) -> None:
         self.report, self.placeholders = found, words

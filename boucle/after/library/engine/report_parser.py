@@ -109,7 +109,7 @@ class ReportParser:
         self.body: list[tuple[int, str]] = []  # lines of the current part
 
     def feed(self, number: int, line: str) -> None:
-        if self.part == "contents" and self.handle_toc_line(line):
+        if self.part == "contents" and self.consume_toc_line(line):
             return
         heading = SESSION_PATTERN.match(line)
         if heading and not TOC_LINE_PATTERN.match(line):
@@ -117,15 +117,14 @@ class ReportParser:
         elif TOC_HEADING_PATTERN.match(line):
             self.part = "contents"
         elif report_dates.is_date_heading(line):
-            self.handle_date_heading(line)
+            self.apply_date_heading(line)
         else:
-            self.handle_body_line(number, line)
+            self.add_body_line(number, line)
 
-    def handle_date_heading(self, line: str) -> None:
-        """Handle a line that holds a date.
+    def apply_date_heading(self, line: str) -> None:
+        """Apply a date heading to the session just opened, or else to the sessions that follow.
 
-        A date directly under a session's heading dates that session. Any other date applies to the sessions that
-        follow. A date before the first session is also copied to the preface.
+        A date that comes before the first session is also copied to the preface.
         """
         if self.part == "introduction" and not self.date and not any(value for _number, value in self.body):
             session = self.report.sessions[-1]
@@ -138,7 +137,8 @@ class ReportParser:
         else:
             self.report.preface += f"{line}\n"
 
-    def handle_toc_line(self, line: str) -> bool:
+    def consume_toc_line(self, line: str) -> bool:
+        """Record a line of the table of contents. Return False, and leave the table, if the line is not part of it."""
         entry = TOC_LINE_PATTERN.match(line)
         if entry:
             heading = SESSION_PATTERN.match(entry[1])
@@ -170,7 +170,7 @@ class ReportParser:
                 return day
         return ""
 
-    def handle_body_line(self, number: int, line: str) -> None:
+    def add_body_line(self, number: int, line: str) -> None:
         section = _detect_section(line) if self.report.sessions else ""
         label, introduced = report_people.parse_speaker_line(line) if self.report.sessions else ("", [])
         if introduced:  # speakers named inside the text need consent too

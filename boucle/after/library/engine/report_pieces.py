@@ -113,7 +113,6 @@ def _format_sub_theme(part: list[str]) -> str:
 
 
 def _stop_taking_bullets(last: PendingPiece | None) -> None:
-    """Stop adding bullets to the last piece, because a heading has ended its list."""
     if last is not None:
         last.is_arrow = False
 

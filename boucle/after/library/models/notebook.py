@@ -1,4 +1,4 @@
-"""Notebooks, which are curated collections of contributions arranged in chapters."""
+"""The Notebook model and its entries."""
 
 from django.conf import settings
 from django.db import models

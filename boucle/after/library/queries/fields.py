@@ -1,4 +1,4 @@
-"""Lifecycle hooks: the public JSON content that an article adds to its contribution."""
+"""Lifecycle hooks that serialize, index and format an article's fields."""
 
 from collections.abc import Sequence
 from typing import Any

@@ -61,7 +61,6 @@ def import_reference(*, territory: Territory, user: User, item: Item) -> Importe
 
 
 def publish_if_allowed(contribution: Contribution, by: lifecycle_rules.Principal) -> Contribution:
-    """Publish the contribution if `by` may moderate it, and otherwise leave it in the moderation queue."""
     if not lifecycle_rules.can_move(contribution, Verb.PUBLISH, by):
         return contribution
     return lifecycle_actions.publish(contribution=contribution, by=by)

@@ -1,4 +1,4 @@
-"""Search notebooks for the search page. Notebooks are not contributions, so they are not in the search index."""
+"""Template tag that finds notebooks for the search page, since the search index holds only contributions."""
 
 from django import template
 

@@ -95,7 +95,7 @@ def review_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseB
 
 def _build_review_context(review: Review, raised: list[Lesson]) -> dict[str, Any]:
     number = validity.compute_score(review.answers)
-    missing = [form_page for name, form_page in catalogue.VALIDITY_QUESTIONS if name not in review.answers]
+    missing = [label for name, label in catalogue.VALIDITY_QUESTIONS if name not in review.answers]
     return {
         "row": review,
         "lessons": raised,

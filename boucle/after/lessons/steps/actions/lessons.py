@@ -88,11 +88,10 @@ def _get_observation_date(testimony: Testimony) -> date:
 def revise_lesson(
     *, lesson: Lesson, user: User, content: dict[str, Any], why: str = "", seen: int | None = None
 ) -> Lesson:
-    """Revise a lesson's analysis.
+    """Revise a lesson's analysis. The first revision moves the lesson to "analysed".
 
-    The first revision moves the lesson to "analysed". If the lesson is public, the revision is published at once. Raise
-    NotAllowedError if `happened` is empty. Also raise if the lesson is public and has ended, and no reason is given in
-    `why`.
+    A public lesson's revision is published at once. Raise NotAllowedError if `happened` is empty, or if `why` is empty
+    for a public lesson that has ended.
     """
     locked = stages.lock_lesson(lesson, user)
     stages.check_correction_reason(locked, text.clean(why))

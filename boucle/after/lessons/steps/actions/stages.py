@@ -127,7 +127,6 @@ def check_can_verify(lesson: Lesson, evidence: str) -> None:
 
 
 def check_no_cycle(source: Contribution, target: Contribution) -> None:
-    """Reject a "learnt from" link that would create a cycle."""
     if source.pk == target.pk:
         raise NotAllowedError(_("A lesson cannot be its own source."))
     seen: set[int] = set()

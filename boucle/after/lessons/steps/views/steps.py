@@ -45,7 +45,7 @@ Labels = tuple[Any, Any, Any]  # a page's title, introduction and button
 ANALYSIS_FIELDS = ("expected", "happened", "why", "next", "novelty", "severity", "loop", "is_positive")
 
 
-def _handle_step_form(
+def _serve_step_form(
     request: HttpRequest, lesson: Lesson, form: Any, action: Callable[..., object], labels: Labels, **extra_context: Any
 ) -> HttpResponseBase:
     """Show a step's form; if it is valid, call `action(lesson=, user=, **cleaned_data)` and redirect to the lesson."""
@@ -58,7 +58,7 @@ def _handle_step_form(
     return base.render_form(request, form, base.FormPage(*labels, back=url), context, "step")
 
 
-def _handle_step_button(
+def _run_step_and_redirect(
     request: HttpRequest, lesson: Lesson, message: str, action: Callable[[], object]
 ) -> HttpResponseBase:
     form_actions.run_with_message(request, message, action)
@@ -85,7 +85,7 @@ def analyse_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
         "facts": facts.get_event_facts(lesson.event),
         "may_open": rules.can_open_event(lesson, user),
     }
-    return _handle_step_form(request, lesson, form, _save_analysis, labels, **extra_context)
+    return _serve_step_form(request, lesson, form, _save_analysis, labels, **extra_context)
 
 
 def _save_analysis(lesson: Lesson, user: User, theme: Theme | None, reason: str = "", **content: Any) -> None:
@@ -100,7 +100,7 @@ def publish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Publish a lesson."""
     lesson, user = base.get_managed_lesson(request, reference)
     message = _("It is now public, as its next steps will be.")
-    return _handle_step_button(request, lesson, message, lambda: lessons.publish_lesson(lesson=lesson, user=user))
+    return _run_step_and_redirect(request, lesson, message, lambda: lessons.publish_lesson(lesson=lesson, user=user))
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -116,7 +116,7 @@ def publish_error(request: HttpRequest, reference: str) -> HttpResponseBase:
         _("A service that admits an error helps others avoid it. It will be published in the register."),
         _("Publish the error"),
     )
-    return _handle_step_form(request, lesson, form, _save_error, labels)
+    return _serve_step_form(request, lesson, form, _save_error, labels)
 
 
 def _save_error(lesson: Lesson, user: User, error_words: str) -> None:
@@ -139,7 +139,7 @@ def link_lesson_source(request: HttpRequest, reference: str) -> HttpResponseBase
         _("The source of the lesson. Circular references are rejected."),
         _("Link the source"),
     )
-    return _handle_step_form(request, lesson, form, _save_source_links, labels)
+    return _serve_step_form(request, lesson, form, _save_source_links, labels)
 
 
 @transaction.atomic
@@ -164,7 +164,7 @@ def reopen_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
         _("The problem has recurred, or the reason for rejection no longer applies. Your explanation is public."),
         _("Reopen this lesson"),
     )
-    return _handle_step_form(request, lesson, form, lessons.reopen_lesson, labels)
+    return _serve_step_form(request, lesson, form, lessons.reopen_lesson, labels)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -178,7 +178,7 @@ def create_recommendation(request: HttpRequest, reference: str) -> HttpResponseB
         _("The proposed next steps. Decision-makers respond to each recommendation."),
         _("Save recommendation"),
     )
-    return _handle_step_form(request, lesson, form, decisions.add_recommendation, labels)
+    return _serve_step_form(request, lesson, form, decisions.add_recommendation, labels)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -193,7 +193,7 @@ def create_decision(request: HttpRequest, reference: str) -> HttpResponseBase:
         _("Write the decision"),
     )
     recommendations = {"recommendations": list(lesson.recommendations.all())}
-    return _handle_step_form(request, lesson, form, decisions.decide_lesson, labels, **recommendations)
+    return _serve_step_form(request, lesson, form, decisions.decide_lesson, labels, **recommendations)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -208,7 +208,7 @@ def create_task(request: HttpRequest, reference: str) -> HttpResponseBase:
         _("An action and its deadline. The owner will see it in their actions."),
         _("Assign"),
     )
-    return _handle_step_form(request, lesson, form, partial(_save_task, request), labels)
+    return _serve_step_form(request, lesson, form, partial(_save_task, request), labels)
 
 
 def _save_task(request: HttpRequest, *, due: date, key: UUID | None, **fields: Any) -> None:
@@ -235,7 +235,7 @@ def create_change(request: HttpRequest, reference: str) -> HttpResponseBase:
             (contribution.title, timeline.get_public_url(contribution)) for contribution, _versions in sections
         ]
     }
-    return _handle_step_form(request, lesson, form, changes.record_change, labels, **extra_context)
+    return _serve_step_form(request, lesson, form, changes.record_change, labels, **extra_context)
 
 
 @require_POST
@@ -244,7 +244,7 @@ def finish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Mark a lesson as done and ready to be verified."""
     lesson, user = base.get_managed_lesson(request, reference)
     message = _("All actions are complete: their effectiveness still needs checking.")
-    return _handle_step_button(request, lesson, message, lambda: changes.mark_done(lesson=lesson, user=user))
+    return _run_step_and_redirect(request, lesson, message, lambda: changes.mark_done(lesson=lesson, user=user))
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -254,4 +254,4 @@ def verify_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     lesson, _user = base.get_managed_lesson(request, reference)
     form = CheckForm(form_actions.get_post_data(request), events=lookups.list_events(lesson.contribution.territory))
     labels = (_("Is it effective?"), _("A lesson can only be closed with evidence."), _("Save verification"))
-    return _handle_step_form(request, lesson, form, changes.record_check, labels)
+    return _serve_step_form(request, lesson, form, changes.record_check, labels)

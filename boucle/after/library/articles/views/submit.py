@@ -67,7 +67,7 @@ def create_article(request: HttpRequest, slug: str) -> HttpResponseBase:
     requested_type = request.GET.get("type", "")
     context = {"title": _("Share what you know"), "back": reverse("library:list", args=[place.slug])}
     context["back_label"] = _("Back to the library")
-    return _handle_proposal_form(
+    return _serve_proposal_form(
         request, place, {"variety": requested_type} if requested_type in ArticleType.values else {}, context
     )
 
@@ -90,7 +90,7 @@ def create_reuse(request: HttpRequest, reference: str) -> HttpResponseBase:
     }
     context = {"title": _("We did it too"), "back": reverse("library:sheet", args=[contribution.reference])}
     context["back_label"] = contribution.title
-    return _handle_proposal_form(request, layout.get_request_territory(request), initial, context, original=original)
+    return _serve_proposal_form(request, layout.get_request_territory(request), initial, context, original=original)
 
 
 @never_cache
@@ -103,10 +103,10 @@ def propose_for_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
     layout.set_nearest_page_context(request, notebook.territory)
     context = {"title": _("Suggest an article for this notebook"), "back": reverse("library:notebook", args=[slug])}
     context["back_label"] = notebook.title
-    return _handle_proposal_form(request, notebook.territory, {}, context, notebook=notebook)
+    return _serve_proposal_form(request, notebook.territory, {}, context, notebook=notebook)
 
 
-def _handle_proposal_form(
+def _serve_proposal_form(
     request: HttpRequest,
     place: Territory,
     initial: dict[str, Any],
@@ -115,7 +115,7 @@ def _handle_proposal_form(
     original: Article | None = None,
     notebook: Notebook | None = None,
 ) -> HttpResponseBase:
-    """Handle the article submission form. `original` is the article being reproduced, if any."""
+    """Show or submit the article form. `original` is the article being reproduced, if any."""
     visitor = guard_rules.get_visitor(request)
     form = forms.ProposeForm(
         _get_form_data(request, original), request.FILES or None, territory=place, visitor=visitor, initial=initial

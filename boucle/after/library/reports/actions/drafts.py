@@ -96,7 +96,6 @@ def lock_draft(draft: Draft, user: User) -> Draft:
 
 
 def select_drafts() -> QuerySet[Draft]:
-    """Select drafts without their original text, which is never read again."""
     return Draft.objects.select_related("territory").defer("text")
 
 

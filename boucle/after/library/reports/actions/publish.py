@@ -189,7 +189,7 @@ class SessionPublisher:
         return contribution
 
     def get_licence(self, planned: PlannedArticle) -> str:
-        """Return the licence chosen by the report's authors, or NOT_GIVEN for a reference to third-party work."""
+        """Return the licence chosen by the report's authors. A reference to third-party work gets NOT_GIVEN."""
         given = "" if planned.variety == ArticleType.REFERENCE else self.draft.found.get("licence", "")
         return given or Licence.NOT_GIVEN.value
 
