@@ -74,7 +74,7 @@ def _cross_validate(evaluated: list[Sample], others: list[Sample]) -> tuple[np.n
     for fold in range(FOLDS):
         train_set = [evaluated[index] for index in np.flatnonzero(folds != fold)]
         test_texts = [evaluated[index].text for index in np.flatnonzero(folds == fold)]
-        ours[folds == fold] = training.train([*train_set, *others], list(MIN_F1)).ask(test_texts) > 0.5
+        ours[folds == fold] = training.train([*train_set, *others], list(MIN_F1)).predict(test_texts) > 0.5
         baseline[folds == fold] = train_baseline(train_set).predict(test_texts)
     return ours, baseline
 

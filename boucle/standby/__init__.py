@@ -1,4 +1,5 @@
-"""The standby laptop: it keeps a copy of the site, runs a crisis during an outage, then hands its changes back.
+"""The standby laptop, which runs a crisis while the site is unreachable.
 
-The reasons for the design are in docs/adr/standby-laptop.md.
+The laptop keeps a *copy* of the site's database. During an outage it *takes over* from that copy. It later *hands back*
+its changes as a *journal*, which the site merges. See docs/adr/standby-laptop.md.
 """

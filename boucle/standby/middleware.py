@@ -1,4 +1,8 @@
-"""On the laptop: close the site unless it is in use, show a banner, and disable the forms that it does not accept."""
+"""Middleware for the standby laptop.
+
+Unless the laptop is active, it refuses most requests. While it is active, it adds a banner to each page and disables
+the forms that the laptop does not accept.
+"""
 
 import gzip
 import html
@@ -44,7 +48,9 @@ def standby_laptop(get_response: GetResponse) -> GetResponse:
             response = get_response(request)
         else:
             with state.hold_mode() as current:
-                response = _refuse(request, view, current) or _annotate(request, get_response(request), current)
+                response = _build_refusal(request, view, current) or _add_banner_and_disable_forms(
+                    request, get_response(request), current
+                )
         # The same URL gives another page in another mode, so nothing is cached.
         response["Cache-Control"] = "private, no-store"
         del response[cache_control.CACHE_HEADER], response["ETag"]
@@ -60,7 +66,7 @@ def _get_view_name(request: HttpRequest) -> str:
         return ""
 
 
-def _refuse(request: HttpRequest, view: str, current: state.State) -> HttpResponse | None:
+def _build_refusal(request: HttpRequest, view: str, current: state.State) -> HttpResponse | None:
     is_submission = request.method not in ("GET", "HEAD")
     if current.mode != state.Mode.ACTIVE:
         if rules.is_own_screen(request) and not is_submission and request.path == "/":
@@ -76,29 +82,29 @@ def _refuse(request: HttpRequest, view: str, current: state.State) -> HttpRespon
     else:
         return None
     context = {"reason": reason, "site": current.site, "is_submission": is_submission}
-    context["typed"] = _list_typed(request) if reason != "sign_in" and view not in SIGN_IN_VIEWS else []
+    context["typed"] = _list_submitted_values(request) if reason != "sign_in" and view not in SIGN_IN_VIEWS else []
     return render(
         request, "standby/unavailable.html", context | {"is_own_screen": rules.is_own_screen(request)}, status=status
     )
 
 
-def _list_typed(request: HttpRequest) -> list[str]:
+def _list_submitted_values(request: HttpRequest) -> list[str]:
     """Return what was typed in a refused form, so that its author can enter it again."""
     return [str(value) for name, value in request.POST.items() if value and not TECHNICAL_FIELD.search(name)]
 
 
 def _refuse_late_item(request: HttpRequest) -> HttpResponse:
-    """Tell a phone's outbox that waiting is useless. The item stays on the phone, with what was typed."""
+    """Respond 410 to an offline submission, so that the phone stops retrying it and shows its content."""
     key = UUID(request.headers["Outbox-Key"])
-    late_items.record(key)
+    late_items.create_marker(key)
     error = _(
         "Not saved: the standby laptop is no longer in use. Enter this again on the usual site, or ask for the laptop "
         "to be reopened and send it again: %(typed)s"
-    ) % {"typed": " · ".join(_list_typed(request))}
+    ) % {"typed": " · ".join(_list_submitted_values(request))}
     return JsonResponse({"key": str(key), "status": 410, "error": error}, status=410)
 
 
-def _annotate(request: HttpRequest, response: Any, current: state.State) -> Any:
+def _add_banner_and_disable_forms(request: HttpRequest, response: Any, current: state.State) -> Any:
     if response.streaming or not response.get("Content-Type", "").startswith("text/html"):
         return response
     context = {

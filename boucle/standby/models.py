@@ -13,7 +13,7 @@ class StandbyError(Exception):
 
 class Laptop(models.Model):
     code_hash = models.CharField(max_length=64, blank=True)  # of the pairing code, until it is used
-    key = models.CharField(max_length=64, blank=True)  # stored as it is, because it also signs the journals
+    key = models.CharField(max_length=64, blank=True)  # not hashed, because it also signs the journals
     created_at = models.DateTimeField()
     paired_at = models.DateTimeField(null=True, blank=True)
     copied_at = models.DateTimeField(null=True, blank=True)  # as last confirmed by the laptop
@@ -27,14 +27,14 @@ class Laptop(models.Model):
 
 
 class Receipt(models.Model):
-    """Proof that a journal was merged, written in the same transaction."""
+    """A record that a journal was merged, saved in the merge's transaction."""
 
     takeover = models.UUIDField()
     number = models.PositiveIntegerField()  # from 1 in each takeover
     digest = models.CharField(max_length=64)
     received_at = models.DateTimeField()
     changes = models.PositiveIntegerField(default=0)
-    mapping = models.JSONField(default=dict)  # ids and numbers that differ here, which the next journal needs
+    mapping = models.JSONField(default=dict)  # `Merge.mapping`, saved for the next journal
 
     class Meta:
         ordering = ["-id"]

@@ -33,7 +33,7 @@ class WatchConfig(AppConfig):
         registry.register_facts("watch", debrief.list_facts)
         inject_played.connect(injects.ingest_inject)
         events.danger_reported.connect(receivers.log_danger)
-        events.everybody_called.connect(evidence.note_calls)
+        events.everybody_called.connect(evidence.add_calls_evidence)
         danger_noted.connect(dispatch.ingest_task_note)
         task_changed.connect(dispatch.ingest_rescue_outcome)
         unsolicited_received.connect(sms.ingest_sms)
@@ -81,7 +81,7 @@ def _register_background_tasks() -> None:
     register_periodic(
         PeriodicTask("past notices", MINUTE_SECONDS, notices_actions.archive_expired_notices, is_irreversible=True)
     )
-    register_periodic(PeriodicTask("ends of alerts", MINUTE_SECONDS, reminders.process_expiring_alerts))
+    register_periodic(PeriodicTask("ends of alerts", MINUTE_SECONDS, reminders.log_expiring_alerts))
 
 
 def _register_source_tasks() -> None:

@@ -111,7 +111,10 @@ CLAIM_DURATION = timedelta(minutes=30)  # a claim to verify a signal expires aft
 
 
 class RequestStepKind(models.TextChoices):
-    """In ascending order of precedence, so that two sites agree on a request's state when their steps cross."""
+    """The steps of a resource request, in ascending order of precedence.
+
+    A request's state is its highest step, so both sites agree on the state whatever order the steps arrive in.
+    """
 
     ASKED = "asked", pgettext_lazy("resource request", "Requested")
     ACCEPTED = "accepted", pgettext_lazy("resource request", "Accepted")

@@ -1,4 +1,4 @@
-"""Keep the laptop's copy in an SQLite file. An update is one transaction, so a power cut leaves the previous copy."""
+"""Create and update the SQLite file that holds the laptop's copy of the site's database."""
 
 import sqlite3
 from collections.abc import Iterable
@@ -18,7 +18,10 @@ APPEND_ONLY_SQL = "SELECT name, sql FROM sqlite_master WHERE type = 'trigger' AN
 
 
 def create_empty_copy(*, path: Path) -> None:
-    """Create the schema. The append-only triggers are set aside, because an update replaces whole parts."""
+    """Create the copy's tables. The append-only triggers are saved in `copy_trigger` and dropped.
+
+    The triggers would block updates, which delete and reinsert rows. `build_database` restores them.
+    """
     script = schema.SCHEMA_SCRIPT.read_text(encoding="utf-8")
     with closing(sqlite3.connect(path, isolation_level=None)) as copy:
         copy.executescript(f"PRAGMA journal_mode=WAL; BEGIN; {script}")
@@ -35,7 +38,10 @@ def load_digests(*, path: Path) -> dict[str, str]:
 
 
 def update_copy(*, path: Path, lines: Iterable[bytes]) -> dict[str, Any]:
-    """Apply the lines of `queries.iter_copy`, and return the site's description."""
+    """Apply the lines from `queries.iter_copy` and return the site's description.
+
+    The update is one transaction, so an interruption leaves the previous copy intact.
+    """
     with closing(sqlite3.connect(path, isolation_level=None)) as copy:
         copy.executescript("PRAGMA cache_size=-131072; PRAGMA temp_store=MEMORY; BEGIN IMMEDIATE")
         for line in map(orjson.loads, lines):
@@ -66,7 +72,7 @@ def _replace_part(copy: sqlite3.Connection, name: str, rows: list[list[Any]]) ->
 
 
 def build_database(*, path: Path, target: Path) -> None:
-    """Write the copy to `target` as an ordinary database of the site."""
+    """Write the copy to `target` as a normal Boucle database, with its append-only triggers restored."""
     with closing(sqlite3.connect(path)) as copy, closing(sqlite3.connect(target)) as database:
         copy.backup(database)
         triggers = [sql for (sql,) in database.execute("SELECT sql FROM copy_trigger")]

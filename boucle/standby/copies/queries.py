@@ -1,4 +1,4 @@
-"""Read the site's database at one instant, as parts that the laptop does not have yet."""
+"""Stream a consistent snapshot of the site's database to the laptop, skipping the parts that it already has."""
 
 import hashlib
 from collections.abc import Iterator, Mapping
@@ -21,9 +21,12 @@ PARTS_PER_QUERY = 16
 
 
 def iter_copy(known: Mapping[str, str]) -> Iterator[bytes]:
-    """Yield JSON lines: each part whose digest is not the known one, then a summary that marks the end."""
+    """Yield a JSON line for each changed part, then a final summary line.
+
+    A part is a range of one table's rows. `known` maps the name of each part that the laptop has to its digest.
+    """
     summary, present = _describe_site(), set()
-    # A connection of its own, because Django's transactions take SQLite's write lock.
+    # Use a separate connection, because a transaction on the default one would take SQLite's write lock.
     with closing(connection.copy()) as reader, reader.cursor() as cursor:
         reader.inc_thread_sharing()  # the web server may resume this generator in another thread
         cursor.execute("BEGIN" if reader.vendor == "sqlite" else "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY")

@@ -1,4 +1,4 @@
-"""Which tables are copied, how they are cut into parts, and how a row is written as JSON."""
+"""List the tables to copy, split them into parts (ranges of ids), and serialize their rows as JSON."""
 
 import base64
 import hashlib
@@ -32,7 +32,7 @@ def list_copied_models() -> list[Model]:
 
 
 def get_part_size(model: Model) -> int | None:
-    """Return how many consecutive ids make a part, or None if the table has no integer key and is one part."""
+    """Return the number of consecutive ids in each part. None means that the whole table is one part."""
     key: Any = model._meta.pk
     while key.is_relation:
         key = key.target_field

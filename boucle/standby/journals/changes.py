@@ -1,4 +1,4 @@
-"""A journal's unit: one row as it was when the laptop took over, and as the laptop left it."""
+"""Compute, parse and serialize a journal's changes. A change is one row before and after the laptop's use."""
 
 import sqlite3
 from collections.abc import Iterator
@@ -21,7 +21,7 @@ Key = tuple[str, Any]  # model label, primary key
 
 @dataclass
 class Change:
-    """`old` is None for a new row, and `new` is None for a deleted one."""
+    """One row, before the takeover and after. `old` is None for a new row, and `new` is None for a deleted row."""
 
     model: Any
     old: Row | None
@@ -57,7 +57,7 @@ def iter_differences(database: Path, base: Path) -> Iterator[list[Any]]:
     with closing(sqlite3.connect(database, isolation_level=None)) as live:
         live.execute("ATTACH ? AS base", [str(base)])
         live.execute("BEGIN")
-        for model in policies.list_returned_models():
+        for model in policies.list_handed_back_models():
             old, new = _select_unmatched(live, model, "base", "main"), _select_unmatched(live, model, "main", "base")
             for pk in sorted({*old, *new}):
                 yield [model._meta.label, old.get(pk), new.get(pk)]

@@ -1,4 +1,4 @@
-"""Put the site's and the laptop's versions of a row side by side, in words."""
+"""Format the site's and the laptop's versions of a conflicting row for display side by side."""
 
 import hashlib
 from dataclasses import dataclass

@@ -1,4 +1,7 @@
-"""The hand-back file: one header line, then the gzipped journals, one JSON line each, signed with the laptop's key."""
+"""Sign and verify the hand-back file, which carries the laptop's journals to the site.
+
+The file has a JSON header line with an HMAC, followed by the gzipped journals, one JSON line each.
+"""
 
 import gzip
 import hmac

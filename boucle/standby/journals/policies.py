@@ -1,4 +1,4 @@
-"""How each table is merged. A table that is not named here is handed back too, with the default policy."""
+"""The rules for merging each table's rows. A table that is not in `POLICIES` gets the default `Policy`."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -9,7 +9,7 @@ from boucle.standby.copies import tables
 
 Combine = Callable[[Any, Any], Any]  # (the site's value, the laptop's value)
 
-# The laptop's changes to these are indexes, counters and sign-in times, which the site keeps for itself.
+# These tables are not handed back: the laptop changes only their indexes, counters and sign-in times.
 LOCAL_APPS, LOCAL_MODELS = {"search", "territories"}, {"accounts.User"}
 CALL_GRAVITY: dict[str, int] = {Outcome.VISIT: 1, Outcome.EMERGENCY: 2}
 
@@ -40,19 +40,18 @@ def _site_wins(names: str) -> dict[str, Combine]:
 
 @dataclass(frozen=True)
 class Policy:
-    """By default, a row that both sides changed in different ways is a conflict, and so is a duplicate."""
+    """How one table is merged. By default, differing edits of a row and duplicate new rows are conflicts."""
 
     # Columns that never cause a conflict, with how to combine two different changes.
     combined: Mapping[str, Combine] = field(default_factory=dict)
-    is_bookkeeping: bool = False  # no conflict at all: if the site changed the row or has its duplicate, that stays
+    is_bookkeeping: bool = False  # never a conflict: the site's edit or duplicate wins
     is_duplicate_same: bool = False  # a row with the same unique key is the same thing, entered on both sides
-    numbered_within: str = (
-        ""  # the parent in which `number` is gapless; the laptop's rows are numbered after the site's
-    )
+    # The foreign key within which `number` is gapless. The laptop's rows are renumbered to follow the site's.
+    numbered_within: str = ""
     forced: Mapping[str, Any] = field(default_factory=dict)  # set on every row that is written
     is_deletion_final: bool = False  # personal data: a deletion on either side wins over a change
     published_in: str = ""  # once the site has filled this column, the laptop's draft cannot replace or delete the row
-    # Given the site's row and the laptop's, whether the laptop's applies without waiting for a decision.
+    # Called with (site row, laptop row). If it returns True, the laptop's more serious version wins without conflict.
     is_graver: Callable[[Mapping[str, Any], Mapping[str, Any]], bool] | None = None
 
 
@@ -124,8 +123,8 @@ def get_policy(model: tables.Model) -> Policy:
     return BOOKKEEPING if model._meta.auto_created else POLICIES.get(model._meta.label, Policy())
 
 
-def list_returned_models() -> list[tables.Model]:
-    """Return the tables that are handed back, each after those that it requires."""
+def list_handed_back_models() -> list[tables.Model]:
+    """Return the models whose changes are handed back to the site, parents before children."""
     returned = [
         model
         for model in tables.list_copied_models()

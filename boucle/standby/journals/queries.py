@@ -1,4 +1,4 @@
-"""Find the conflicts that a member may settle, and where a row belongs."""
+"""Query merge conflicts, list them as open items, and find a changed row's territory or situation."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""The laptop's background work: exchanges with the site, and the tasks that a crisis needs while it is in use."""
+"""The laptop's periodic tasks: synchronizing with the site, and the crisis tasks that run while it is active."""
 
 import time
 from contextlib import suppress

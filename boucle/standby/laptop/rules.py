@@ -1,4 +1,4 @@
-"""What may be entered on the laptop, and who may use its screen."""
+"""Decide which forms the laptop accepts, and whether a request comes from its own browser."""
 
 import ipaddress
 
@@ -6,7 +6,7 @@ from django.http import HttpRequest
 from django.http.request import split_domain_port
 from django.urls import Resolver404, resolve
 
-# Views are named by module, so that a new page of the crisis workspace is allowed with its neighbours.
+# Views are allowed by module rather than by name, so that new views in these modules are allowed too.
 WRITABLE_MODULES = (
     *("boucle.during.watch", "boucle.during.exchange", "boucle.during.initiatives"),
     *("boucle.foundation.tasks", "boucle.foundation.sms", "boucle.foundation.lifecycle", "boucle.foundation.guard"),
@@ -19,7 +19,7 @@ REFUSED_MODULES = (
     "boucle.during.watch.neighbour_sites",
 )
 WRITABLE_VIEWS = {"account_logout", "site:language"}
-# The private pages of contributions share one module, so their namespace tells what they are about.
+# The private pages of all contributions share one view module, so these are refused by URL namespace.
 REFUSED_NAMESPACES = {"lessons", "library", "directory", "consultations", "workshops", "dominos"}
 PLAN_VIEWS = {"activate", "board", "reached", "conduct", "play", "seen", "play_alone", "call_out"}
 ALWAYS_OPEN_VIEWS = {"running:health", "site:language", "site:logo", "standby:procedure", "offline:token"}

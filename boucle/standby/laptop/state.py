@@ -18,9 +18,9 @@ STATE_FILE, COPY_FILE, BASE_FILE = "laptop.json", "copy.sqlite3", "base.sqlite3"
 
 
 class Mode(StrEnum):
-    STANDBY = "standby"  # only keeps its copy fresh
+    STANDBY = "standby"  # only refreshes its copy of the site
     ACTIVE = "active"  # runs the crisis workspace
-    RETURNING = "returning"  # accepts nothing more, and waits for the site's receipt
+    RETURNING = "returning"  # accepts no input, and waits for the site to merge its journal
 
 
 @dataclass(frozen=True)
@@ -77,12 +77,12 @@ def write_atomically(path: Path, content: bytes) -> None:
 
 def replace_durably(source: Path, target: Path) -> None:
     """Rename a file so that a power cut leaves either the old one or the whole new one."""
-    _sync(source)
+    _fsync(source)
     source.replace(target)
-    _sync(target.parent)
+    _fsync(target.parent)
 
 
-def _sync(path: Path) -> None:
+def _fsync(path: Path) -> None:
     descriptor = os.open(path, os.O_RDONLY)
     try:
         os.fsync(descriptor)
@@ -99,7 +99,7 @@ def lock(name: str, *, is_shared: bool = False) -> Iterator[None]:
 
 @contextmanager
 def hold_mode() -> Iterator[State]:
-    """Yield the state, and make a hand-back wait for the block to end, so that its journal misses no write."""
+    """Yield the state. If the laptop is active, hold a shared lock so that no journal is written during the block."""
     if (current := load()).mode != Mode.ACTIVE:
         yield current
         return

@@ -39,7 +39,7 @@ class PairingForm(forms.Form):
     code = forms.CharField(label=gettext_lazy("Pairing code"), max_length=40)
 
 
-def _on_own_screen(view: View) -> View:
+def _require_own_screen(view: View) -> View:
     @wraps(view)
     def checked(request: HttpRequest) -> Any:
         if not state.is_laptop():
@@ -52,26 +52,26 @@ def _on_own_screen(view: View) -> View:
 
 
 @sensitive_post_parameters()
-@_on_own_screen
+@_require_own_screen
 def screen(request: HttpRequest) -> HttpResponse:
     """On the laptop: show its state, and pair, take over, sign people in or hand back."""
     action = request.POST.get("action", "")
     form = PairingForm(request.POST if action == "pair" else None, initial={"site": state.load().site})
     if action and (action != "pair" or form.is_valid()):
         try:
-            return _perform(request, action, form) or redirect("standby:laptop")
+            return _run_action(request, action, form) or redirect("standby:laptop")
         except StandbyError as error:
             if action == "pair":
                 form.add_error(None, str(error))
-            elif str(error) != state.load().error:  # the page shows that one anyway
+            elif str(error) != state.load().error:  # the page already shows the saved error
                 messages.error(request, str(error))
             if action != "pair":
                 return redirect("standby:laptop")
-    context = {"form": form, **_describe_laptop(request, state.load())}
+    context = {"form": form, **_build_laptop_context(request, state.load())}
     return render(request, "standby/laptop.html", context, status=422 if form.errors else 200)
 
 
-def _perform(request: HttpRequest, action: str, form: PairingForm) -> HttpResponse | None:
+def _run_action(request: HttpRequest, action: str, form: PairingForm) -> HttpResponse | None:
     match action:
         case "pair":
             sync.pair(**form.cleaned_data)
@@ -79,8 +79,8 @@ def _perform(request: HttpRequest, action: str, form: PairingForm) -> HttpRespon
             modes.take_over()
             _connect_gateway(request)
         case "hand_back":
-            modes.stop_entries()
-            modes.seal_journal()
+            modes.start_hand_back()
+            modes.write_journal()
             sync.synchronize()
         case "synchronize":
             sync.synchronize()
@@ -89,7 +89,9 @@ def _perform(request: HttpRequest, action: str, form: PairingForm) -> HttpRespon
         case "download":
             name = f"boucle-{timezone.localtime(clock.now()):%Y-%m-%d-%H%M}.journal"
             headers = {"Content-Disposition": f'attachment; filename="{name}"'}
-            return HttpResponse(modes.build_file(modes.seal_journal()), "application/octet-stream", headers=headers)
+            return HttpResponse(
+                modes.build_hand_back_file(modes.write_journal()), "application/octet-stream", headers=headers
+            )
         case "sign_in":
             with state.hold_mode() as current:
                 member = _list_members().filter(pk=get_post_int(request, "member")).first()
@@ -97,7 +99,7 @@ def _perform(request: HttpRequest, action: str, form: PairingForm) -> HttpRespon
     return None
 
 
-def _describe_laptop(request: HttpRequest, current: state.State) -> dict[str, Any]:
+def _build_laptop_context(request: HttpRequest, current: state.State) -> dict[str, Any]:
     site = current.copy if current.mode == state.Mode.STANDBY else current.base
     copied_at = datetime.fromisoformat(site["copied_at"]) if site else None
     context = {
@@ -110,10 +112,10 @@ def _describe_laptop(request: HttpRequest, current: state.State) -> dict[str, An
         "late_count": len(late_items.list_markers()),
         "has_gateway": sms_queries.has_gateway(),
     }
-    return context | _describe_workspace(request, current) if current.mode == state.Mode.ACTIVE else context
+    return context | _build_active_context(request, current) if current.mode == state.Mode.ACTIVE else context
 
 
-def _describe_workspace(request: HttpRequest, current: state.State) -> dict[str, Any]:
+def _build_active_context(request: HttpRequest, current: state.State) -> dict[str, Any]:
     with state.hold_mode():
         modes.save_origin(current)
         member = _list_members().filter(pk=parse_int(request.GET.get("member"), 0)).first()
@@ -131,7 +133,7 @@ def _list_members() -> Any:
 
 
 def _build_signer(user: User) -> tokens.TokenSigner:
-    """Signing in changes `last_login`, so a link works once. The site never accepts it."""
+    """Return the signer of a member's sign-in link. Its salt includes `last_login`, so each link works only once."""
     return tokens.TokenSigner(f"boucle.standby {state.load().takeover} {user.last_login}", LINK_LIFETIME)
 
 
@@ -155,7 +157,7 @@ def _sign_in(request: HttpRequest, member: User) -> HttpResponse:
 
 
 @sensitive_post_parameters()
-@_on_own_screen
+@_require_own_screen
 def sms_settings(request: HttpRequest) -> HttpResponse:
     """On the laptop: set its own SMS gateway."""
     form = SmsForm(request.POST or None)

@@ -1,1 +1,1 @@
-"""The site's side of the link with its laptop."""
+"""The site's pages and endpoints for its standby laptop."""

@@ -1,4 +1,4 @@
-"""The endpoints that the laptop calls. A refusal is JSON with an `error` sentence."""
+"""The site's endpoints that the standby laptop calls. An error response is JSON with an `error` message."""
 
 import secrets
 from datetime import datetime
@@ -43,28 +43,26 @@ def _ping(request: HttpRequest) -> HttpResponseBase:
     return JsonResponse({"version": tables.get_version()})
 
 
-def _copy(request: HttpRequest) -> HttpResponseBase:
+def _stream_copy(request: HttpRequest) -> HttpResponseBase:
     """Stream the parts of the database that differ from the digests in the request."""
     _authenticate(request)
     return StreamingHttpResponse(queries.iter_copy(orjson.loads(request.read())), content_type="application/x-ndjson")
 
 
 def _confirm_copy(request: HttpRequest) -> HttpResponseBase:
-    """Record that the laptop has stored a copy, which a finished download does not prove."""
+    """Record that the laptop has stored a copy. A completed download alone does not prove this."""
     actions.record_copy(laptop=_authenticate(request), copied_at=datetime.fromisoformat(request.body.decode()))
     return JsonResponse({})
 
 
-def _basemap(request: HttpRequest) -> HttpResponseBase:
-    """Send the laptop the street map's file."""
+def _send_basemap(request: HttpRequest) -> HttpResponseBase:
     _authenticate(request)
     if not tilefile.get_path().exists():
         raise Http404
     return FileResponse(tilefile.get_path().open("rb"))
 
 
-def _journal(request: HttpRequest) -> HttpResponseBase:
-    """Merge the journals that the laptop hands back."""
+def _receive_journals(request: HttpRequest) -> HttpResponseBase:
     _authenticate(request)
     changes, conflicts = receive.receive_file(file=request.read())
     return JsonResponse({"changes": changes, "conflicts": conflicts})
@@ -81,8 +79,8 @@ def _authenticate(request: HttpRequest) -> Laptop:
 ENDPOINTS = {
     "pair": _pair,
     "ping": _ping,
-    "copy": _copy,
+    "copy": _stream_copy,
     "confirm_copy": _confirm_copy,
-    "basemap": _basemap,
-    "journal": _journal,
+    "basemap": _send_basemap,
+    "journal": _receive_journals,
 }

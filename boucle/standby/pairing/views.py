@@ -30,14 +30,16 @@ def overview(request: HttpRequest) -> HttpResponse:
     user = _get_coordinator(request)
     if request.method == "POST":
         try:
-            messages.success(request, _settle(request, user) if "keep" in request.POST else _receive_upload(request))
+            messages.success(
+                request, _settle_posted_conflict(request, user) if "keep" in request.POST else _receive_upload(request)
+            )
         except StandbyError as error:
             messages.error(request, str(error))
         return redirect("standby:overview")
     found = queries.list_conflicts(user)
     context = {
-        "conflicts": [_describe_conflict(each) for each in found.filter(settled_at=None)],
-        "settled": [_describe_conflict(each) for each in found.exclude(settled_at=None)],
+        "conflicts": [_build_conflict_context(each) for each in found.filter(settled_at=None)],
+        "settled": [_build_conflict_context(each) for each in found.exclude(settled_at=None)],
     }
     return render(request, "standby/overview.html", context)
 
@@ -49,7 +51,7 @@ def _get_coordinator(request: HttpRequest) -> User:
     return user
 
 
-def _describe_conflict(conflict: Conflict) -> dict[str, Any]:
+def _build_conflict_context(conflict: Conflict) -> dict[str, Any]:
     group = [changes.parse_change(each) for each in conflict.changes]
     return {
         "row": conflict,
@@ -63,7 +65,7 @@ def _describe_conflict(conflict: Conflict) -> dict[str, Any]:
     }
 
 
-def _settle(request: HttpRequest, user: User) -> str:
+def _settle_posted_conflict(request: HttpRequest, user: User) -> str:
     conflict = get_object_or_404(queries.list_conflicts(user), pk=get_post_int(request, "conflict"))
     use_laptop, seen = request.POST["keep"] == "laptop", request.POST.get("seen", "")
     conflicts.settle_conflict(conflict=conflict, user=user, use_laptop=use_laptop, seen=seen)

@@ -1,4 +1,4 @@
-"""The standby laptop's lines on the status page."""
+"""Template tag that shows the standby laptop's state on the site's status page."""
 
 from typing import Any
 

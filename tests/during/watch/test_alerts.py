@@ -108,14 +108,14 @@ def test_an_alert_has_an_end_and_the_log_asks_who_renews_it(crew: Crew) -> None:
         with pytest.raises(NotAllowedError):
             write(crew, hours=hours)
     alert, place = send(crew), crew.room.situation.territory
-    assert reminders.process_expiring_alerts() == 0
+    assert reminders.log_expiring_alerts() == 0
     with clock.freeze(alert.expires_at - timedelta(minutes=20)):
-        assert (reminders.process_expiring_alerts(), reminders.process_expiring_alerts()) == (1, 0)
+        assert (reminders.log_expiring_alerts(), reminders.log_expiring_alerts()) == (1, 0)
         question = crew.room.entries.get(kind=EntryKind.QUESTION)
     revision = type(place).objects.get(pk=place.pk).revision
     with clock.freeze(alert.expires_at + timedelta(minutes=1)):
         assert alerts_queries.list_current(place) == []
-        assert (reminders.process_expiring_alerts(), reminders.process_expiring_alerts()) == (1, 0)
+        assert (reminders.log_expiring_alerts(), reminders.log_expiring_alerts()) == (1, 0)
     assert not question.settled_by.exists()
     assert type(place).objects.get(pk=place.pk).revision > revision
 
@@ -123,7 +123,7 @@ def test_an_alert_has_an_end_and_the_log_asks_who_renews_it(crew: Crew) -> None:
 def test_whoever_renews_an_alert_answers_the_question(crew: Crew) -> None:
     alert = send(crew)
     with clock.freeze(alert.expires_at - timedelta(minutes=20)):
-        reminders.process_expiring_alerts()
+        reminders.log_expiring_alerts()
         update = publication.create_alert(room=crew.room, user=crew.press, draft=draft(), follows=alert)
         publication.approve_alert(alert=update, user=crew.mayor)
         assert alerts_queries.find_reminder(alert) is None
@@ -155,11 +155,11 @@ def test_the_public_of_a_commune_reads_what_concerns_it(crew: Crew) -> None:
 def test_staff_are_emailed_about_an_expiry_until_a_person_decides(crew: Crew, delay: timedelta) -> None:
     alert = send(crew)
     with clock.freeze(alert.expires_at + delay):
-        reminders.process_expiring_alerts()
+        reminders.log_expiring_alerts()
         assert escalation.escalate_emergencies() == 1
     assert "alerte" in OutgoingEmail.objects.latest("pk").context["items"][0]["status"]
     with clock.freeze(alert.expires_at + timedelta(days=4)):
-        reminders.process_expiring_alerts()
+        reminders.log_expiring_alerts()
         assert escalation.escalate_items() == 1
 
 

@@ -227,7 +227,7 @@ def test_only_a_coordinator_reopens(crew: Crew, client: Client) -> None:
 def test_the_preview_omits_a_question_that_ending_its_alert_settles(crew: Crew) -> None:
     alert = test_alerts.send(crew)
     with clock.freeze(alert.expires_at - timedelta(minutes=5)):
-        reminders.process_expiring_alerts()
+        reminders.log_expiring_alerts()
         inventory = closure_queries.load_open_inventory(crew.room)
     choices = closure_situation.ClosingChoices(alert_ids=frozenset([alert.pk]))
     assert [group.kind for group in inventory.frozen] == ["log_entry"]

@@ -1,4 +1,4 @@
-"""Apply the rule that a second person approves each alert and situation report, and log exceptions to it."""
+"""Find and email the members who can approve an alert or a situation report, and log self-approvals."""
 
 from dataclasses import dataclass
 from uuid import UUID
@@ -25,12 +25,12 @@ MAX_REASON_LENGTH = 300
 @dataclass(frozen=True)
 class Approver:
     user: User
-    email: OutgoingEmail | None  # None: they got their rights after the request
+    email: OutgoingEmail | None  # None: the user became an approver after the request was emailed
 
 
 def list_approvers(room: Room, *, uid: UUID, writer_id: int) -> list[Approver]:
     """Return the members who may approve the draft `uid`, each with the request email that they were sent."""
-    users = list(select_users(room, writer_id))
+    users = list(select_approvers(room, writer_id))
     emails = {
         email.user_id: email
         for email in OutgoingEmail.objects.filter(dedupe__in=[_build_dedupe_key(uid, user) for user in users])
@@ -43,7 +43,7 @@ def notify_approvers(*, room: Room, uid: UUID, writer_id: int, subject: str, pat
     prefix = f"[{_('Exercise')}] " if queries.is_exercise(room) else ""
     situation = f"{room.situation.territory.name}, {room.situation.name}"
     text = "\n".join([f"{prefix}{subject}", situation, "", _("Please read it now:"), settings.ORIGIN + path])
-    for user in select_users(room, writer_id):
+    for user in select_approvers(room, writer_id):
         once = {"subject": f"{prefix}{subject}", "text": text}
         messages_actions.enqueue_email(
             template=Template.PRERENDERED, dedupe=_build_dedupe_key(uid, user), user=user, once=once
@@ -71,7 +71,7 @@ def log_override(
     return entries.create_entry(room=room, draft=draft, user=user, role=role)
 
 
-def select_users(room: Room, writer_id: int) -> QuerySet[User]:
+def select_approvers(room: Room, writer_id: int) -> QuerySet[User]:
     scopes = Scope.objects.filter(
         accounts_queries.match_covering(room.situation.territory_id, None),
         accounts_queries.match_right(Right.DECIDE),

@@ -27,8 +27,8 @@ class AllClear:
 
 
 def list_banner_alerts(territory: Territory | None) -> list[display.LocalizedAlert]:
-    """Return the alerts in force, then the lapsed ones."""
-    if territory is None or not _has_alerts_or_warnings(territory):
+    """Return the alerts in force, then those that expired without being renewed or lifted."""
+    if territory is None or not _has_banner_content(territory):
         return []
     now = clock.now()
     alerts = (each for each in _get_cached_alerts(territory) if each.expires_at > now or queries.is_lapsed(each))
@@ -37,7 +37,7 @@ def list_banner_alerts(territory: Territory | None) -> list[display.LocalizedAle
 
 def list_banner_warnings(territory: Territory | None) -> list[sources_queries.LocalizedAlert]:
     """Return the official warnings in force, most severe first. Minor ones appear only on the alerts page."""
-    if territory is None or not _has_alerts_or_warnings(territory):
+    if territory is None or not _has_banner_content(territory):
         return []
     now = clock.now()
     return [
@@ -48,11 +48,11 @@ def list_banner_warnings(territory: Territory | None) -> list[sources_queries.Lo
 
 
 def list_all_clears(territory: Territory) -> list[AllClear]:
-    """Return the alerts lifted and the crises closed in the last hours, latest first.
+    """Return the alerts lifted and the crises closed within `ALL_CLEAR_PERIOD`, latest first.
 
-    Those that an alert in force would contradict are left out.
+    An all-clear is left out if it contradicts an alert that is still shown.
     """
-    if not _has_alerts_or_warnings(territory):
+    if not _has_banner_content(territory):
         return []
     shown = [each.alert for each in list_banner_alerts(territory)]
     cancels, closed = _get_recent_ends(territory)
@@ -91,8 +91,7 @@ def _get_recent_ends(place: Territory) -> tuple[tuple[PublicAlert, ...], tuple[S
 
 
 @territories_queries.cache_by_revision
-def _has_alerts_or_warnings(place: Territory) -> bool:
-    """Return whether the territory has any alert, official warning or recent all-clear, in a single query."""
+def _has_banner_content(place: Territory) -> bool:
     alerts = queries.select_public(place).filter(queries.match_shown() | _match_recent_cancel())
     has_any = Exists(alerts) | Exists(sources_queries.select_warnings(place)) | Exists(_select_recently_closed(place))
     return Territory.objects.filter(has_any, pk=place.pk).exists()

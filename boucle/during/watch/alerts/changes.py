@@ -38,7 +38,7 @@ class Change:
 
 
 def list_changes(alert: PublicAlert) -> list[Change]:
-    """Return the changes to show beside a real alert, whose own text never changes once it is published."""
+    """Return the changes to show next to a published alert, whose own text cannot be edited."""
     if alert.type == CapMessageType.CANCEL or not getattr(alert, "may_be_outdated", True):  # see `list_shown`
         return []
     return [each for each in _get_changes(alert.room.situation.territory, alert) if each.at <= clock.now()]
@@ -73,7 +73,7 @@ def _get_changes(territory: Territory, alert: PublicAlert) -> tuple[Change, ...]
 
 def _list_zone_closures(territory: Territory, alert: PublicAlert) -> list[tuple[str, str, datetime | None]]:
     zones = Zone.objects.filter(
-        Q(ended_at=None) | Q(ended_at__gte=_get_start(alert)),
+        Q(ended_at=None) | Q(ended_at__gte=_get_first_written_at(alert)),
         territories_queries.match_within([territory.pk], "room__situation__territory"),
         room__situation__nature__in=PUBLIC_NATURES,
     ).exclude(kind=ZoneKind.OUTAGE)
@@ -83,7 +83,7 @@ def _list_zone_closures(territory: Territory, alert: PublicAlert) -> list[tuple[
 def _list_road_notices(territory: Territory, alert: PublicAlert) -> list[tuple[str, str, datetime | None]]:
     """List the closed roads that were published from a signal rather than from the map."""
     notices = Notice.objects.filter(
-        Q(pk__in=Notice.objects.published().values("pk")) | Q(until__range=(_get_start(alert), clock.now())),
+        Q(pk__in=Notice.objects.published().values("pk")) | Q(until__range=(_get_first_written_at(alert), clock.now())),
         territories_queries.match_within([territory.pk], "contribution__territory"),
         topic=Topic.ROAD,
         is_denial=False,
@@ -94,9 +94,9 @@ def _list_road_notices(territory: Territory, alert: PublicAlert) -> list[tuple[s
     return [(ZoneKind.ROAD, name, end) for name, end in rows if _is_named(alert, engine.extract_street_name(name))]
 
 
-def _get_start(alert: PublicAlert) -> datetime:
-    """Return when the first version was written, because a renewal repeats its words."""
-    return _get_start(alert.follows) if alert.follows else alert.written_at
+def _get_first_written_at(alert: PublicAlert) -> datetime:
+    """Return when the alert's first version was written. Later versions usually repeat its text."""
+    return _get_first_written_at(alert.follows) if alert.follows else alert.written_at
 
 
 def _build_key(name: str) -> str:

@@ -35,7 +35,7 @@ class AlertText:
     speaker: str
     address: str
     exercise: str
-    untranslated_steps: int  # steps that only the main language has; a written headline counts as one
+    untranslated_steps: int  # number of untranslated steps, plus one for an untranslated custom headline
     streets: Sequence[str] = ()  # or the circle around an address
 
     @property
@@ -69,7 +69,7 @@ class AlertText:
     def subscriber_sms(self) -> paste_texts.Paste:
         if not sms_queries.can_receive_replies():
             return self.short
-        return paste_texts.append_if_free(self.short, phrases.get_phrase("opt_out", self.language))
+        return paste_texts.append_if_fits(self.short, phrases.get_phrase("opt_out", self.language))
 
 
 @dataclass(frozen=True)
@@ -118,7 +118,7 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
     is_over = alert.type == CapMessageType.CANCEL
     is_real = alert.status == CapStatus.ACTUAL
     closures = list_closures(place) if is_real and not is_over else ()
-    # An alert written after a closure may be announcing it, and its approver is warned.
+    # Ignore shelters that closed before the alert was written: the alert may be announcing their closure.
     closed_names = [name for name, closed_at in closures if closed_at >= alert.written_at]
     end, today = timezone.localtime(alert.expires_at), clock.today()
     return [

@@ -31,7 +31,6 @@ Xml.register_namespace("cap", cap_xml.NAMESPACE)
 
 
 def render_cap(alert: PublicAlert) -> bytes:
-    """Render a sent alert as CAP XML."""
     territory = alert.room.situation.territory
     alert_texts = display.build_alert_texts(alert)
     return cap_xml.serialize_cap(

@@ -1,4 +1,4 @@
-"""The alert form. Three inputs are enough: the event, the instructions and the expiry."""
+"""The form for writing an alert. Only the event, the instructions and the expiry must be filled in."""
 
 import re
 from collections.abc import Sequence
@@ -246,11 +246,11 @@ class AlertForm(forms.Form):
             data["circle"] = areas.Circle(*point, data.get("radius") or 1)
             data["members"] = queries.list_communes_in_circle(self.place, data["circle"])
 
-    def resolve_communes(self, said: str | Sequence[str]) -> list[Territory]:
-        if not isinstance(said, str):
-            return list(territories_queries.list_communes(self.place).filter(code__in=said))
+    def resolve_communes(self, value: str | Sequence[str]) -> list[Territory]:
+        if not isinstance(value, str):
+            return list(territories_queries.list_communes(self.place).filter(code__in=value))
         found = []
-        for name in filter(None, map(text.clean_line, said.replace("\n", ",").split(","))):
+        for name in filter(None, map(text.clean_line, value.replace("\n", ",").split(","))):
             inside = [
                 each for each in territories_queries.search_places(name, inside=self.place).candidates if each.is_inside
             ]
@@ -286,7 +286,7 @@ class AlertForm(forms.Form):
         ]
         for other in others:
             if data["headline"] and not data[f"headline_{other['language']}"]:
-                other["lacks_headline"] = True  # a written headline may hold the main instruction
+                other["lacks_headline"] = True  # the untranslated custom headline may hold an instruction
         return [main, *others]
 
     def build_text(self, language: str, headline: str, steps: str, description: str) -> dict[str, Any]:

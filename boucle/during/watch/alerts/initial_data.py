@@ -25,7 +25,7 @@ DEFAULT_HOURS, ALL_CLEAR_HOURS = 6, 2
 SENTENCE_BREAK = re.compile(r"(?<=[.!?…])\s+")
 MAX_HEADLINE_LENGTH = 160  # as the CAP standard advises
 MAX_SHELTERS = 3  # an alert must stay short; the public pages list them all
-HEADLINE_SENTENCES = 2  # they say what happens and who speaks; the steps follow
+HEADLINE_SENTENCES = 2  # a preset's first sentences become the headline, and the rest become steps
 
 
 def get_preset_language() -> str:
@@ -39,7 +39,7 @@ def compute_expiry(hours: int) -> datetime:
 
 
 def find_hazard(room: Room) -> str:
-    """Return the hazard of the crisis's scenario, or else the one that its name mentions, or else ""."""
+    """Return the hazard of the activated scenario, else the hazard in the situation's name, else ""."""
     hazard = Scenario.objects.filter(activations__situation=room.pk).values_list("hazard", flat=True).first()
     events = phrases.list_presets("events", get_preset_language())
     named = (code for code, label in events if code != phrases.OTHER_EVENT and fold(label) in fold(room.situation.name))
@@ -110,7 +110,10 @@ def _split_message(text: str, suffix: str) -> dict[str, str]:
 
 
 def list_stale_translations(initial: Mapping[str, Any], data: Mapping[str, Any]) -> list[str]:
-    """Return the fields that still hold a model alert's translation although its French sentences were changed."""
+    """Return the translation fields that are out of date.
+
+    A field is out of date if it still holds the preset translation although the French text was edited.
+    """
     written = " ".join(tokenize(f"{data.get('headline', '')} {data.get('steps', '')}"))
     if all(" ".join(tokenize(each)) in written for each in SENTENCE_BREAK.split(initial.get("translated_from", ""))):
         return []
@@ -181,9 +184,10 @@ def build_update_initial(alert: PublicAlert) -> dict[str, Any]:
 
 
 def build_all_clear_texts(alert: PublicAlert) -> list[dict[str, Any]]:
-    """Build the texts that end an alert. They name its event and place, because its headline may say "Evacuate".
+    """Build the texts of the message that ends an alert.
 
-    The headline is quoted only if another alert of the same event stays in force, so that the two can be told apart.
+    They name the alert's event and place rather than quote its headline, which may say "Evacuate". The headline is
+    quoted only to distinguish the alert from another one in force for the same event.
     """
     place, communes = alert.room.situation.territory, list(alert.communes.all())
     others = (

@@ -1,4 +1,4 @@
-"""Find the full or closed shelters that an alert sends people to."""
+"""Find the shelters that an alert's text names."""
 
 from boucle.during.watch.enums import CapMessageType
 from boucle.during.watch.models import PublicAlert, Shelter
@@ -20,7 +20,8 @@ def list_named(alert: PublicAlert) -> list[Shelter]:
         room.shelters.all() if is_exercise(room) else shelters_queries.select_real_shelters(room.situation.territory)
     )
     words, named = join_words(alert), []
-    # Each match is consumed, so that "Gymnase Nord" is not also read as "Gymnase", nor an open shelter as an old one.
+    # Try longer names and open shelters first, and remove each match from the text.
+    # Otherwise "Gymnase Nord" would also match "Gymnase", or a closed shelter of the same name.
     for shelter in sorted(shelters, key=lambda each: (-len(normalize(each.name)), bool(each.closed_at), -each.pk)):
         name = normalize(shelter.name)
         if name.strip() and name in words:

@@ -41,7 +41,10 @@ def _select_room_alerts(room: Room) -> QuerySet[PublicAlert]:
 
 
 def list_overlapping(alert: PublicAlert) -> dict[PublicAlert, bool]:
-    """Map the other alerts shown in this one's area to whether one says to leave while the other says to stay."""
+    """Return the other alerts shown in this alert's area, each mapped to whether the two conflict.
+
+    Two alerts conflict if one says to evacuate and the other says to shelter.
+    """
     if alert.type == CapMessageType.CANCEL:
         return {}
     if alert.status == CapStatus.ACTUAL:
@@ -82,29 +85,29 @@ def select_public(territory: Territory) -> QuerySet[PublicAlert]:
 
 
 def list_current(territory: Territory) -> list[PublicAlert]:
-    """Return the alerts in force and recent cancellations.
-
-    Only expiry or a Cancel ends an alert, as in the CAP feed.
-    """
+    """Return the unexpired alerts and cancellations that no later message replaces."""
     return list(select_public(territory).filter(~Exists(SENT_SUCCESSORS), expires_at__gt=clock.now()))
 
 
 def match_shown() -> Q:
-    """Match the alerts in force, and the expired ones of an open situation: silence would read as an all-clear."""
+    """Match the alerts in force, and the expired alerts of an open situation.
+
+    Expired alerts stay visible because residents would take their disappearance for an all-clear.
+    """
     is_unlifted = Q(room__situation__closed_at=None) & ~Q(type=CapMessageType.CANCEL)
     return ~Exists(SENT_SUCCESSORS) & (Q(expires_at__gt=clock.now()) | is_unlifted)
 
 
 def list_shown(territory: Territory) -> list[PublicAlert]:
     """Return the alerts and cancellations that the public pages show. Closed roads, then expired alerts, come last."""
-    alerts = select_public(territory).filter(match_shown()).annotate(may_be_outdated=_match_later_ending())
-    # A hand-back can leave an alert both lifted and updated. Until staff decide, the all-clear is withheld.
+    alerts = select_public(territory).filter(match_shown()).annotate(may_be_outdated=_match_possibly_outdated())
+    # The site and the standby laptop may have lifted and updated the same alert. Show the update, not the all-clear.
     shown = [each for each in alerts if not is_contradicted(each, alerts)]
     return sorted(shown, key=lambda each: (each.has_expired, phrases.find_event_code(each.event) == ZoneKind.ROAD))
 
 
 def is_contradicted(cancel: PublicAlert, shown: Iterable[PublicAlert]) -> bool:
-    """Return whether this is a cancellation, and another version of its alert is among those shown."""
+    """Return whether `cancel` is a cancellation while an update of the same alert is in `shown`."""
     return cancel.type == CapMessageType.CANCEL and any(
         find_first_version(each) == find_first_version(cancel)
         for each in shown
@@ -116,10 +119,11 @@ def find_first_version(alert: PublicAlert) -> PublicAlert:
     return find_first_version(alert.follows) if alert.follows else alert
 
 
-def _match_later_ending() -> Q:
-    """Match an alert if any shelter, zone or road closure has ended, or is due to, since its crisis began.
+def _match_possibly_outdated() -> Q:
+    """Match the alerts that may be out of date, as a cheap filter before `changes.list_changes`.
 
-    A full shelter matches too.
+    An alert matches if any shelter is full, or if any shelter, zone or road closure has an end time later than the
+    start of the alert's crisis.
     """
     start = OuterRef("room__situation__activated_at")
     is_full = Q(is_declared_full=True) | Q(occupancy__gte=F("capacity"))
@@ -171,7 +175,10 @@ def is_in_force(alert: PublicAlert) -> bool:
 
 
 def is_lapsed(alert: PublicAlert) -> bool:
-    """Return whether an alert expired in an open situation, neither renewed nor lifted. It needs `is_followed`."""
+    """Return whether an alert of an open situation expired without being renewed or lifted.
+
+    The alert must have the `is_followed` annotation.
+    """
     is_published = alert.sent_at is not None and alert.type != CapMessageType.CANCEL
     is_latest = is_published and not getattr(alert, "is_followed", False)
     return is_latest and alert.has_expired and not alert.room.situation.is_closed

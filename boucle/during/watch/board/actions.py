@@ -1,4 +1,4 @@
-"""Tell open overviews about the changes that write nothing to the log."""
+"""Refresh open room dashboards after changes that create no log entry."""
 
 from collections.abc import Callable
 from typing import Any
@@ -20,9 +20,9 @@ def announce_callee(*, instance: Callee, **kwargs: Any) -> None:
 
 
 def announce_change(get_territory_id: Callable[[], int]) -> None:
-    """Refresh the overviews of the running crises that overlap a territory.
+    """Refresh the dashboards of the open crises that overlap a territory.
 
-    It waits for the commit, so that it holds no lock and can neither delay nor fail a request for help.
+    The broadcast runs after the commit, so that it cannot delay or roll back the saving of a request for help.
     """
 
     def broadcast() -> None:

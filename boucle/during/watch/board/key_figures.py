@@ -1,4 +1,4 @@
-"""The overview's counts of people, and its suggested first steps.
+"""The dashboard's counts of people, and its suggested first steps.
 
 The first steps are the preset messages, welfare calls and shelters that the crisis has not used yet.
 """
@@ -31,13 +31,13 @@ class KeyFigure:
     total: int | None  # None: unknown
     label: Any
     url: str
-    suffix: str = ""  # what other crises add
+    suffix: str = ""  # such as ", and 3 from other crises"
 
 
 @dataclass(frozen=True)
 class FirstSteps:
-    messages: list[tuple[str, PresetMessage]]  # until an alert is written
-    registered_count: int  # until welfare calls begin
+    messages: list[tuple[str, PresetMessage]]  # empty once an alert is written
+    registered_count: int  # vulnerable people to call; 0 once welfare calls begin
     refuges: list[Refuge]  # not opened yet
 
     def __bool__(self) -> bool:

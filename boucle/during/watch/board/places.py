@@ -1,4 +1,4 @@
-"""A room's located items, for the dashboard map and the list beside it, in the same order."""
+"""Build the dashboard's map and list a room's zones, signals, tasks, shelters and needs for it."""
 
 from dataclasses import dataclass, replace
 from typing import Any
@@ -120,7 +120,7 @@ def _locate_zone(zone: Zone) -> Place | None:
 
 
 def list_unlocated(room: Room) -> list[UnlocatedItem]:
-    """Return what the map cannot show. Long lists end with a link to the page that holds the rest."""
+    """Return the items that have no coordinates. A long list of signals or tasks ends with a link to the rest."""
     items = [
         UnlocatedItem(zone.get_kind_display(), zone.title, reverse("watch:zone", args=[room.pk, zone.pk]))
         for zone in _select_zones(room)
@@ -220,7 +220,7 @@ def build_map(territory: Territory, places: list[Place], help_points: list[Point
 
 
 def build_zone_map(zone: Zone) -> Map | None:
-    """Build a close view of one zone, with nothing else on it, so that the public may see it."""
+    """Build a close-up map of one zone. It shows no other item, so it can be public."""
     place = _locate_zone(zone) if zone.geometry else None
     if place is None:
         return None

@@ -50,7 +50,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def _render_live_fragment(ctx: RoomContext) -> str:
-    """Render the part that all readers share: whoever may enter a room sees every theme of its territory."""
+    """Render the live part of the dashboard. It can be cached because all members of a room see the same data."""
     context = {**_build_context(ctx), "page_date": clock.now(), "after": ctx.last_event_id}
     return render_to_string("watch/board/fragment.html", context)
 
@@ -61,7 +61,7 @@ def _build_context(ctx: RoomContext) -> dict[str, Any]:
     shown = places.list_places(room, queries.list_unmet_needs(room, ctx.user))
     groups = list_open_items(situation=room.situation)
     emergencies = [item for group in groups if group.kind != "task" for item in group.items if item.is_urgent]
-    # What an earlier crisis left open must not push tonight's calls out of the box.
+    # Only a few emergencies are shown at the top, so those of other crises come last.
     emergencies.sort(key=lambda item: item.situation_id not in (room.pk, None))
     return {
         "room": room,

@@ -59,7 +59,7 @@ def classify_with_danger(messages: Sequence[str]) -> list[Classification]:
 
 
 def classify_texts(messages: Sequence[str]) -> list[Classification]:
-    """Classify without the danger detector, which takes most of the time."""
+    """Classify texts without running the danger detector, which is slow."""
     weights = load_bundled_model()
     probabilities = weights.predict_cautiously(messages)
     column = {question: place for place, question in enumerate(weights.classes)}

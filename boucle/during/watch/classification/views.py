@@ -19,7 +19,7 @@ CLASS_LABELS = {**dict(Topic.choices), **{key.value: name for key, name in SHORT
 @room_view
 def classifier_quality(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show the message classifier's recall, precision and F1 score."""
-    inside = get_room_context(request, number)
+    ctx = get_room_context(request, number)
     measured = json.loads(classifier.WEIGHTS_PATH.with_suffix(".json").read_bytes())
     titles = {
         "sent": _("Real messages of people in a disaster, in English"),
@@ -27,7 +27,7 @@ def classifier_quality(request: HttpRequest, number: int) -> HttpResponseBase:
         "french": _("French messages, invented and labelled by a language model"),
     }
     figures = [_build_score_figure(key, title, measured[key]) for key, title in titles.items()]
-    return render_room(request, inside, "watch/signals/quality.html", {"figures": figures})
+    return render_room(request, ctx, "watch/signals/quality.html", {"figures": figures})
 
 
 def _build_score_figure(key: str, title: str, scores: dict[str, dict[str, float]]) -> Figure:

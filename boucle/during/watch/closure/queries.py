@@ -14,7 +14,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
 
-# Closing freezes these kinds, which need a writable log or an open situation. Every other kind stays open.
+# Items of these kinds cannot be resolved once the situation is closed. Items of other kinds still can.
 FROZEN_KINDS = ("alert", "situation_report", "log_entry", "recipient", "worsening")
 
 
@@ -40,7 +40,8 @@ class Inventory:
 
     @property
     def urgent_count(self) -> int:
-        return sum(group.urgent_count for group in self.groups if group.kind != "task")  # else counted twice
+        # Skip tasks: a task is urgent only because its signal is.
+        return sum(group.urgent_count for group in self.groups if group.kind != "task")
 
     @property
     def needs_warning(self) -> bool:

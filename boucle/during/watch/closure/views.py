@@ -44,7 +44,7 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
         "choices": choices,
         "is_exercise": is_exercise(room),
         "lots": lots,
-        # At first everything stays: a shelter that is still open must not be archived by default.
+        # Keep every theme by default, so that the fiche of an open shelter is not archived by accident.
         "kept_themes": choices.hand_over.theme_ids if form.is_bound else {group.key for group in lots},
         "kept_fiches": choices.hand_over.contribution_ids,
         "can_hand_over": moderation_situation.can_hand_over(situation),

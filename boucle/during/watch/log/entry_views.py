@@ -51,7 +51,7 @@ def entry_detail(request: HttpRequest, number: int, line: int) -> HttpResponseBa
     error_message, status = "", 200
     if request.method == "POST":
         try:
-            _handle_strike(request, ctx, entry, form)
+            _strike_and_correct(request, ctx, entry, form)
         except annotations.AlreadyStruckError as stale:
             error_message, status = str(stale), form_actions.STATUS_CONFLICT
             entry = stale.strike.correction or entry  # the input now corrects the current entry
@@ -62,7 +62,7 @@ def entry_detail(request: HttpRequest, number: int, line: int) -> HttpResponseBa
     return _render_entry(request, ctx, _get_entry_or_404(ctx, entry.number), form, error_message, status)
 
 
-def _handle_strike(request: HttpRequest, ctx: RoomContext, entry: LogEntry, form: EntryForm) -> None:
+def _strike_and_correct(request: HttpRequest, ctx: RoomContext, entry: LogEntry, form: EntryForm) -> None:
     correction = None
     if "corrected" in request.POST:
         if not form.is_valid():

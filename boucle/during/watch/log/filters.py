@@ -112,9 +112,9 @@ def _search_entries(entries: QuerySet[LogEntry], terms: str) -> QuerySet[LogEntr
     return entries
 
 
-def _build_char_pattern(sign: str) -> str:
+def _build_char_pattern(char: str) -> str:
     """Return a regex for a letter's variants.
 
     Capitals are listed because PostgreSQL's C locale does not fold É to é.
     """
-    return f"[{ACCENTED[sign]}{ACCENTED[sign].upper()}]" if sign in ACCENTED else re.escape(sign)
+    return f"[{ACCENTED[char]}{ACCENTED[char].upper()}]" if char in ACCENTED else re.escape(char)

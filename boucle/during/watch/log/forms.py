@@ -80,7 +80,6 @@ class EntryForm(forms.Form):
         return signal
 
     def build_draft(self, files: Sequence[Attachment] = ()) -> EntryDraft:
-        """Build the entry's draft from a valid form."""
         data = self.cleaned_data
         return EntryDraft(
             text=data["text"],

@@ -35,8 +35,6 @@ CHOICES = {"kinds": EntryKind.choices, "directions": Direction.choices, "channel
 
 @dataclass(frozen=True)
 class ListingKey:
-    """Cache key: everything a listing depends on."""
-
     room: Room
     after: int  # latest event number
     is_closed: bool
@@ -60,33 +58,33 @@ class SessionPage:
     parts_around_uid: Sequence[bytes] = ()  # each form needs a fresh uid, or its entry would be deduplicated
 
 
-def build_cache_key(inside: RoomContext, query: QueryDict) -> ListingKey:
-    room, minute = inside.room, clock.now().replace(second=0, microsecond=0)
+def build_cache_key(ctx: RoomContext, query: QueryDict) -> ListingKey:
+    room, minute = ctx.room, clock.now().replace(second=0, microsecond=0)
     return ListingKey(
-        room, inside.last_event_id, room.situation.is_closed, query.urlencode(), inside.role, get_language(), minute
+        room, ctx.last_event_id, room.situation.is_closed, query.urlencode(), ctx.role, get_language(), minute
     )
 
 
 @lru_cache(maxsize=CACHE_SIZE)
-def get_session_cache_slot(wanted: ListingKey, cookies: str, roles: tuple[str, ...]) -> SessionPage:
+def get_session_cache_slot(key: ListingKey, cookies: str, roles: tuple[str, ...]) -> SessionPage:
     """Return the session's cached page, which is empty until the view fills it. The arguments form the cache key."""
     return SessionPage()
 
 
 @lru_cache(maxsize=CACHE_SIZE)
-def render_listing(wanted: ListingKey) -> Listing:
-    room, log_filter = wanted.room, LogFilter(QueryDict(wanted.query))
+def render_listing(key: ListingKey) -> Listing:
+    room, log_filter = key.room, LogFilter(QueryDict(key.query))
     entries = list(display.prefetch_annotations(log_filter.select_entries(room))[: PAGE_SIZE + 1])
     context = {
         **CHOICES,
         "room": room,
         "situation": room.situation,
         "asked": log_filter,
-        "lines": display.build_display_entries(entries[:PAGE_SIZE], wanted.role),
+        "lines": display.build_display_entries(entries[:PAGE_SIZE], key.role),
         "older": log_filter.build_query_string(before=entries[PAGE_SIZE - 1].number)
         if len(entries) > PAGE_SIZE
         else "",
-        "quick": _list_quick_filters(room, wanted.role, log_filter),
+        "quick": _list_quick_filters(room, key.role, log_filter),
         "addresses": [(label, log_filter.build_query_string(format=name)) for name, label in EXPORT_FORMATS],
     }
     return Listing(render_to_string("watch/log/listing.html", context), not log_filter.asked, log_filter.is_valid())

@@ -30,64 +30,64 @@ EXPORTERS = {"csv": (exports.stream_csv, csv_writer.CONTENT_TYPE), "json": (expo
 @room_view
 def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """List the latest log entries and add one. `format` selects CSV, JSON or the print view."""
-    inside = get_room_context(request, number)
+    ctx = get_room_context(request, number)
     wanted = request.GET.get("format", "")
     if wanted in EXPORTERS and (log_filter := LogFilter(request.GET)).is_valid():
-        return _stream_export(inside, log_filter, wanted)
+        return _stream_export(ctx, log_filter, wanted)
     if wanted == "print":
-        return _render_print_view(request, inside, LogFilter(request.GET))
+        return _render_print_view(request, ctx, LogFilter(request.GET))
     if request.method != "POST":
-        return _serve_cached_page(request, inside)
-    form = EntryForm(request.POST, room=inside.room)
+        return _serve_cached_page(request, ctx)
+    form = EntryForm(request.POST, room=ctx.room)
 
     def write() -> None:
         draft = form.build_draft(core_attachments.clean_uploads(request.FILES.getlist("files")))
-        entry = submit_entry(room=inside.room, draft=draft, user=inside.user, role=inside.role)
-        if "back" in request.GET and inside.room.messages.filter(external_id=str(entry.uid)).exists():
+        entry = submit_entry(room=ctx.room, draft=draft, user=ctx.user, role=ctx.role)
+        if "back" in request.GET and ctx.room.messages.filter(external_id=str(entry.uid)).exists():
             messages.warning(request, _("This entry is followed as an emergency. If a life is in danger, call 112."))
 
     if not form_actions.run_form_action(form, write):
-        return _render_log(request, inside, form)
+        return _render_log(request, ctx, form)
     if request.GET.get("back") == "overview":
         messages.success(request, _("Saved in the log."))
-        return redirect("watch:board", inside.room.pk)
-    return redirect("watch:log", inside.room.pk)
+        return redirect("watch:board", ctx.room.pk)
+    return redirect("watch:log", ctx.room.pk)
 
 
-def _serve_cached_page(request: HttpRequest, inside: RoomContext) -> HttpResponse:
+def _serve_cached_page(request: HttpRequest, ctx: RoomContext) -> HttpResponse:
     """Serve the session's cached log page, rendering it again if it is stale. The caller checks permissions."""
-    wanted, initial = listing.build_cache_key(inside, request.GET), _build_initial(request)
-    cached = listing.get_session_cache_slot(wanted, request.headers.get("Cookie", ""), tuple(inside.room.roles))
+    wanted, initial = listing.build_cache_key(ctx, request.GET), _build_initial(request)
+    cached = listing.get_session_cache_slot(wanted, request.headers.get("Cookie", ""), tuple(ctx.room.roles))
     uid, can_cache = str(initial["uid"]).encode(), "CSRF_COOKIE" in request.META and not get_messages(request)
     if can_cache and cached.parts_around_uid:
         return HttpResponse(uid.join(cached.parts_around_uid))
-    response = _render_log(request, inside, EntryForm(initial=initial, room=inside.room))
+    response = _render_log(request, ctx, EntryForm(initial=initial, room=ctx.room))
     if can_cache and response.status_code == 200:
         cached.parts_around_uid = response.content.split(uid)
     return response
 
 
-def _render_log(request: HttpRequest, inside: RoomContext, form: EntryForm) -> HttpResponse:
-    rendered = listing.render_listing(listing.build_cache_key(inside, request.GET))
-    context = {"listing": rendered, **build_form_context(inside, form)}
+def _render_log(request: HttpRequest, ctx: RoomContext, form: EntryForm) -> HttpResponse:
+    rendered = listing.render_listing(listing.build_cache_key(ctx, request.GET))
+    context = {"listing": rendered, **build_form_context(ctx, form)}
     status = form_actions.get_form_status(form) if rendered.is_valid else 400
-    return render_room(request, inside, "watch/log/log.html", context, status=status)
+    return render_room(request, ctx, "watch/log/log.html", context, status=status)
 
 
 def _build_initial(request: HttpRequest) -> dict[str, Any]:
     return {"uid": ids.uuid7(), **{name: request.GET.get(name, "") for name in ("settles", "signal")}}
 
 
-def build_form_context(inside: RoomContext, form: EntryForm) -> dict[str, Any]:
+def build_form_context(ctx: RoomContext, form: EntryForm) -> dict[str, Any]:
     return {
         "form": form,
-        "roles": list(dict.fromkeys([*inside.room.roles, *filter(None, form["asked_roles"].value() or [])])),
+        "roles": list(dict.fromkeys([*ctx.room.roles, *filter(None, form["asked_roles"].value() or [])])),
         **listing.CHOICES,
     }
 
 
-def _render_print_view(request: HttpRequest, inside: RoomContext, log_filter: LogFilter) -> HttpResponse:
-    entries = list(display.prefetch_annotations(log_filter.select_entries(inside.room))[: PRINT_PAGE_SIZE + 1])
+def _render_print_view(request: HttpRequest, ctx: RoomContext, log_filter: LogFilter) -> HttpResponse:
+    entries = list(display.prefetch_annotations(log_filter.select_entries(ctx.room))[: PRINT_PAGE_SIZE + 1])
     context = {
         "now": clock.now(),
         "lines": display.build_display_entries(reversed(entries[:PRINT_PAGE_SIZE])),
@@ -97,15 +97,13 @@ def _render_print_view(request: HttpRequest, inside: RoomContext, log_filter: Lo
         else "",
         "back": log_filter.build_query_string(),
     }
-    return render_room(request, inside, "watch/log/paper.html", context, status=400 if log_filter.errors else 200)
+    return render_room(request, ctx, "watch/log/paper.html", context, status=400 if log_filter.errors else 200)
 
 
-def _stream_export(inside: RoomContext, log_filter: LogFilter, wanted: str) -> HttpResponseBase:
+def _stream_export(ctx: RoomContext, log_filter: LogFilter, wanted: str) -> HttpResponseBase:
     write, content_type = EXPORTERS[wanted]
-    response = StreamingHttpResponse(
-        write(inside.room, log_filter.select_entries(inside.room)), content_type=content_type
-    )
-    name = exports.build_filename(inside.room, wanted)
+    response = StreamingHttpResponse(write(ctx.room, log_filter.select_entries(ctx.room)), content_type=content_type)
+    name = exports.build_filename(ctx.room, wanted)
     return downloads.as_file(response, name)
 
 
@@ -119,7 +117,7 @@ def sync_entries(request: HttpRequest, number: int) -> HttpResponseBase:
     """
     if not request.user.is_authenticated:
         return _build_problem_response(401, _("Sign in again: your entries are kept on this device."))
-    inside = get_room_context(request, number)
+    ctx = get_room_context(request, number)
     try:
         payload = orjson.loads(request.body)["lines"]
     except (orjson.JSONDecodeError, KeyError, TypeError):
@@ -128,19 +126,19 @@ def sync_entries(request: HttpRequest, number: int) -> HttpResponseBase:
         return _build_problem_response(400, _("These are not log entries."))
     if len(payload) > MAX_SYNC_ENTRIES:
         return _build_problem_response(413, _("Send at most %(most)d entries at a time.") % {"most": MAX_SYNC_ENTRIES})
-    return JsonResponse({"lines": [_sync_entry(inside, each) for each in payload]})
+    return JsonResponse({"lines": [_sync_entry(ctx, each) for each in payload]})
 
 
-def _sync_entry(inside: RoomContext, data: Any) -> dict[str, Any]:
+def _sync_entry(ctx: RoomContext, data: Any) -> dict[str, Any]:
     form_data = data if isinstance(data, dict) else {}
     result = {"uid": form_data.get("uid"), "number": None, "refusal": ""}
-    form = EntryForm(form_data, room=inside.room)
+    form = EntryForm(form_data, room=ctx.room)
     if not form_data.get("uid"):
         return result | {"refusal": _("This entry has no identifier.")}
     if not form.is_valid():
         return result | {"refusal": form.format_errors()}
     try:
-        entry = submit_entry(room=inside.room, draft=form.build_draft(), user=inside.user, role=inside.role)
+        entry = submit_entry(room=ctx.room, draft=form.build_draft(), user=ctx.user, role=ctx.role)
     except NotAllowedError as error:
         return result | {"refusal": str(error)}
     return result | {"number": entry.number}

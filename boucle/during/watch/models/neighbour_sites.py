@@ -54,7 +54,7 @@ class ResourceRequest(models.Model):
 
 
 class RequestStep(models.Model):
-    """A step of a request. Each kind happens once, which makes a repeated message harmless."""
+    """A step of a request. A request has at most one step of each kind, so a message received twice is ignored."""
 
     request = models.ForeignKey(ResourceRequest, models.CASCADE, related_name="steps")
     kind = models.CharField(max_length=10, choices=RequestStepKind.choices)

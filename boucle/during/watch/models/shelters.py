@@ -1,4 +1,4 @@
-"""Shelters, their registers of households, and the log of who read them."""
+"""Shelters, their registers of households, and the access log of those registers."""
 
 from django.conf import settings
 from django.db import models
@@ -75,7 +75,7 @@ class Household(models.Model):
 
 
 class RegisterAccess(models.Model):
-    """An access log entry, written each time that names in a shelter's register are shown."""
+    """An access log entry, written whenever names from a shelter's register are shown."""
 
     shelter = models.ForeignKey(Shelter, models.CASCADE, related_name="accesses")
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")

@@ -119,7 +119,9 @@ class Proposal(models.Model):
 
     scenario = models.ForeignKey(Scenario, models.CASCADE, related_name="+")
     trigger = models.ForeignKey(Trigger, models.SET_NULL, null=True, related_name="+")
-    situation = models.ForeignKey(Situation, models.SET_NULL, null=True, blank=True, related_name="+")  # under way then
+    situation = models.ForeignKey(
+        Situation, models.SET_NULL, null=True, blank=True, related_name="+"
+    )  # open when raised
     cause = models.CharField(max_length=120)  # what met the trigger; an update of a warning has the same cause
     level = models.PositiveSmallIntegerField()  # the warning's colour; 0 for a gauge
     reason = models.CharField(max_length=400)
@@ -149,7 +151,7 @@ class Proposal(models.Model):
 
 
 class Worsening(models.Model):
-    """The latest rise of a warning or of a river during a real situation. A member must acknowledge it."""
+    """The latest rise in a warning's level or a river's height during a real situation, for staff to acknowledge."""
 
     situation = models.ForeignKey(Situation, models.CASCADE, related_name="+")
     cause = models.CharField(max_length=250)  # the same for every version of a warning

@@ -9,7 +9,7 @@ from boucle.during.watch.models.signals import Notice
 
 
 class Zone(models.Model):
-    """A part of the territory that the crisis affects. The public reads it through its notice."""
+    """A part of the territory that the crisis affects. Its `notice` is what the public sees."""
 
     uid = models.UUIDField(unique=True)  # idempotency key
     room = models.ForeignKey(Room, models.CASCADE, related_name="zones")

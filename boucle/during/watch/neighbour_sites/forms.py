@@ -33,7 +33,7 @@ class SiteForm(forms.Form):
 
     def clean_url(self) -> str:
         url = engine.find_home_url(http_client.normalize_url(self.cleaned_data["url"])[:400])
-        # The key travels with each request, so plain HTTP is only for sites that use it themselves.
+        # Each request carries the shared key, so a site served over HTTPS must not send requests over plain HTTP.
         if not url or (url.startswith("http:") and settings.ORIGIN.startswith("https:")):
             raise forms.ValidationError(_("Enter a URL like the example, with https and /t/."))
         return url

@@ -1,4 +1,4 @@
-"""Read neighbouring sites and resource requests, and list the requests that need somebody."""
+"""Query neighbouring sites and resource requests, and list unanswered or undelivered requests as open items."""
 
 from datetime import timedelta
 from typing import Any
@@ -42,7 +42,6 @@ def select_requests(territory: Territory, room: Room | None) -> QuerySet[Resourc
 
 
 def list_next_kinds(request: ResourceRequest) -> list[Kind]:
-    """List the steps that this site may take now."""
     done = {step.kind for step in request.steps.all()}
     kinds = [Kind.ACCEPTED, Kind.REFUSED] if request.is_incoming and request.state == Kind.ASKED else []
     if Kind.ACCEPTED in done and Kind.RETURNED not in done:

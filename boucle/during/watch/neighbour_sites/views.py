@@ -51,7 +51,9 @@ def room_site_list(request: HttpRequest, number: int) -> HttpResponseBase:
     if "request" in request.POST:
         return _take_step(request, territory, ctx.room)
     form = forms.AskForm(form_actions.get_post_data(request), territory_id=territory.pk)
-    if form_actions.run_form_action(form, lambda: requests.ask(room=ctx.room, user=ctx.user, **form.cleaned_data)):
+    if form_actions.run_form_action(
+        form, lambda: requests.create_request(room=ctx.room, user=ctx.user, **form.cleaned_data)
+    ):
         return redirect(request.path)
     context = {**_build_context(request, territory, ctx.room), "form": form}
     status = form_actions.get_form_status(form)
@@ -138,7 +140,7 @@ def inbox(request: HttpRequest, slug: str) -> HttpResponse:
         return HttpResponse(status=HTTPStatus.BAD_REQUEST)
     message = requests.Message(**form.cleaned_data)
     try:
-        requests.receive(neighbour=site, message=message)
+        requests.receive_step(neighbour=site, message=message)
     except NotAllowedError as error:
         return HttpResponse(str(error), "text/plain", HTTPStatus.CONFLICT)
     return HttpResponse(message.receipt, "text/plain")

@@ -44,7 +44,7 @@ class ItemGroup:
     urgent_count: int
     items: list[OpenItem]  # the most pressing of them
     escalations: dict[str, Escalation]  # by item key
-    situation_id: int | None  # that the list was made for
+    situation_id: int | None  # the situation whose items were listed
     other_count: int  # of `count`, those attached to another situation
     other_urgent_count: int
 
@@ -58,7 +58,6 @@ class ItemGroup:
 
     @property
     def url(self) -> str:
-        """Return the URL of the page that lists all the items of this group."""
         query = {"situation": self.situation_id} if self.situation_id else {}
         return f"{reverse('watch:open_items')}?{urlencode({**query, 'kind': self.kind})}"
 
@@ -71,7 +70,7 @@ class ItemGroup:
         return self._list_rows(is_urgent=False)
 
     def _list_rows(self, *, is_urgent: bool) -> list[tuple[OpenItem, Escalation | None]]:
-        """Pair each item with its escalation, ignoring one that is older than the item's latest alarm."""
+        """Pair each item with its escalation, or with None if no escalation still applies to the item."""
         pairs = [(item, self.escalations.get(item.key)) for item in self.items if item.is_urgent == is_urgent]
         return [(item, found if found and found.covers(item) else None) for item, found in pairs]
 
@@ -141,12 +140,10 @@ def list_open_items(
 
 
 def select_open(situation: Situation, kind: str) -> QuerySet[Any]:
-    """Select the rows behind the situation's open items of one kind."""
     return _select_rows(_list_nonempty_sources(kind)[0], situation, None)
 
 
 def count_open(situation: Situation, kind: str, *conditions: Q) -> ScopedCount:
-    """Count the situation's open items of one kind that meet the conditions."""
     [source] = _list_nonempty_sources(kind)
     counts = _count_rows(_select_rows(source, situation, None).filter(*conditions), source, situation)
     return ScopedCount(counts["all"] - counts["other"], counts["other"])

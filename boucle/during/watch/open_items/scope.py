@@ -1,4 +1,4 @@
-"""The scope of every count that a crisis shows: its own items, then those of other crises, never added together."""
+"""Count a crisis's own items separately from those of other crises."""
 
 from dataclasses import dataclass
 
@@ -25,11 +25,11 @@ class ScopedCount:
 
 
 def match_other(path: str, situation: Situation) -> Q:
-    """Match the rows whose situation, at `path`, is another one."""
+    """Match the rows that belong to a different situation. `path` is the lookup from a row to its situation."""
     return Q(**{f"{path}__isnull": False}) & ~Q(**{path: situation.pk})
 
 
 def format_other(count: int) -> str:
-    """Return the words that follow a crisis's own count, or "" if other crises have nothing."""
+    """Return a suffix such as ", and 3 from other crises", or "" if `count` is 0."""
     text = ngettext(", and %(count)s from another crisis", ", and %(count)s from other crises", count)
     return text % {"count": count} if count else ""

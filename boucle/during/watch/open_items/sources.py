@@ -107,7 +107,7 @@ def _build_task_source() -> ItemSource:
 def _build_task_item(task: Any) -> OpenItem:
     is_started = task.standing == TaskStatus.UNDER_WAY
     due_at = task.due_at and max(task.due_at, task.created_at + tasks_engine.IMMEDIATE_GRACE)
-    if due_at is None and (task.has_signal or not is_started):  # no task waits unseen for lack of a deadline
+    if due_at is None and (task.has_signal or not is_started):  # a default deadline lets it escalate
         due_at = task.created_at + DEFAULT_TASK_DELAY
     late_since = if_past(due_at)
     # After closing, the daily reminder replaces escalation, but only if the task has a deadline and an active owner.

@@ -1,4 +1,4 @@
-"""Quote log entries without their private words, and mark those that can no longer be relied on."""
+"""Quote log entries in a report without personal data, and mark the quotations that are out of date."""
 
 from dataclasses import replace
 
@@ -12,10 +12,10 @@ from boucle.during.watch.verification.queries import DECIDED_LEVELS
 
 
 def get_quotable_text(entry: LogEntry) -> str:
-    """Return what a report, which is read outside the room, may say of a log entry; "" if it must be reworded.
+    """Return the text of a log entry that a report may quote, or "" if the entry contains personal data.
 
-    An entry about a signal holds its reporter's words or a checker's note, so it is replaced by a description of
-    the signal as it stood then.
+    An entry about a signal may contain a resident's words or a verifier's note. It is replaced by a description of the
+    signal, with the verification level that the signal had when the entry was written.
     """
     if privacy.is_publication(entry):
         return entry.text
@@ -37,15 +37,15 @@ def get_quotable_text(entry: LogEntry) -> str:
 
 
 def load_checked_texts(report: SituationReport) -> dict[str, sections.SectionText]:
-    """Return a report's texts with the citations that are outdated now, even if that happened after its signature."""
+    """Return a report's texts with their outdated citations marked, even if the report is already signed."""
     texts = sections.load_texts(report)
     return {name: replace(each, text=mark_outdated(report.room, each.text)) for name, each in texts.items()}
 
 
 def mark_outdated(room: Room, text: str) -> str:
-    """Add a warning after each citation of a struck entry, or of one about a signal whose verdict was later undone.
+    """Add a warning after each outdated citation that does not have one yet.
 
-    A citation that already has the warning is left unchanged.
+    A citation is outdated if its entry was struck out, or if the verdict on the entry's signal was later reversed.
     """
     cited = {int(found["number"]) for found in sections.CITATION.finditer(text)}
     if not cited:

@@ -30,7 +30,7 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
 
-PEOPLE = "people"  # the group that leads a report, apart from the others
+PEOPLE = "people"  # the group of figures shown separately at the top of a report
 GROUP_TITLES = {
     "open": _("Open items"),
     "log": _("Log"),
@@ -55,7 +55,7 @@ Translations = dict[str, str]  # by language code
 @dataclass(frozen=True)
 class Figure:
     name: str  # stable across reports
-    group: str  # a key of GROUP_TITLES
+    group: str  # PEOPLE or a key of GROUP_TITLES
     label: Translations
     value: float | None  # None: not known
     address: str  # path of the page that lists its rows
@@ -298,7 +298,6 @@ def serialize_figures(figures: Iterable[Figure]) -> list[dict[str, Any]]:
 
 
 def compare_figures(report: SituationReport, last: SituationReport | None) -> list[ComparedFigure]:
-    """Compare figures with those of the last report."""
     before = {figure.name: figure for figure in load_figures(last)} if last else {}
     rows = [
         ComparedFigure(figure, _subtract(figure, before.get(figure.name)) if last else None)

@@ -21,7 +21,7 @@ MAY_BE_REQUEST = Q(reading=MessageCategory.REQUEST) | (queue.URGENT & IS_RUMOUR 
 
 @dataclass(frozen=True)
 class PeopleCounts:
-    """The crisis's own counts, each followed by that of other crises where they can have one."""
+    """Counts of people and requests. Each `other_` field is the same count for other crises."""
 
     sheltered: int | None
     other_sheltered: int

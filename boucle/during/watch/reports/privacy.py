@@ -53,7 +53,7 @@ def is_publication(entry: LogEntry) -> bool:
 
 
 def can_share_title(signal: Signal, origins: Iterable[str] = PUBLIC_ORIGINS) -> bool:
-    """Return whether the signal concerns nobody in particular, and all its messages come from `origins`."""
+    """Return whether the signal is not a request, has no personal data in its title, and comes only from `origins`."""
     is_personal = signal.reading == MessageCategory.REQUEST or find_private_details(signal.title)
     return not is_personal and not signal.messages.exclude(origin__in=origins).exists()
 

@@ -32,7 +32,7 @@ def find_draft(room: Room) -> SituationReport | None:
 def find_last_signed(room: Room, before: SituationReport | None = None) -> SituationReport | None:
     signed = select_reports(room).exclude(signed_at=None)
     if before is not None and before.number is not None:
-        # The period matters after a hand-back, where a report follows one that its writer never saw.
+        # Compare periods as well as numbers: reports from the standby laptop may overlap those of the site.
         signed = signed.filter(number__lt=before.number, to_at__lte=before.from_at)
     return signed.order_by("-number").first()
 
@@ -45,7 +45,7 @@ def get_period_start(room: Room, last: SituationReport | None) -> datetime:
 class PendingStep:
     """The members who must act next on a draft: its writer, or those who may sign it.
 
-    `is_in_room` is True if they currently hold a role in the room.
+    `is_here` is False if none of the possible signers holds a role in the room.
     """
 
     needs_signature: bool
@@ -54,7 +54,6 @@ class PendingStep:
 
 
 def get_pending_step(report: SituationReport) -> PendingStep:
-    """Return who must act next on an unsigned report."""
     if report.ready_at is None:
         return PendingStep(False, [format_member(report.room, report.written_by, report.written_at)])
     room, writer = report.room, report.written_by
@@ -92,13 +91,13 @@ def list_suggested_entries(report: SituationReport) -> list[LogEntry]:
         rows = rows.exclude(kind=EntryKind.DECISION, reason__in=approved.values("override_reason"))
     rows = rows.order_by(Case(When(is_notable, then=0), default=1), "-number")[: MAX_SUGGESTED_ENTRIES * 5]
     found = [
-        each for each in _keep_latest_of_signals(list(rows)) if not sections.is_entry_cited(each.number, full_text)
+        each for each in _keep_latest_per_signal(list(rows)) if not sections.is_entry_cited(each.number, full_text)
     ]
     return sorted(found[:MAX_SUGGESTED_ENTRIES], key=lambda entry: entry.number)
 
 
-def _keep_latest_of_signals(entries: list[LogEntry]) -> list[LogEntry]:
-    """Replace the entries about one signal with its latest, which gives its present status."""
+def _keep_latest_per_signal(entries: list[LogEntry]) -> list[LogEntry]:
+    """Replace the entries about each signal with that signal's latest entry, which gives its current status."""
     plain = LogEntry.objects.filter(signal__in={each.signal_id for each in entries} - {None}, strike=None)
     plain = plain.exclude(kind=EntryKind.DECISION).exclude(privacy.IS_PUBLICATION).select_related("signal")
     by_id = {each.pk: each for each in plain.order_by("number")}

@@ -56,7 +56,7 @@ def select_current() -> QuerySet[Commitment]:
     return Commitment.objects.filter(released_at=None).select_related("resource", "task", "room__situation")
 
 
-def _match_typed_nearby(room: Room) -> Q:
+def _match_added_in_nearby_crisis(room: Room) -> Q:
     """Build a filter for the resources that were added by hand in an overlapping real crisis that is still open."""
     path, territory_id = "room__situation__territory", room.situation.territory_id
     is_running = Q(room__situation__nature__in=PUBLIC_NATURES, room__situation__closed_at=None)
@@ -68,7 +68,7 @@ def list_stocks(room: Room) -> list[Stock]:
     means, teams = presets.select_usable_entries(Means, territory), presets.select_usable_entries(Reserve, territory)
     is_listed = Q(room=room) | Q(pk__in=room.commitments.filter(released_at=None).values("resource"))
     if not is_exercise(room):
-        is_listed |= _match_typed_nearby(room) | (Q(room=None) & (Q(means__in=means) | Q(reserve__in=teams)))
+        is_listed |= _match_added_in_nearby_crisis(room) | (Q(room=None) & (Q(means__in=means) | Q(reserve__in=teams)))
     rows = list(Resource.objects.filter(is_listed).prefetch_related(Prefetch("commitments", select_current())))
     by_means, by_reserve = {row.means_id: row for row in rows}, {row.reserve_id: row for row in rows}
     pairs: list[tuple[Means | Reserve | None, Resource | None]] = [

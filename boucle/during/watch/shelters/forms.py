@@ -23,7 +23,7 @@ PAPER_LINE = re.compile(
 )
 PHONE_NUMBER = re.compile(r"\+?\d[\d ./]{7,}\d")
 ADDRESS = re.compile(rf"^(?:\d+\w*[\s,]+(?:bis |ter )?)?(?:{STREET_TYPES})\b")
-NO_AUTOCOMPLETE = {"autocomplete": "off"}  # the phone belongs to staff, and must not remember residents
+NO_AUTOCOMPLETE = {"autocomplete": "off"}  # staff's own phones must not store residents' details
 
 
 class ShelterForm(CountryPhoneForm, KeyedForm):

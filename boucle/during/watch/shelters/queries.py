@@ -27,7 +27,7 @@ from boucle.foundation.territories.queries import cache_by_revision, match_conta
 MIN_PHONE_DIGITS = 6
 TITLES = frozenset({"famille", "family", "m", "mr", "mrs", "mme", "mlle", "monsieur", "madame", "et"})
 MESSAGE_PREFIX = "shelter:"
-# A need outlives the stay: a missing relative is still missing after the household has left.
+# Includes households that have left: their need, such as finding a missing relative, may remain.
 HAS_UNMET_NEEDS = Q(needs_met_at=None, is_superseded=False) & ~Q(needs="")
 NEED_DEADLINE = timedelta(minutes=30)
 
@@ -123,8 +123,11 @@ def build_name_key(name: str) -> str:
     return " ".join(sorted([word for word in words if word not in TITLES] or words)) or name
 
 
-def find_twin(shelter: Shelter) -> Shelter | None:
-    """Return another open shelter that is the same plan entry, or has the same name and no other address."""
+def find_duplicate_shelter(shelter: Shelter) -> Shelter | None:
+    """Return another open shelter that seems to be the same place.
+
+    It comes from the same plan entry, or has the same name and commune and no conflicting address.
+    """
     for other in select_shelters(shelter.room).filter(closed_at=None).exclude(pk=shelter.pk):
         addresses = {build_name_key(each.address) for each in (shelter, other) if each.address}
         is_namesake = build_name_key(other.name) == build_name_key(shelter.name) and len(addresses) < 2

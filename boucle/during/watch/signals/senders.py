@@ -1,4 +1,4 @@
-"""Find the territory that knows the sender of an SMS."""
+"""Find the territory that has the phone number of an SMS sender on file."""
 
 from collections.abc import Iterator
 

@@ -32,7 +32,7 @@ def search_stations(territory: Territory) -> list[hubeau.Station]:
 
 
 def fetch_station_name(station: str) -> str:
-    """Return the station's name, or "" if Hub'Eau does not give it: its heights matter more."""
+    """Return the station's name, or "" if the request fails."""
     try:
         return hubeau.parse_station_name(
             fetch_url(hubeau.build_station_url(presets.HUBEAU_URL, station)).content, station

@@ -15,7 +15,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-# The longest polling interval, plus a margin. Judged by the clock, because a stopped worker reports no error.
+# A source not read for this long counts as failing, even without an error: the worker may have stopped.
 STALE_AFTER = backoff.MAX_POLL_INTERVAL + timedelta(minutes=10)
 
 
@@ -33,7 +33,7 @@ class Coverage:
 def get_coverage(territory: Territory) -> Coverage:
     # A source that answered 410 was switched off by the worker, not by a person: it still counts as failing.
     watched = Source.objects.filter(Q(is_on=True) | ~Q(trouble=""), variety__in=WARNING_SOURCE_TYPES)
-    watched = watched.filter(neighbour_site=None)  # a neighbour's feed says nothing of the official warnings here
+    watched = watched.filter(neighbour_site=None)  # a neighbouring site's feed is not an official source
     around = territories_queries.match_containing(territory.pk)
     sources = list(watched.filter(around | territories_queries.match_within([territory.pk])).annotate(is_around=around))
     return Coverage(

@@ -12,14 +12,14 @@ from boucle.foundation.territories.models import Outline, Territory, Within
 
 DEFAULT_RADIUS_METRES = 2000.0  # the median French commune
 HULL_MARGIN_DEGREES = 0.03  # around the centres of a territory's communes
-# A commune is rarely round, and its town is rarely in the middle: its villages lie up to three radii away.
+# Without a border, a commune is assumed to extend this many radii from its centre, since few communes are round.
 REACH_RADII = 3
 DEFAULT_REACH_KM = 15.0  # for a commune of unknown area; merged Belgian communes are this wide
 COUNTRY_NAMES = {"FR": ("France",), "BE": ("Belgique", "Belgium", "België")}
 
 
 def load_footprint(territory: Territory) -> areas.Footprint:
-    # The ancestors of everything inside: a basin may span several provinces without lying in any.
+    # Include the ancestors of every territory inside this one, because a river basin may span several provinces.
     inside = Within.objects.filter(outside=territory.pk).values("inside")
     related = dict(Within.objects.filter(inside__in=inside).values_list("outside__code", "outside__name").distinct())
     names = [*related.values(), *COUNTRY_NAMES.get(territory.country, ())]

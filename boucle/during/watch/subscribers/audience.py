@@ -114,7 +114,7 @@ class Audience:
 
 
 class Callees:
-    """The people on a call list. Those who share a number are told apart by name or, if none has one, by address."""
+    """The people on a call list. People who share a number are distinguished by name, or else by address."""
 
     def __init__(self, listed: Iterable[tuple[str, str, str]] = ()) -> None:
         self._keys: set[tuple[str, str]] = set()

@@ -1,4 +1,4 @@
-"""Find the consent columns of an imported list. In such a column, only a clear yes enrols."""
+"""Find the consent columns of an imported list, and decide whether an answer is a clear yes."""
 
 import re
 from collections.abc import Sequence

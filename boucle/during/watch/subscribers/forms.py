@@ -88,7 +88,7 @@ class SignUpForm(SubscriberForm):
                 data["destination"], data["push_keys"] = web_push.parse_subscription(data.get("push", ""))
             except ValueError:
                 self.add_error(None, _("Notifications could not be set up on this device. Use SMS or email."))
-            # Shown again after an error, the form must accept a number.
+            # Enable the field again, in case the form is redisplayed with an error.
             self.fields["destination"].required, self.fields["destination"].disabled = True, False
         return data
 

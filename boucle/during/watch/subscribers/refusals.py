@@ -1,4 +1,4 @@
-"""Apply each refusal in an imported list to its other rows: a refusal wins, wherever it stands in the file."""
+"""Apply the refusals in an imported list to its other rows that have the same person or contact details."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -14,7 +14,10 @@ Listed = Sequence[tuple[ListedPerson, Row]]
 
 
 class Refusals:
-    """The refusals of one file. A former entry does not block a number, which a surviving spouse may still use."""
+    """The refusals of one file.
+
+    A row on a sheet of former entries blocks that person but not their number, which a surviving spouse may use.
+    """
 
     def __init__(self, listed: Listed, former: Listed) -> None:
         self.sources = {each: person.source for person, row in listed for each in row.refused}

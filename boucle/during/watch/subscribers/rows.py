@@ -24,7 +24,7 @@ REFUSAL = re.compile(
     r"|\brefus\w* (\w+ ){0,2}?(alert|sms|inscri)|^(stop|refus|refuse|ne (veut|souhaite) plus)$"
     r"|\ba (retirer|supprimer|rayer) de la liste\b|^pas d accord$"
 )
-CALLS_ONLY = re.compile(  # a refusal of calls that leaves SMS welcome
+CALLS_ONLY = re.compile(  # refuses calls but accepts SMS
     r"(?!.*\b(alert|ni\b)).*\bappel\w*.*\b(fixe|(sms|textos?) (uniquement|seulement)|(uniquement|seulement) (par )?sms)"
 )
 SMS_ONLY = re.compile(r"(?!.*\balert).*\b(sms|textos?)\b.*")
@@ -87,7 +87,10 @@ def parse_row(person: parser.ListedPerson, country: str, consent_columns: Sequen
 
 
 def _apply_consent(row: Row, answers: dict[str, str]) -> None:
-    """Refuse the row unless each answer is a clear yes. A column about one channel may only remove that channel."""
+    """Mark the row as refused unless each answer is a clear yes.
+
+    If a column asks only about SMS or only about email, another answer may remove just that channel.
+    """
     accepted = [_normalize(column) for column, cell in answers.items() if consent.is_yes(cell)]
     has_yes, accepts_sms = bool(accepted), any(map(columns.SMS_COLUMN.search, accepted))
     landlines = [number for number in row.numbers if not phones.is_mobile(number)]
@@ -111,7 +114,7 @@ def _apply_consent(row: Row, answers: dict[str, str]) -> None:
 
 
 def describe_column(header: str, reading: str) -> str:
-    """Return how a column is read here, given how the register's parser read it."""
+    """Return the label that says how the subscriber import uses a column. `reading` is the register parser's label."""
     column = _normalize(header)
     if reading != _("a remark") or columns.THIRD_PARTY.search(column):
         return reading

@@ -1,4 +1,4 @@
-"""Match written addresses to streets, loosely: a needless alert costs less than a missed one."""
+"""Match written addresses to streets. Matching is loose, because a missed alert is worse than a needless one."""
 
 import re
 
@@ -43,9 +43,9 @@ def is_district(name: str) -> bool:
 
 
 def parse_street(address: str) -> list[str]:
-    """Return the key words of the one street that an address names, or [] if it names none for certain.
+    """Return the key words of the street in an address, or [] unless it clearly names exactly one street.
 
-    Placeholders, hamlets, residences and street corners name none.
+    Placeholders, hamlets, residences and street corners give [].
     """
     found = []
     for part in re.split(r"[,;/&]|\b\d{4,5}\s+(?=\D+$)(?=[A-Z])", address):

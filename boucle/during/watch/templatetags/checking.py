@@ -10,7 +10,7 @@ register = template.Library()
 
 
 @register.simple_tag
-def read_ladder(signal: Signal, user: User) -> queries.VerificationState:
+def get_verification_state(signal: Signal, user: User) -> queries.VerificationState:
     return queries.get_verification_state(signal, user)
 
 

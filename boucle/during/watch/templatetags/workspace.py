@@ -89,13 +89,13 @@ def sheltered_callees(campaign: Campaign, shown: Callee | Iterable[Callee]) -> d
 
 @register.simple_tag
 def last_override_reason(room: Room, user: User) -> str:
-    """Return the user's latest reason, in this crisis, for publishing an alert without a second approver.
+    """Return the text that prefills the user's reason for approving their own alert.
 
-    The form is prefilled with this reason, or else with the fact that nobody else could approve.
+    This is their latest reason in this crisis. Without one, it says that nobody else can approve, if that is true.
     """
     alerts = PublicAlert.objects.filter(room=room, approved_by=user).exclude(override_reason="").order_by("-sent_at")
     last = alerts.values_list("override_reason", flat=True).first()
-    return last or ("" if approvers.select_users(room, user.pk).exists() else _("No other member can approve"))
+    return last or ("" if approvers.select_approvers(room, user.pk).exists() else _("No other member can approve"))
 
 
 @register.simple_tag

@@ -1,4 +1,4 @@
-"""Routes, by subject."""
+"""The watch app's URLconf, assembled from one module per subject."""
 
 from django.urls import path
 

@@ -167,7 +167,7 @@ def retract_decision(*, signal: Signal, user: User, reason: str, role: str = "")
 
 
 @transaction.atomic
-def publish_replacing(
+def publish_replacing_notices(
     *, signal: Signal, user: User, content: dict[str, Any], replaced: Iterable[Notice], role: str = ""
 ) -> Notice:
     """Publish a signal's notice, and withdraw the notices of other signals that it contradicts."""

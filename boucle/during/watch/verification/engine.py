@@ -1,4 +1,4 @@
-"""Group messages by independent source, with union-find."""
+"""Group messages by independent source, and detect texts that are worded as rumours."""
 
 import re
 from collections import Counter

@@ -37,7 +37,6 @@ def check_not_claimed_by_other(signal: Signal, user: User) -> None:
 
 
 def check_not_merged(signal: Signal) -> None:
-    """Raise NotAllowedError if the signal was merged into another. A closed situation does not block its signals."""
     if signal.merged_into_id is not None:
         raise NotAllowedError(_("This signal was merged with another: open that one."))
 

@@ -133,7 +133,7 @@ def publish_notice(request: HttpRequest, number: int, signal: int) -> HttpRespon
     form = NoticeForm(form_actions.get_post_data(request), signal=found, notice=notice, opposite=opposite)
 
     def save() -> None:
-        actions.publish_replacing(
+        actions.publish_replacing_notices(
             signal=found, user=ctx.user, role=ctx.role, content=form.content(), replaced=form.list_replaced()
         )
 

@@ -1,4 +1,4 @@
-"""Recognise, from its title, a task that an action of the workspace carries out."""
+"""Guess from a task's title whether an act, such as opening a shelter, completes the task."""
 
 import re
 from enum import Enum, auto
@@ -40,7 +40,10 @@ NAMED_STREET = re.compile(
 
 
 def matches(act: Act, title: str, name: str = "") -> bool:
-    """Return whether the title asks for this act. `name`, a shelter's or a street's, also counts as the object."""
+    """Return whether a task's title contains both a verb and an object of this act.
+
+    `name` is the name of the shelter or street concerned, and also counts as an object.
+    """
     verb, thing = PATTERNS[act]
     folded = fold(title)
     is_named = bool(name) and fold(name) in folded

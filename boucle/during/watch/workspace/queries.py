@@ -55,9 +55,9 @@ def list_roles(room: Room) -> list[str]:
 
 
 def list_task_messages(task: Task) -> list[str]:
-    """Return the texts behind a signal's open task that staff have read, urgent ones first.
+    """Return the texts of the read messages in an open task's signals, urgent ones first.
 
-    They are never copied into the task, so that erasing a report erases them.
+    The texts are not stored in the task, so that erasing a resident's report leaves no copy.
     """
     messages = Message.objects.filter(signal__tasks=task, is_unread=False, copies=None).order_by("-is_urgent", "pk")
     texts = messages.values_list("text", flat=True)[:MAX_TASK_MESSAGES] if task.is_open else ()

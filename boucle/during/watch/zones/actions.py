@@ -1,4 +1,4 @@
-"""Record, publish and end zones, and turn their impact into calls and tasks."""
+"""Record, publish and end zones, and create the welfare calls and tasks that a zone needs."""
 
 from dataclasses import dataclass, field
 from uuid import UUID
@@ -72,7 +72,7 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
         )
         invalidate_pages(room.situation)  # an alert may say that this road has reopened
         if zone.kind == ZoneKind.ROAD:
-            evidence.note_act(situation_id=room.pk, act=Act.ROAD, text=zone.title, name=draft.where)
+            evidence.add_task_evidence(situation_id=room.pk, act=Act.ROAD, text=zone.title, name=draft.where)
         if not (is_public and can_be_published(zone)):
             entries.create_entry(room=room, draft=entries.EntryDraft(zone.title), user=user, role=role)
     if is_public and can_be_published(zone):
@@ -91,7 +91,6 @@ def can_be_published(zone: Zone) -> bool:
 
 @transaction.atomic
 def publish_zone(*, zone: Zone, user: User, role: str = "") -> None:
-    """Publish the zone's notice, unless it has one."""
     rules.check_publish(zone.room, user)
     territory = _lock_open_zone(zone).situation.territory
     if not can_be_published(zone):

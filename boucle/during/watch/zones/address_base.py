@@ -1,4 +1,4 @@
-"""What the address base knows about a zone: its streets and houses, and where a written address lies."""
+"""Query the address base for a zone's streets and houses, and locate written addresses."""
 
 from collections import Counter, defaultdict
 from string import ascii_lowercase
@@ -69,7 +69,6 @@ def locate_streets(territory: Territory, names: list[str]) -> tuple[engine.Shape
 
 
 def count_addresses(territory: Territory, area: engine.Shape) -> Counter[str]:
-    """Return the number of addresses in the area, by street name."""
     west, south, east, north = area.bounds
     near = _select_streets(territory).filter(
         lat__range=(south - STREET_REACH_DEGREES, north + STREET_REACH_DEGREES),

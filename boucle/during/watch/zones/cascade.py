@@ -1,4 +1,4 @@
-"""Which services a zone stops, and what the domino engine says fails next."""
+"""Compute which services a zone stops, and which others then fail according to the domino engine."""
 
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta

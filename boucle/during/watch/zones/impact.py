@@ -1,4 +1,4 @@
-"""Who and what a zone affects, from the register, the plans, the alert subscribers and the inventories."""
+"""Find the vulnerable people, sensitive sites, subscribers and services that a zone affects."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -37,7 +37,7 @@ class Group(Generic[T]):
     unlocated: list[T] = field(default_factory=list)
 
 
-def _split(verdicts: Iterable[tuple[T, bool | None]]) -> Group[T]:
+def _group_by_verdict(verdicts: Iterable[tuple[T, bool | None]]) -> Group[T]:
     group: Group[T] = Group()
     for item, is_inside in verdicts:
         group.total += 1
@@ -82,26 +82,26 @@ class Impact:
     def people(self) -> Group[RegisteredPerson]:
         rows = RegisteredPerson.objects.filter(territory__outward__outside=self.territory)
         people = rows.select_related("contact").prefetch_related("territory").order_by("contact__street", "pk")
-        return _split((each, self._test_address(each.contact.street, each.territory)) for each in people)
+        return _group_by_verdict((each, self._contains_address(each.contact.street, each.territory)) for each in people)
 
     @cached_property
     def sites(self) -> Group[Stake]:
         places = Within.objects.filter(outside=self.territory).values("inside")
         held = Q(section__plan__territory__in=places) | Q(section__plan__shared_with__in=places)
         stakes = Stake.objects.filter(held, section__contribution__state__in=ACTIVE_STATES).distinct()
-        return _split(
+        return _group_by_verdict(
             (
                 each,
-                self._test_address(each.address, each.section.plan.territory)
+                self._contains_address(each.address, each.section.plan.territory)
                 if each.lat is None
-                else self._test(each.address, each.section.plan.territory_id, each.lat, each.lon),
+                else self._contains_place(each.address, each.section.plan.territory_id, each.lat, each.lon),
             )
             for each in stakes.select_related("section__plan__territory", "contact").order_by("name", "pk")
         )
 
     @cached_property
     def subscribers(self) -> Group[str]:
-        """Return each number, email address or device once: it is inside if any of its addresses is."""
+        """The subscribers' distinct numbers, emails and devices. Each is inside if any of its street addresses is."""
         related = Q(territory__in=_select_inside([self.territory])) | Q(territory__in=_select_around([self.territory]))
         rows = AlertSubscriber.objects.filter(related, confirmed_at__isnull=False).order_by()
         verdicts: list[tuple[str, bool | None]] = []
@@ -111,9 +111,9 @@ class Impact:
             verdicts += zip((row[0] for row in located), are_inside, strict=True)
             rows = rows.filter(lat=None)
         rest = rows.values_list("destination", "address", "territory", "lat", "lon")
-        verdicts += [(row[0], self._test(*row[1:])) for row in rest]
+        verdicts += [(row[0], self._contains_place(*row[1:])) for row in rest]
         inside_last = sorted(verdicts, key=lambda each: (False, None, True).index(each[1]))
-        return _split(dict(inside_last).items())
+        return _group_by_verdict(dict(inside_last).items())
 
     @cached_property
     def _locator(self) -> address_base.Locator:
@@ -129,16 +129,16 @@ class Impact:
         around = dict.fromkeys(_select_around(self.communes))
         return around | dict.fromkeys(_select_inside(self.communes), True)
 
-    def _test_address(self, address: str, territory: Territory) -> bool | None:
+    def _contains_address(self, address: str, territory: Territory) -> bool | None:
         position = self._locator.locate(address, territory) if self.is_drawn else None
         if position is None:
-            return self._test(address, territory.pk, None, None)
-        is_inside = self._test(address, territory.pk, position.lat, position.lon)
+            return self._contains_place(address, territory.pk, None, None)
+        is_inside = self._contains_place(address, territory.pk, position.lat, position.lon)
         # The street enters the zone and the house is not in the base: it may be on either side of the outline.
         is_doubtful = not is_inside and not position.is_exact and position.street in (self.addresses or ())
         return None if is_doubtful else is_inside
 
-    def _test(self, address: str, territory_id: int, lat: float | None, lon: float | None) -> bool | None:
+    def _contains_place(self, address: str, territory_id: int, lat: float | None, lon: float | None) -> bool | None:
         """Return whether this place is in the zone, or None if that cannot be known."""
         if self.is_outage:
             return self._verdict_by_territory.get(territory_id, False)

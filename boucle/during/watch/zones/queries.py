@@ -1,4 +1,4 @@
-"""The streets that a crisis has already named, which the zone form offers."""
+"""List the streets already named in a crisis, as suggestions for the zone form."""
 
 import re
 

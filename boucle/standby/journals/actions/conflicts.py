@@ -1,4 +1,4 @@
-"""Settle a conflict by keeping the site's version or taking the laptop's."""
+"""Settle a merge conflict by choosing the site's version of a row or the laptop's."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""Merge the laptop's journals into the site, each once, all or nothing."""
+"""Merge the laptop's journals into the site in one transaction, skipping those already merged."""
 
 import hashlib
 from collections.abc import Iterator
@@ -23,11 +23,12 @@ from boucle.standby.models import Conflict, Laptop, Receipt, StandbyError
 
 
 def receive_file(*, file: bytes) -> tuple[int, int]:
-    """Merge a hand-back file; return how many changes were new, and how many conflicts of its takeover are open."""
+    """Merge a hand-back file. Return the number of new changes and the number of conflicts left to settle."""
     lines, count, takeover = envelope.unseal(file), 0, ""
-    with _transaction():
+    with _atomic_with_disk_errors():
         laptops = list(Laptop.objects.select_for_update())  # so that two hand-backs run one after the other
-        # Either is enough: the secret key may have been changed, or the site restored to before the pairing.
+        # A journal identifies its site by the secret key and by the laptop's key. One match is enough, because the
+        # secret key may have changed, or the site may have been restored from a backup older than the pairing.
         own = {ids.hash_secret(secret) for secret in (settings.SECRET_KEY, *(laptop.key for laptop in laptops))}
         for line in lines:
             journal = orjson.loads(line)
@@ -48,7 +49,7 @@ def format_outcome(count: int, conflicts: int) -> str:
 
 
 @contextmanager
-def _transaction() -> Iterator[None]:
+def _atomic_with_disk_errors() -> Iterator[None]:
     try:
         with transaction.atomic():
             yield
@@ -86,7 +87,10 @@ def _receive_journal(journal: dict[str, Any], digest: str) -> int:
 
 
 def _parse_changes(journal: dict[str, Any]) -> list[Change]:
-    """Accept an earlier version's journal if all its columns still exist, and never a later version's."""
+    """Parse a journal's changes.
+
+    Raise StandbyError if the journal comes from a newer version, or uses a table or column that no longer exists.
+    """
     if set(journal["migrations"]) <= set(tables.list_migrations()):
         with suppress(LookupError):
             return [changes.parse_change(each) for each in journal["changes"]]
@@ -94,14 +98,14 @@ def _parse_changes(journal: dict[str, Any]) -> list[Change]:
 
 
 def _save_conflicts(receipt: Receipt, merge: rows.Merge, refused: list[Change]) -> None:
-    """Save one conflict for each refused change, together with the changes that were waiting for it."""
+    """Save one Conflict for each refused change. Refused changes that depend on it join the same Conflict."""
     groups: list[list[Change]] = []
     group_of: dict[Key, list[Change]] = {}
     for change in refused:
         group = next((group_of[key] for _field, key in change.list_references() if key in group_of), None)
         if group is None:
             if change.old is None and change.policy.is_bookkeeping:
-                continue  # the site has deleted what it was about
+                continue  # the site has deleted the row that it refers to
             groups.append(group := [])
         group.append(change)
         if change.old is None:
@@ -118,7 +122,7 @@ def _save_conflicts(receipt: Receipt, merge: rows.Merge, refused: list[Change]) 
 
 
 def _extend_earlier_conflict(receipt: Receipt, group: list[Change]) -> bool:
-    """Bring up to date the open conflict about the same row, so that its outdated version cannot be chosen."""
+    """Update the open conflict about the same row with the laptop's latest version. Return False if there is none."""
     latest = group[0]
     for conflict in Conflict.objects.filter(receipt__takeover=receipt.takeover, settled_at=None):
         earlier = changes.parse_change(conflict.changes[0])

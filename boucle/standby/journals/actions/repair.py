@@ -1,4 +1,4 @@
-"""After a merge, recompute what the actions would have kept in step: counters, histories, indexes and caches."""
+"""Recompute counters, histories, indexes and caches after a merge, which writes rows without running actions."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -23,31 +23,31 @@ from boucle.foundation.lifecycle.models import Contribution, Delivery, Revision,
 from boucle.foundation.territories.models import Territory
 from boucle.standby.journals.actions.rows import Merge
 
-INDEX_JOB = "index"  # the other jobs notify people, which the laptop has done
+INDEX_JOB = "index"  # the only job to run again: the laptop has already sent the notifications
 
 
 def repair_derived_data(merge: Merge) -> None:
     rooms = {LogEntry: "room_id", SituationReport: "room_id", Room: "situation_id"}
-    for room in _load(merge, Room, rooms):
+    for room in _load_affected(merge, Room, rooms):
         room.last_line = room.entries.aggregate(last=Max("number"))["last"] or 0
         room.last_report = room.reports.aggregate(last=Max("number"))["last"] or 0
         room.save(update_fields=["last_line", "last_report"])
     sources = {Contribution: "id", Transition: "contribution_id", Revision: "contribution_id"}
-    for contribution in _load(merge, Contribution, sources):
+    for contribution in _load_affected(merge, Contribution, sources):
         _repair_contribution(contribution)
-    for signal in _load(merge, Signal, {Signal: "id", Message: "signal_id"}):
+    for signal in _load_affected(merge, Signal, {Signal: "id", Message: "signal_id"}):
         if (before := merge.contested.get(("watch.Signal", signal.pk))) is not None:
             _repair_signal(signal, before["messages_count"])
     _reopen_corrected_messages(merge)
-    for shelter in _load(merge, Shelter, {Shelter: "id", Household: "shelter_id"}):
+    for shelter in _load_affected(merge, Shelter, {Shelter: "id", Household: "shelter_id"}):
         _repair_shelter(shelter, is_contested=("watch.Shelter", shelter.pk) in merge.contested)
     for kept, duplicate in merge.twins:
-        _withdraw_twin(kept, duplicate)
+        _archive_duplicate_shelter(kept, duplicate)
     _flag_similar_households(merge)
-    for alert in _load(merge, PublicAlert, {PublicAlert: "id"}):
+    for alert in _load_affected(merge, PublicAlert, {PublicAlert: "id"}):
         if alert.sent_at:
             dispatch.cancel_replaced(alert)
-    for room in _load(merge, Room, {PublicAlert: "room_id"}):
+    for room in _load_affected(merge, Room, {PublicAlert: "room_id"}):
         outdated.review_diverging_versions(room)
     Territory.objects.filter(Q(is_open=True) | Q(revision__gt=0)).update(
         revision=F("revision") + 1
@@ -55,7 +55,8 @@ def repair_derived_data(merge: Merge) -> None:
     wakeup.wake_workers()
 
 
-def _load(merge: Merge, model: Any, sources: dict[Any, str]) -> Iterable[Any]:
+def _load_affected(merge: Merge, model: Any, sources: dict[Any, str]) -> Iterable[Any]:
+    """Load the `model` rows that the merge affected. `sources` maps each changed model to the column with their id."""
     ids = {change.row[sources[change.model]] for change in merge.applied if change.model in sources}
     return list(model.objects.in_bulk(sorted(ids)).values())
 
@@ -83,10 +84,10 @@ def _repair_contribution(contribution: Contribution) -> None:
 
 
 def _repair_signal(signal: Signal, known_messages: int) -> None:
-    """Reopen a signal that one side closed or merged while a message reached it on the other side."""
+    """Reopen a signal that was closed or merged on one side (site or laptop) while it got a message on the other."""
     has_news = signal.messages.count() != known_messages or signal.messages.filter(is_unread=True).exists()
     latest = signal.messages.order_by("is_unread", "id").last()
-    merged, signal = signal, _find_survivor(signal)
+    merged, signal = signal, _resolve_merged_signal(signal)
     if latest is not None and (signal != merged or (has_news and not signal.is_open)):
         Message.objects.filter(signal=merged).update(signal=signal)
         _mark_as_new(latest, signal, merged.urgency)
@@ -99,7 +100,7 @@ def _reopen_corrected_messages(merge: Merge) -> None:
     texts = {pk: row["text"] for (label, pk), row in merge.contested.items() if label == "watch.Message"}
     for message in Message.objects.in_bulk(texts).values():
         if message.text != texts[message.pk]:
-            signal = _find_survivor(Signal.objects.get(pk=message.signal_id))
+            signal = _resolve_merged_signal(Signal.objects.get(pk=message.signal_id))
             _mark_as_new(message, signal, Urgency.HIGH if message.is_urgent else signal.urgency)
             attention.recompute_unread_since(signal)
 
@@ -109,8 +110,8 @@ def _mark_as_new(message: Message, signal: Signal, urgency: int) -> None:
     attention.mark_message_as_new(message, signal, suggested)
 
 
-def _find_survivor(signal: Signal) -> Signal:
-    """Follow a signal's merges to the end. If each side merged one signal into the other, undo one merge."""
+def _resolve_merged_signal(signal: Signal) -> Signal:
+    """Return the signal into which this one was finally merged. If the merges form a cycle, undo the last one."""
     seen = {signal.pk}
     while signal.merged_into is not None and signal.merged_into_id not in seen:
         signal = signal.merged_into
@@ -129,7 +130,7 @@ def _repair_shelter(shelter: Shelter, *, is_contested: bool) -> None:
         publication.sync_fiche(shelter)
 
 
-def _withdraw_twin(kept: Shelter, duplicate: Shelter) -> None:
+def _archive_duplicate_shelter(kept: Shelter, duplicate: Shelter) -> None:
     duplicate.closed_at = clock.now()  # never saved: this only archives its public fiche
     publication.sync_fiche(duplicate)
     text = _("Also opened on the standby laptop. The registers are merged; check the capacity and the phone number.")
@@ -137,7 +138,7 @@ def _withdraw_twin(kept: Shelter, duplicate: Shelter) -> None:
 
 
 def _flag_similar_households(merge: Merge) -> None:
-    """Ask staff about the laptop's new households that resemble one of the site's, as a check-in does."""
+    """Mark as possible duplicates the laptop's new households that resemble a household on the site."""
     new = [change.pk for change in merge.applied if change.model is Household and change.old is None]
     flagged = set()
     for household in Household.objects.select_related("shelter__room__situation__territory").in_bulk(new).values():

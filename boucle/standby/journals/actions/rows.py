@@ -1,4 +1,4 @@
-"""Write the laptop's rows into the site's tables, by a three-way comparison."""
+"""Apply the laptop's changes to the site's tables, comparing each row's original, laptop and site versions."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -10,7 +10,7 @@ from django.db.models import Max
 
 from boucle.during.watch.models import LogEntry, Shelter, SituationReport
 from boucle.during.watch.reports.sections import CITATION
-from boucle.during.watch.shelters.queries import find_twin
+from boucle.during.watch.shelters.queries import find_duplicate_shelter
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import engine as lifecycle_engine
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -19,35 +19,35 @@ from boucle.foundation.situations.models import Situation
 from boucle.standby.journals import changes, policies
 from boucle.standby.journals.changes import Change, Key, Row
 
-# A constraint, or an append-only trigger, which PostgreSQL reports under another class.
+# Errors raised by a constraint or an append-only trigger. PostgreSQL does not use IntegrityError for triggers.
 REFUSALS = (IntegrityError, InternalError, ProgrammingError)
 
 
 class NotAppliedError(Exception):
-    """A change cannot be applied, at least before the others are."""
+    """A change cannot be applied now. It may succeed after other changes."""
 
 
 class Merge:
     """The state of one journal's merge. Use it in a transaction.
 
-    `mapping` lasts for the whole takeover. It gives the site's id of a duplicate (None if the row was not written), and
-    the site's number of a renumbered row.
+    `mapping` translates the laptop's row ids and sequence numbers to the site's, where they differ. An id maps to None
+    if its row was not written. The mapping is passed on to the next journal of the same takeover.
     """
 
     def __init__(self, mapping: dict[str, Any], *, chosen: Key | None = None) -> None:
         self.mapping = dict(mapping)
         self.chosen = chosen  # the row for which a coordinator has preferred the laptop's version
         self.applied: list[Change] = []
-        self.twins: list[tuple[Shelter, Shelter]] = []  # opened on both sides: the site's, and the laptop's unsaved
+        self.twins: list[tuple[Shelter, Shelter]] = []  # (site's shelter, laptop's unsaved duplicate)
         self.contested: dict[Key, Row] = {}  # rows that both sides changed, as they were before
         self.renumbered: dict[int, list[tuple[int, int]]] = defaultdict(list)  # by room: laptop's and site's numbers
         self.waiting: set[Key] = set()  # new rows that are not written yet
         self.present: set[Key] = set()
-        self.published: set[Key] = set()  # drafts on the laptop
+        self.published: set[Key] = set()  # drafts that the laptop changed and the site has published
         self.renumbered_reports: list[tuple[int, int, int]] = []  # room, laptop's number, site's number
 
     def apply_all(self, journal: Iterable[Change]) -> list[Change]:
-        """Apply what can be, and return the rest. Changes are retried, because one may make room for another."""
+        """Apply the changes and return those that failed. Each is retried, since another change may unblock it."""
         journal = self._protect_publications(list(journal))
         # Reports come after the log, because they cite its new numbers.
         pending = sorted(journal, key=lambda change: (change.new is None, change.model is SituationReport))
@@ -55,7 +55,10 @@ class Merge:
         for accepts_duplicates in (False, True):
             count = len(pending) + 1
             while len(pending) < count:
-                count, pending = len(pending), [each for each in pending if not self._attempt(each, accepts_duplicates)]
+                count, pending = (
+                    len(pending),
+                    [each for each in pending if not self._try_apply(each, accepts_duplicates)],
+                )
         for change in pending:
             if change.old is None and change.model._meta.auto_field:
                 self.mapping[_format_key(change.key)] = None
@@ -73,7 +76,7 @@ class Merge:
             and not (change.model._meta.auto_created and self.published & {key for _, key in change.list_references()})
         ]
 
-    def _attempt(self, change: Change, accepts_duplicates: bool) -> bool:
+    def _try_apply(self, change: Change, accepts_duplicates: bool) -> bool:
         try:
             translated = self.translate(change)
         except NotAppliedError:
@@ -82,7 +85,7 @@ class Merge:
             with transaction.atomic():
                 self._write(translated)
         except (NotAppliedError, *REFUSALS):
-            if not (accepts_duplicates and change.old is None and self._adopt_duplicate(translated)):
+            if not (accepts_duplicates and change.old is None and self._map_duplicate(translated)):
                 return False
         self.waiting.discard(change.key)
         return True
@@ -151,7 +154,7 @@ class Merge:
         instance = change.model(**{**change.row, **change.policy.forced})
         if change.model is Situation and changes.find_duplicate(change):
             instance.slug = f"{instance.slug[:40]}-{instance.pk}"  # both sides started a crisis of that name
-        if isinstance(instance, Shelter) and self._adopt_twin(instance):
+        if isinstance(instance, Shelter) and self._map_duplicate_shelter(instance):
             return
         last = None
         if change.policy.numbered_within and instance.number is not None:
@@ -162,18 +165,18 @@ class Merge:
             instance.hash = lifecycle_engine.compute_hash(entry, instance.previous_hash)
         change.model._base_manager.bulk_create([instance])
         self.present.add(change.key)
-        self._record(change, getattr(instance, "number", None))
+        self._record_applied(change, getattr(instance, "number", None))
 
-    def _adopt_twin(self, shelter: Shelter) -> bool:
-        """Let the site's shelter stand for the laptop's, if both sides have the same place open."""
-        twin = find_twin(shelter) if shelter.closed_at is None else None
+    def _map_duplicate_shelter(self, shelter: Shelter) -> bool:
+        """Map the laptop's new shelter to the site's, if both opened the same place. Return whether they did."""
+        twin = find_duplicate_shelter(shelter) if shelter.closed_at is None else None
         if twin is None or any(change.key == ("watch.Shelter", twin.pk) and not change.old for change in self.applied):
             return False
         self.mapping[_format_key(("watch.Shelter", shelter.pk))] = twin.pk
         self.twins.append((twin, shelter))
         return True
 
-    def _record(self, change: Change, number: int | None) -> None:
+    def _record_applied(self, change: Change, number: int | None) -> None:
         self.applied.append(change)
         if (parent := change.policy.numbered_within) and number != change.row["number"]:
             parent_id = change.row[f"{parent}_id"]
@@ -185,15 +188,15 @@ class Merge:
 
     def _update(self, change: Change, current: Row) -> None:
         policy, old, new = change.policy, change.old or {}, change.row
-        ours, theirs = _list_changed(old, new, new), _list_changed(old, current, new)
-        if theirs:
+        laptop_columns, site_columns = _list_changed(old, new, new), _list_changed(old, current, new)
+        if site_columns:
             self.contested[change.key] = old
-        if theirs and policy.is_bookkeeping:
+        if site_columns and policy.is_bookkeeping:
             return
         if change.key in self.published:
             raise NotAppliedError
-        values = {name: new[name] for name in ours if current[name] != new[name]}
-        site_edits = {name for name in theirs if current[name] != new[name]}
+        values = {name: new[name] for name in laptop_columns if current[name] != new[name]}
+        site_edits = {name for name in site_columns if current[name] != new[name]}
         if change.key == self.chosen or (site_edits and policy.is_graver and policy.is_graver(current, new)):
             values |= {name: new[name] for name in site_edits} | _combine(change, current)
         elif site_edits - set(policy.combined) and set(values) - set(policy.combined):
@@ -204,10 +207,10 @@ class Merge:
             values["number"] = _get_next_number(_lock_last_of_series(change))
         if values:
             change.model._base_manager.filter(pk=change.pk).update(**{**values, **policy.forced})
-        self._record(change, values.get("number", current.get("number")))
+        self._record_applied(change, values.get("number", current.get("number")))
 
     def _combine_despite_conflict(self, change: Change) -> None:
-        """Apply what needs no decision, so that a conflict never holds back a higher urgency."""
+        """Apply the `Policy.combined` columns of a conflicting row, so that a raised urgency takes effect at once."""
         current = changes.load_row(change.model, change.pk)
         with suppress(*REFUSALS), transaction.atomic():
             if current and (values := _combine(change, current)):
@@ -223,8 +226,8 @@ class Merge:
         self.present.clear()  # the deletion may cascade
         self.applied.append(change)
 
-    def _adopt_duplicate(self, change: Change) -> bool:
-        """Let the site's row stand for the laptop's, if the table's policy says that they are the same thing."""
+    def _map_duplicate(self, change: Change) -> bool:
+        """Map the laptop's new row to the site's duplicate, if the table's policy allows it. Return whether it did."""
         is_same = change.policy.is_duplicate_same or change.policy.is_bookkeeping
         duplicate = changes.find_duplicate(change) if is_same else None
         if duplicate is not None:
@@ -250,7 +253,7 @@ def _combine(change: Change, current: Row) -> Row:
 
 
 def _lock_last_of_series(change: Change) -> Any:
-    """Return the last numbered row of the change's parent, which is locked as the actions do."""
+    """Lock the change's parent row, and return the parent's child row that has the highest `number`."""
     parent = change.policy.numbered_within
     parent_id = change.row[f"{parent}_id"]
     changes.load_row(change.model._meta.get_field(parent).related_model, parent_id, lock=True)
@@ -262,7 +265,7 @@ def _get_next_number(last: Any) -> int:
 
 
 def advance_sequence(model: Any, *, at_least: int = 0, gap: int = 0) -> None:
-    """Make the table's next id follow both `at_least` and every id used so far, after a gap."""
+    """Set the table's id sequence to `gap` above the highest id used so far, or above `at_least` if that is higher."""
     table = model._meta.db_table
     last = max(at_least, model._base_manager.aggregate(last=Max("pk"))["last"] or 0)
     with connection.cursor() as cursor:

@@ -1,4 +1,4 @@
-"""Remember the items that phones tried to send after the laptop stopped, so that its screen can say so."""
+"""Count the offline submissions that phones sent after the laptop stopped accepting them, in marker files."""
 
 from pathlib import Path
 from uuid import UUID
@@ -12,11 +12,11 @@ def list_markers() -> list[Path]:
     return list(Path(settings.DATA).glob("late-*"))
 
 
-def record(key: UUID) -> None:
+def create_marker(key: UUID) -> None:
     if len(list_markers()) < MAX_COUNT:
         (Path(settings.DATA) / f"late-{key}").touch()
 
 
-def forget_all() -> None:
+def delete_markers() -> None:
     for path in list_markers():
         path.unlink(missing_ok=True)

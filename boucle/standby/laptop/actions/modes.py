@@ -1,4 +1,4 @@
-"""Take over, stop and resume. Each step can be interrupted by a power cut and done again."""
+"""Switch the laptop between its modes: standby, active and returning. Each step can be redone after a power cut."""
 
 import gzip
 import sqlite3
@@ -35,7 +35,8 @@ from boucle.standby.laptop.actions import late_items
 from boucle.standby.laptop.state import Mode, State
 from boucle.standby.models import StandbyError
 
-# The laptop's new rows keep their ids on the site, which is assumed to add fewer rows than this to a table meanwhile.
+# The laptop's ids start this far above the site's, so its new rows can keep their ids when they are merged.
+# This assumes that the site adds fewer rows than this to any table during the takeover.
 ID_GAP = 1_000_000
 
 
@@ -67,24 +68,24 @@ def take_over() -> None:
             StoredSetting.objects.bulk_create(own_settings)
             for name, value, file in current.copy["settings"]:
                 StoredSetting(name, value, tables.decode_bytes(file)).save()
-            _stop_queues()  # the site may have sent these since the copy
+            _fail_unsent_messages()  # the site may have sent these since the copy
             _reserve_ids()
         state.replace_durably(staged, state.get_path(state.BASE_FILE))
         sqlite.replace_database(state.get_path(state.BASE_FILE))
         save_origin(current)
         started = {"takeover": str(ids.uuid7()), "base": {**current.copy, "key": current.key}, "number": 1}
-        late_items.forget_all()
+        late_items.delete_markers()
         state.change(mode=Mode.ACTIVE, acknowledged=0, outcome="", error="", **started)
 
 
 def save_origin(current: State) -> None:
-    """Make the links in SMS and QR codes lead to the laptop's current address."""
+    """Save the laptop's current network address as the origin of the links in SMS and QR codes."""
     origin = next(iter(network.list_origins(current)), f"http://localhost:{current.port}")
     save_settings(values={stored_settings.LISTEN_ORIGIN: origin})
 
 
 def connect_gateway() -> str:
-    """Tell the laptop's SMS gateway where to send receipts and replies; return why that failed, if it did."""
+    """Resume SMS sending and register the laptop's webhook with its gateway. Return the error message, or ""."""
     try:
         if backends.get_backend_name():
             outcome.resume_sending()
@@ -94,8 +95,8 @@ def connect_gateway() -> str:
     return ""
 
 
-def _stop_queues() -> None:
-    """Mark every unsent message as failed, so that neither side sends it and staff see whom to phone."""
+def _fail_unsent_messages() -> None:
+    """Mark every unsent message as failed, so that it is never sent twice and staff see whom to phone."""
     AlertDispatch.objects.filter(finished_at=None).update(finished_at=clock.now())
     AlertPush.objects.filter(next_at__isnull=False).update(next_at=None, status=Status.FAILED)
     enqueue.fail_queued(OutgoingSms.objects.all(), ErrorType.EXPIRED)
@@ -103,21 +104,21 @@ def _stop_queues() -> None:
 
 
 def _reserve_ids() -> None:
-    for model in policies.list_returned_models():
+    for model in policies.list_handed_back_models():
         if model._meta.auto_field:
             rows.advance_sequence(model, gap=ID_GAP)
 
 
 @report_disk_errors()
-def stop_entries() -> None:
+def start_hand_back() -> None:
     with state.lock("mode"):
         if state.load().mode == Mode.ACTIVE:
             state.change(mode=Mode.RETURNING)
 
 
 @report_disk_errors()
-def seal_journal() -> State:
-    """Write the journal of the closed workspace, unless that is done."""
+def write_journal() -> State:
+    """Write the journal of the laptop's changes, unless it exists. The laptop must be in returning mode."""
     with state.lock("mode"):
         current = state.load()
         if current.mode != Mode.RETURNING:
@@ -127,7 +128,7 @@ def seal_journal() -> State:
                 state.adopt_site_settings(current)
                 while lifecycle_jobs.process_outbox() or dispatch.queue_next_chunks():
                     pass
-                _stop_queues()
+                _fail_unsent_messages()
                 state.write_atomically(path, _build_journal(current))
         return current
 
@@ -139,7 +140,7 @@ def _build_journal(current: State) -> bytes:
     return gzip.compress(tables.serialize({**journal, "changes": list(differences)}) + b"\n", compresslevel=3)
 
 
-def build_file(current: State) -> bytes:
+def build_hand_back_file(current: State) -> bytes:
     """Return the hand-back file. It has every journal of the takeover, so that the latest file is always enough."""
     paths = [state.get_journal_path(current, number) for number in range(1, current.number + 1)]
     return envelope.seal(b"".join(path.read_bytes() for path in paths), laptop=current.laptop, key=current.key)
@@ -147,7 +148,10 @@ def build_file(current: State) -> bytes:
 
 @report_disk_errors()
 def resume() -> None:
-    """Reopen the workspace. What follows goes into the next journal, since the site may have received this one."""
+    """Make a returning laptop active again.
+
+    Later changes go into a new journal, because the site may already have merged the current one.
+    """
     with state.lock("mode"), archive.temporary_folder(Path(settings.DATA)) as folder:
         current = state.load()
         if current.mode != Mode.RETURNING:
@@ -158,12 +162,12 @@ def resume() -> None:
                 _reserve_ids()
             sqlite.dump_database(folder, [])
             state.replace_durably(folder / archive.DATABASE_FILE, state.get_path(state.BASE_FILE))
-        late_items.forget_all()
+        late_items.delete_markers()
         state.change(mode=Mode.ACTIVE, number=current.number + is_written, outcome="", error="")
 
 
 def return_to_standby(*, returned: State) -> None:
-    """Stand by again, once the copy includes the given journal, unless the workspace was reopened meanwhile."""
+    """Switch to standby after a hand-back, unless the laptop was resumed since the state `returned` was read."""
     with state.lock("mode"):
         current = state.load()
         if (current.mode, current.takeover, current.number) == (Mode.RETURNING, returned.takeover, returned.number):
@@ -175,7 +179,7 @@ def return_to_standby(*, returned: State) -> None:
 
 
 def upgrade_database() -> None:
-    """Migrate the laptop's database to the installed version, which is safe only if the site has all its data."""
+    """Migrate the laptop's database to the installed version. Raise StandbyError if it has data to hand back."""
     current = state.load()
     if current.mode == Mode.ACTIVE or (current.mode == Mode.RETURNING and current.acknowledged < current.number):
         raise StandbyError(

@@ -38,24 +38,24 @@ def pair(*, site: str, code: str) -> None:
 
 
 def synchronize() -> None:
-    """Send the journals if the workspace is closed, then refresh the copy. The error, if any, is kept in the state."""
+    """Send the journals if a hand-back is pending, then refresh the copy. An error is saved in the state and raised."""
     if (current := state.load()).mode == Mode.ACTIVE or not current.key:
         return
     try:
-        site = _post(current, "ping", b" ", timeout=PROBE_SECONDS)  # a transfer would wait long on a hanging network
+        site = _post(current, "ping", b" ", timeout=PROBE_SECONDS)  # fail fast, before a long transfer
         with state.lock("sync"), modes.report_disk_errors():
-            _exchange(site["version"])
+            _hand_back_and_refresh(site["version"])
     except StandbyError as error:
         with suppress(OSError):  # the disk is full
             state.change(error=str(error))
         raise
 
 
-def _exchange(site_version: str) -> None:
+def _hand_back_and_refresh(site_version: str) -> None:
     current = state.load()
     if current.mode == Mode.RETURNING:
-        current = modes.seal_journal()
-        answer = _post(current, "journal", modes.build_file(current))
+        current = modes.write_journal()
+        answer = _post(current, "journal", modes.build_hand_back_file(current))
         state.change(
             acknowledged=current.number, outcome=receive.format_outcome(answer["changes"], answer["conflicts"])
         )

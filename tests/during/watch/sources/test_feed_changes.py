@@ -62,8 +62,8 @@ def list_warnings(place: Territory) -> list[tuple[str, str]]:
 def test_official_codes_decide_whatever_the_area_is_called(place: str, system: str, here: str, elsewhere: str) -> None:
     territory = territories.open_belgian(place) if place.startswith("BE") else territories.load()[place]
     footprint = footprints.load_footprint(territory)
-    assert areas.locate_area(cap.Area("Zone", codes=((system, here),)), footprint) is True
-    assert areas.locate_area(cap.Area(territory.name, codes=((system, elsewhere),)), footprint) is False
+    assert areas.may_touch_territory(cap.Area("Zone", codes=((system, here),)), footprint) is True
+    assert areas.may_touch_territory(cap.Area(territory.name, codes=((system, elsewhere),)), footprint) is False
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""Ask staff to update an alert when a shelter that it names fills up or closes, or a closure that it names ends."""
+"""Ask staff, through the log, to update an alert that is out of date or has two conflicting versions."""
 
 from collections import Counter
 from uuid import UUID, uuid5
@@ -16,7 +16,10 @@ from boucle.foundation.core import clock
 
 
 def review_alerts(shelter: Shelter) -> None:
-    """Correct the queued messages of the alerts that name the shelter, and ask for an update if it is unavailable."""
+    """Correct the queued messages of the alerts that name the shelter.
+
+    If the shelter is full or closed, also ask staff to update those alerts.
+    """
     if is_exercise(shelter.room):
         alerts = [each for each in queries.list_room_alerts(shelter.room) if queries.is_in_force(each)]
     else:
@@ -29,16 +32,18 @@ def review_alerts(shelter: Shelter) -> None:
 
 
 def review_after_zone(zone: Zone) -> None:
-    """Ask for an update of the room's alerts that name a zone which has ended, or one of its streets."""
+    """Ask staff to update each alert in force that names the ended zone or one of its streets."""
     for alert in filter(queries.is_in_force, queries.list_room_alerts(zone.room)):
         text = alert.texts[0]
         if changes.list_named_places(alert, zone):
             question = _("The alert “%(headline)s” is still public, although “%(title)s” is over: update or end it.")
-            _ask(alert, question % {"headline": text["headline"], "title": zone.title}, _build_zone_uid(alert, zone.pk))
+            _log_question(
+                alert, question % {"headline": text["headline"], "title": zone.title}, _build_zone_uid(alert, zone.pk)
+            )
 
 
 def review_diverging_versions(room: Room) -> None:
-    """Ask which version holds, if the site and the standby laptop each updated or lifted the same alert."""
+    """Ask staff to review an alert that both the site and the standby laptop updated or lifted."""
     latest = room.alerts.filter(~Exists(queries.SENT_SUCCESSORS), sent_at__isnull=False, follows__isnull=False)
     versions = Counter(map(queries.find_first_version, latest))
     for alert in filter(queries.is_in_force, latest):
@@ -47,19 +52,18 @@ def review_diverging_versions(room: Room) -> None:
                 "The alert “%(headline)s” was updated or lifted both on the site and on the standby laptop. This "
                 "version is still in force, and residents may have received the other: update it or lift it."
             )
-            _ask(alert, question % {"headline": alert.texts[0]["headline"]}, uuid5(alert.uid, "diverged"))
+            _log_question(alert, question % {"headline": alert.texts[0]["headline"]}, uuid5(alert.uid, "diverged"))
 
 
 def list_open_questions(alert: PublicAlert) -> list[LogEntry]:
     shelters = named_shelters.list_named(alert)
-    uids = [_build_uid(alert, each, is_closed=is_closed) for each in shelters for is_closed in (True, False)]
+    uids = [_build_shelter_uid(alert, each, is_closed=is_closed) for each in shelters for is_closed in (True, False)]
     uids += [_build_zone_uid(alert, pk) for pk in alert.room.zones.exclude(ended_at=None).values_list("pk", flat=True)]
     uids.append(uuid5(alert.uid, "diverged"))
     return list(LogEntry.objects.filter(uid__in=uids, settled_by=None, strike=None))
 
 
 def settle_questions(alert: PublicAlert) -> None:
-    """Settle the questions about an alert that has been updated or ended."""
     for question in list_open_questions(alert):
         draft = entries.EntryDraft(_("That alert has been updated or ended."), settles=question, is_follow_up=True)
         entries.create_entry(room=alert.room, draft=draft)
@@ -71,11 +75,11 @@ def _ask_for_update(alert: PublicAlert, shelter: Shelter) -> None:
         if shelter.closed_at
         else _("The alert “%(headline)s” still sends people to %(name)s, which is full: update it.")
     )
-    uid = _build_uid(alert, shelter, is_closed=shelter.closed_at is not None)
-    _ask(alert, text % {"headline": alert.texts[0]["headline"], "name": shelter.name}, uid)
+    uid = _build_shelter_uid(alert, shelter, is_closed=shelter.closed_at is not None)
+    _log_question(alert, text % {"headline": alert.texts[0]["headline"], "name": shelter.name}, uid)
 
 
-def _ask(alert: PublicAlert, text: str, uid: UUID) -> None:
+def _log_question(alert: PublicAlert, text: str, uid: UUID) -> None:
     draft = entries.EntryDraft(
         text, uid=uid, kind=EntryKind.QUESTION, priority=Priority.URGENT, due_at=clock.now(), is_follow_up=True
     )
@@ -86,6 +90,6 @@ def _build_zone_uid(alert: PublicAlert, zone_id: int) -> UUID:
     return uuid5(alert.uid, f"zone {zone_id} ended")
 
 
-def _build_uid(alert: PublicAlert, shelter: Shelter, *, is_closed: bool) -> UUID:
+def _build_shelter_uid(alert: PublicAlert, shelter: Shelter, *, is_closed: bool) -> UUID:
     """Return a deterministic uid, so that a shelter that hovers around its capacity raises one question."""
     return uuid5(alert.uid, f"shelter {shelter.pk} {'closed' if is_closed else 'full'}")

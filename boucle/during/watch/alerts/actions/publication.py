@@ -210,7 +210,7 @@ def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
     if alert.follows is not None:
         outdated.settle_questions(alert.follows)
     if alert.type == CapMessageType.ALERT:
-        evidence.note_act(situation_id=alert.room_id, act=Act.ALERT, text=draft.text)
+        evidence.add_task_evidence(situation_id=alert.room_id, act=Act.ALERT, text=draft.text)
 
 
 def _format_publication(alert: PublicAlert) -> str:
@@ -285,13 +285,13 @@ def _lock_draft(alert: PublicAlert, seen: datetime | None) -> PublicAlert:
 
 
 def _check_situation_allows_alert(room: Room, follows: PublicAlert | None) -> None:
-    """Refuse an alert in a closed situation, unless it updates or cancels an alert that has not expired."""
+    """Refuse an alert in a closed situation, unless it updates or cancels an unexpired alert."""
     if room.situation.is_closed and (follows is None or follows.expires_at <= clock.now()):
         raise NotAllowedError(_("This situation is closed: reopen it to publish a new alert."))
 
 
 def _check_is_latest(followed: PublicAlert) -> None:
-    """Raise if the alert already has a successor, so that each chain of updates ends in a single latest alert."""
+    """Raise NotAllowedError if the alert is a draft, a cancellation, or already has a published successor."""
     if followed.sent_at is None or followed.type == CapMessageType.CANCEL:
         raise NotAllowedError(_("Only an alert that is sent can be updated or ended."))
     if followed.followed_by.filter(sent_at__isnull=False).exists():

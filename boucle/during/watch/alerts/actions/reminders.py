@@ -1,4 +1,4 @@
-"""Write a log entry that asks to renew an alert before it expires, and another once it has expired."""
+"""Log a renewal reminder shortly before an alert expires, and log the expiry itself."""
 
 from uuid import uuid5
 
@@ -15,7 +15,7 @@ from boucle.foundation.live import actions as live_actions
 from boucle.foundation.situations.actions import situation
 
 
-def process_expiring_alerts() -> int:
+def log_expiring_alerts() -> int:
     now = clock.now()
     alerts = PublicAlert.objects.filter(
         ~Exists(queries.SENT_SUCCESSORS),
@@ -44,7 +44,7 @@ def _log_renewal_reminder(alert: PublicAlert) -> bool:
 
 
 def _log_expiry(alert: PublicAlert) -> bool:
-    """Log the alert's expiry, once, and refresh the pages that show it. Its renewal reminder stays open."""
+    """Log the alert's expiry once, and refresh the pages that show the alert. The renewal reminder stays open."""
     uid = uuid5(alert.uid, "end")
     if LogEntry.objects.filter(uid=uid).exists():
         return False

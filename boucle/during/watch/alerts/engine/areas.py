@@ -9,7 +9,7 @@ import shapely
 from shapely.geometry import base
 from shapely.geometry.polygon import orient
 
-MAX_POINTS = 250  # total over all polygons, which are repeated in each language
+MAX_POINTS = 250  # for all polygons together; kept low because CAP repeats them in each language
 MIN_TOLERANCE_DEGREES = 0.0002  # about 20 m
 DECIMALS = 4  # of a degree: about 10 m
 

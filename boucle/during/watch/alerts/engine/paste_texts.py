@@ -46,8 +46,8 @@ def compose_sms(alert: AlertParts) -> Paste:
     return _build_paste([alert.exercise, headline, alert.streets, *alert.steps, alert.address])
 
 
-def append_if_free(paste: Paste, sentence: str) -> Paste:
-    """Append a sentence to an SMS, unless it would then take one more segment."""
+def append_if_fits(paste: Paste, sentence: str) -> Paste:
+    """Append a sentence to an SMS, unless the SMS would then need one more segment."""
     longer = _build_paste([paste.text, sentence])
     return longer if longer.size.texts == paste.size.texts else paste
 

@@ -23,18 +23,18 @@ class LinearModel:
     word_cache: dict[str, np.ndarray] = field(default_factory=dict)
 
     def predict_cautiously(self, messages: Sequence[str]) -> np.ndarray:
-        """Return the probabilities of `ask`, adjusted so that emergencies are less likely to be missed.
+        """Return the probabilities of `predict`, adjusted so that emergencies are less likely to be missed.
 
         The probability of high urgency is raised for every message. A message with a danger word is never classed as
         noise.
         """
-        values = self.ask(messages)
+        values = self.predict(messages)
         in_danger = np.array([vectorizer.has_danger_word(message) for message in messages], dtype=bool)
         values[in_danger, self.classes.index("noise")] = 0
         values[:, self.classes.index("high")] += URGENCY_BIAS
         return values
 
-    def ask(self, messages: Sequence[str]) -> np.ndarray:
+    def predict(self, messages: Sequence[str]) -> np.ndarray:
         """Return the probabilities, with one row per message and one column per class."""
         sums = np.array([self.score_message(message) for message in messages], dtype=np.float32)
         logits = sums.reshape(-1, len(self.classes)) * self.scales + self.intercepts

@@ -1,4 +1,4 @@
-"""Retain the contact of a resident whose report is unresolved, however long ago the situation closed."""
+"""Keep residents' contact details while their reports are unresolved, even after the situation closes."""
 
 from django.db import transaction
 

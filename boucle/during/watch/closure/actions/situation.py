@@ -71,7 +71,7 @@ def with_matched_offers(situation: Situation, choices: ClosingChoices) -> HandOv
 
 
 def without_settled_questions(inventory: queries.Inventory, choices: ClosingChoices) -> queries.Inventory:
-    """Leave out the log's urgent questions that ending the chosen alerts will settle."""
+    """Return the inventory without the log questions that will be settled when the chosen alerts end."""
     count = sum(
         len(outdated.list_open_questions(alert)) + (alerts_queries.find_reminder(alert) is not None)
         for alert in inventory.alerts

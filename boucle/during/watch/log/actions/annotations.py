@@ -58,7 +58,7 @@ def strike_entry(
 
 @transaction.atomic
 def restore_strike(*, entry: LogEntry, user: User, reason: str, correction: LogEntry | None) -> None:
-    """Strike out an imported entry as it was in its file, unless it is struck out already."""
+    """Reproduce the strike-out that an imported file records for an entry, unless the entry is already struck out."""
     room = _lock_open_room(entry.room, user)
     if Strike.objects.filter(entry=entry).exists():
         return
@@ -95,7 +95,6 @@ def attach_files(*, entry: LogEntry, user: User, attachments: Sequence[Attachmen
 
 
 def _lock_open_room(room: Room, user: User) -> Room:
-    """Check access and lock the room. Raises NotAllowedError if the situation is closed."""
     rules.check_enter(room, user)
     locked = actions.lock_room(room)
     if locked.situation.is_closed:

@@ -1,4 +1,4 @@
-"""Create log entries. Other packages use this to log what was confirmed, signed or sent."""
+"""Create and serialize log entries."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
@@ -40,11 +40,11 @@ class EntryDraft:
     settles: LogEntry | None = None
     signal: Signal | None = None
     files: Sequence[Attachment] = ()
-    is_follow_up: bool = False  # of something that outlives the situation, such as an alert still in force
+    is_follow_up: bool = False  # True: accepted even if the situation is closed
 
 
 def build_internal_draft(text: str, **fields: Any) -> EntryDraft:
-    """Build an entry about the cell's own running. It is addressed to the cell, so reports do not offer to quote it."""
+    """Build an entry addressed to the crisis team itself. Situation reports do not suggest quoting such entries."""
     return EntryDraft(text, recipient=_("the crisis team"), **fields)
 
 

@@ -14,7 +14,7 @@ from boucle.foundation.danger import detector
 
 # "Ellé à 3,60 m": a river's name and its height, and nothing else.
 GAUGE_READING = re.compile(r"(?:l[ae] |l['’])?[^\W\d][\w-]* ?(?:à|at|:) ?\d{1,2}[.,]\d{1,2} ?m\.?", re.IGNORECASE)
-WATER = re.compile(r"\b(?:eaux?|water)\b", re.IGNORECASE)  # may be the level inside a home
+WATER = re.compile(r"\b(?:eaux?|water)\b", re.IGNORECASE)  # "eau à 1,20 m" may describe a flooded home
 
 
 @transaction.atomic
@@ -22,7 +22,7 @@ def submit_entry(*, room: Room, draft: entries.EntryDraft, user: User, role: str
     # Accept an urgent entry even if a colleague closed the situation while it was being typed.
     draft = replace(draft, is_follow_up=draft.priority == Priority.URGENT)
     entry = entries.create_entry(room=room, draft=draft, user=user, role=role)
-    # Other kinds stay open by themselves; a reply or an outgoing message needs no follow-up.
+    # Only notes can become signals: other kinds are already open items. Replies and outgoing notes are skipped.
     is_news = entry.kind == EntryKind.NOTE and entry.direction != Direction.OUT and entry.settles_id is None
     is_news &= not GAUGE_READING.fullmatch(entry.text) or bool(WATER.search(entry.text))
     is_urgent = entry.priority == Priority.URGENT

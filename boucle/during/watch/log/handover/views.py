@@ -15,21 +15,21 @@ from boucle.foundation.lifecycle.views import form_actions
 @room_view
 def handover_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show open items and who holds each role, and take over a role."""
-    inside = get_room_context(request, number)
+    ctx = get_room_context(request, number)
     if request.method == "POST":
-        _handle_takeover(request, inside)
+        _take_over_role(request, ctx)
         return redirect("watch:board" if request.GET.get("back") == "overview" else "watch:handover", number)
-    places = queries.list_role_seats(inside.room)
-    context = {"handover": queries.load_handover(inside.room), "places": places}
-    return render_room(request, inside, "watch/handover/handover.html", context)
+    places = queries.list_role_seats(ctx.room)
+    context = {"handover": queries.load_handover(ctx.room), "places": places}
+    return render_room(request, ctx, "watch/handover/handover.html", context)
 
 
-def _handle_takeover(request: HttpRequest, inside: RoomContext) -> None:
+def _take_over_role(request: HttpRequest, ctx: RoomContext) -> None:
     role = request.POST.get("place", "")
-    seat = inside.room.seats.filter(pk=get_post_int(request, "seat")).first()
+    seat = ctx.room.seats.filter(pk=get_post_int(request, "seat")).first()
     success_message = _("You have taken over the role. The handover is recorded in the log.")
     form_actions.run_with_message(
         request,
         success_message,
-        lambda: actions.take_over_role(room=inside.room, user=inside.user, role=role, seat=seat),
+        lambda: actions.take_over_role(room=ctx.room, user=ctx.user, role=role, seat=seat),
     )

@@ -141,15 +141,15 @@ def _compute_uid(room: Room, data: Mapping[str, Any]) -> UUID:
 def _import_row(
     room: Room, row_number: int, data: dict[str, Any], user: User, role: str, *, is_duplicate: bool
 ) -> RowResult:
-    said = str(data.get("text", ""))[:160]
-    # The entry belongs to whoever imports it, so its first author is kept beside the role.
+    excerpt = str(data.get("text", ""))[:160]
+    # The importing user becomes the entry's author, so the original author's name is appended to the role.
     author_role = text.clean_line(", ".join(filter(None, (data.pop("role", ""), data.get("author")))))[:60]
     form = EntryForm(data, room=room)
     if not form.is_valid():
-        return RowResult(row_number, said, refusal=form.format_errors())
+        return RowResult(row_number, excerpt, refusal=form.format_errors())
     try:
         save = entries.create_entry if data.get("struck") else submit_entry  # a struck entry raises no alarm
         entry = save(room=room, draft=form.build_draft(), user=user, role=author_role or role)
     except NotAllowedError as error:
-        return RowResult(row_number, said, refusal=str(error))
-    return RowResult(row_number, said, entry.number, is_duplicate)
+        return RowResult(row_number, excerpt, refusal=str(error))
+    return RowResult(row_number, excerpt, entry.number, is_duplicate)

@@ -1,4 +1,4 @@
-"""Import log entries from a file, and answer the log pages that earlier releases left in browsers."""
+"""Views that import log entries from a file, and give the session status to log pages cached by older releases."""
 
 import io
 
@@ -26,10 +26,10 @@ def session_status(request: HttpRequest, number: int) -> HttpResponseBase:
     """
     if not request.user.is_authenticated:
         return JsonResponse({}, status=401)
-    inside = get_room_context(request, number)
+    ctx = get_room_context(request, number)
     now = round(clock.now().timestamp() * 1000)
     return JsonResponse(
-        {"reader": offline_queries.compute_user_fingerprint(inside.user), "token": get_token(request), "now": now}
+        {"reader": offline_queries.compute_user_fingerprint(ctx.user), "token": get_token(request), "now": now}
     )
 
 
@@ -37,11 +37,11 @@ def session_status(request: HttpRequest, number: int) -> HttpResponseBase:
 @room_view
 def import_entries(request: HttpRequest, number: int) -> HttpResponseBase:
     """Import log entries from a file when their device cannot sync them."""
-    inside = get_room_context(request, number)
+    ctx = get_room_context(request, number)
     error_message, results = "", None
     if request.method == "POST":
         try:
-            results = _import_upload(request, inside)
+            results = _import_upload(request, ctx)
         except NotAllowedError as error:
             error_message = str(error)
     rejected = [result for result in results or [] if result.refusal]
@@ -50,17 +50,15 @@ def import_entries(request: HttpRequest, number: int) -> HttpResponseBase:
         "summary": _format_import_summary(results) if results else "",
         "refused": rejected,
     }
-    return render_room(request, inside, "watch/offline/bring.html", context, status=422 if error_message else 200)
+    return render_room(request, ctx, "watch/offline/bring.html", context, status=422 if error_message else 200)
 
 
-def _import_upload(request: HttpRequest, inside: RoomContext) -> list[RowResult]:
+def _import_upload(request: HttpRequest, ctx: RoomContext) -> list[RowResult]:
     upload = request.FILES.get("file")
     if upload is None:
         raise NotAllowedError(_("Choose a file first."))
     content = io.BytesIO(upload.read())
-    return importer.import_entries(
-        room=inside.room, file=content, name=upload.name or "", user=inside.user, role=inside.role
-    )
+    return importer.import_entries(room=ctx.room, file=content, name=upload.name or "", user=ctx.user, role=ctx.role)
 
 
 def _format_import_summary(results: list[RowResult]) -> str:

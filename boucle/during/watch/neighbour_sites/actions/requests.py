@@ -1,4 +1,4 @@
-"""Record the steps of a resource request, log them, and deliver ours to the other site until it acknowledges them."""
+"""Record and log the steps of resource requests, and deliver this site's steps to the other site."""
 
 import json
 from dataclasses import asdict, dataclass
@@ -35,7 +35,7 @@ BORROWER_KINDS, LENDER_KINDS = (Kind.ASKED, Kind.WITHDRAWN), (Kind.ACCEPTED, Kin
 
 @dataclass(frozen=True)
 class Message:
-    """One step, as it travels between two sites."""
+    """The payload that carries one step from one site to the other."""
 
     uid: UUID  # of the request
     name: str
@@ -50,10 +50,10 @@ class Message:
 
 
 @transaction.atomic
-def ask(
+def create_request(
     *, room: Room, user: User, neighbour: NeighbourSite, name: str, quantity: int, note: str, form_key: UUID
 ) -> None:
-    """Queue a request. Sending the same form again changes nothing."""
+    """Queue a resource request to a neighbouring site. Submitting the same form again has no effect."""
     rules.check_publish(room, user)
     room = actions.lock_room(room)
     if room.situation.is_closed:
@@ -69,7 +69,7 @@ def ask(
 def take_step(
     *, request: ResourceRequest, room: Room | None, user: User, kind: str, quantity: int | None, note: str
 ) -> None:
-    """Accept, refuse, withdraw or end a request. One that has no room yet joins `room`."""
+    """Accept, refuse, withdraw or end a request. A request that has no room is attached to `room`."""
     sources.check_manage_sources(request.neighbour.territory, user)
     request = ResourceRequest.objects.select_for_update().get(pk=request.pk)
     if kind not in queries.list_next_kinds(request):
@@ -83,8 +83,8 @@ def take_step(
 
 
 @transaction.atomic
-def receive(*, neighbour: NeighbourSite, message: Message) -> None:
-    """Record the other site's step, once. Raise NotAllowedError if it is not that site's to take."""
+def receive_step(*, neighbour: NeighbourSite, message: Message) -> None:
+    """Record a step sent by the other site, ignoring repeats. Raise NotAllowedError if that site may not take it."""
     # Locked, because a retry may overtake the first attempt.
     NeighbourSite.objects.select_for_update(no_key=True).only("pk").get(pk=neighbour.pk)
     request = neighbour.requests.select_for_update().filter(uid=message.uid).first()
@@ -106,20 +106,20 @@ def _add_step(request: ResourceRequest, step: RequestStep, user: User | None) ->
     request.state = max(request.state, step.kind, key=Kind.values.index)
     request.room = request.room or _find_room(request)
     request.save(update_fields=["state", "room"])
-    # Earlier steps too, in case they came before the situation was opened.
+    # Also log the earlier steps, which were not logged if the request had no room at the time.
     for each in request.steps.all():
-        _log(request, each, user if each == step else None)
+        _log_step(request, each, user if each == step else None)
 
 
 def _find_room(request: ResourceRequest) -> Room | None:
-    """Return the territory's latest open room of the request's nature: an exercise never enters a real log."""
+    """Return the territory's latest open room: an exercise room for an exercise request, otherwise a real one."""
     running = Situation.objects.running().filter(territory=request.neighbour.territory_id)
     select = running.exclude if request.is_exercise else running.filter
     situation = select(nature__in=PUBLIC_NATURES).order_by("-activated_at", "-id").first()
     return actions.get_or_create_room(situation) if situation else None
 
 
-def _log(request: ResourceRequest, step: RequestStep, user: User | None, *, is_receipt: bool = False) -> None:
+def _log_step(request: ResourceRequest, step: RequestStep, user: User | None, *, is_receipt: bool = False) -> None:
     if request.room is None:
         return
     with translation.override(settings.LANGUAGE_CODE):
@@ -150,18 +150,18 @@ def deliver_next_step() -> bool:
         return False
     row = waiting.filter(pk=step.pk)
     if row.filter(next_at=step.next_at).update(next_at=clock.now() + RETRY_INTERVAL):  # else another worker has it
-        error = _send(step)
+        error = _post_step(step)
         with transaction.atomic():
             request = ResourceRequest.objects.select_for_update().get(pk=step.request_id)
             if error:
                 row.update(error=error)
             elif row.update(next_at=None, error=""):
-                _log(request, step, None, is_receipt=True)
+                _log_step(request, step, None, is_receipt=True)
     return True
 
 
-def _send(step: RequestStep) -> str:
-    """Return an error code, or "" if the other site acknowledged this very step."""
+def _post_step(step: RequestStep) -> str:
+    """Post the step to the other site. Return "" if that site acknowledged it, otherwise an error code."""
     request, site = step.request, step.request.neighbour
     message = Message(request.uid, request.name, request.is_exercise, step.kind, step.quantity, step.note)
     try:

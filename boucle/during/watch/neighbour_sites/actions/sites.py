@@ -40,7 +40,7 @@ def save_site(*, site: NeighbourSite, user: User) -> None:
 
 
 def poll_next_site() -> bool:
-    """Download the datasets of one site that is due. Unless all of them are read, the previous ones stay."""
+    """Download the datasets of one site that is due. If any download fails, all the previous data is kept."""
     site = NeighbourSite.objects.filter(is_on=True, next_at__lte=clock.now()).order_by("next_at").first()
     if site is None:
         return False

@@ -29,7 +29,7 @@ from boucle.foundation.sms.enums import Priority
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories.models import Territory
 
-# Before each reminder; the last delay repeats.
+# The delay before each successive reminder. The last delay repeats.
 URGENT_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (10, 20, 30, 60, 120, 240))
 DELAYS = tuple(timedelta(hours=hours) for hours in (1, 4, 12, 24))
 BATCH_WINDOW = timedelta(minutes=5)  # minimum gap between a territory's emails; new emergencies ignore it
@@ -131,9 +131,10 @@ def _list_recipients(territory_id: int, is_reminder: bool) -> list[User]:
 
 
 def _send_urgent_sms(user: User, due: list[DueItem], batch: str) -> None:
-    """Tell the member by SMS what is urgent and where, since email may go unread at night.
+    """Send the member an SMS about the urgent items, since email may go unread at night.
 
-    Anybody can report an emergency and each SMS is billed, so they are limited. The last one before the limit says so.
+    The number of SMS per member is limited, because anybody can report an emergency and each SMS is billed. The last
+    SMS before the limit warns that further emergencies may not be texted.
     """
     if not (due and user.phone and sms_queries.has_gateway()):
         return

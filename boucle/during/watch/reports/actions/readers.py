@@ -88,7 +88,6 @@ def delete_reader(*, reader: Reader) -> None:
 
 
 def check_manage_readers(territory: Territory, user: User) -> None:
-    """Raise PermissionDenied unless the user has the right to decide on all themes in the territory."""
     accounts_rules.check_right(user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
 
 

@@ -56,12 +56,11 @@ def sign_report(
     entries.create_entry(
         room=room, draft=entries.build_internal_draft(log_text, settles=override), user=user, role=role
     )
-    evidence.note_act(situation_id=room.pk, act=Act.REPORT, text=log_text)
+    evidence.add_task_evidence(situation_id=room.pk, act=Act.REPORT, text=log_text)
     return locked
 
 
 def _check_sign(report: SituationReport, user: User) -> None:
-    """Raise NotAllowedError if the report is empty, or if the user wrote it and gave no override reason."""
     if not report.sentences:
         raise NotAllowedError(_("This report is empty: fill in a section first."))
     if report.written_by_id == user.pk and not report.override_reason:

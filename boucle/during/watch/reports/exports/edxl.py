@@ -54,7 +54,6 @@ class SitRep:
 
 
 def _build_sitrep(report: SituationReport) -> SitRep:
-    """Build the EDXL data of a signed report."""
     assert report.signed_by is not None and report.signed_at is not None
     room, situation = report.room, report.room.situation
     last = reports_queries.find_last_signed(room, report)
@@ -195,7 +194,7 @@ def _add_sitrep_elements(sitrep: Element, data: SitRep) -> None:
             _add_text_element(sitrep, SITREP, name, str(value)[:MAX_STRING_LENGTH])
     report = SubElement(sitrep, f"{{{SITREP}}}report", {f"{{{XSI}}}type": "sitrep:FieldObservationType"})
     _add_location_element(report, "observationLocation", data.fields["reportingLocation"])
-    # Reports without figures about people predate them, and their export must keep the former default.
+    # Reports from older releases have no figures about people. Their export keeps the default text of that time.
     has_people = any(each["name"].startswith(f"{figures.PEOPLE}.") for each in data.figures)
     default = pgettext("figure", "not known") if has_people else _("Nothing is missing.")
     missing = next((each["text"] for each in data.sections if each["name"] == "missing"), default)

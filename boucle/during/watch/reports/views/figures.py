@@ -36,22 +36,21 @@ FICHE_FILTERS = {
 @room_view
 def task_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """List the situation's tasks behind a report figure."""
-    inside = get_room_context(request, number)
+    ctx = get_room_context(request, number)
     chosen = request.GET.get("show", "")
     chosen = chosen if chosen in TASK_FILTERS else "open"
     conditions = {
         "open": Q(standing__in=OPEN_STATUSES),
         "late": Q(pk__in=tasks_queries.list_overdue_tasks().values("pk")),
         "unowned": Q(standing=TaskStatus.TO_DO, owner=None),
-        "done": Q(standing=TaskStatus.DONE, ended_at__gt=_parse_since(request, inside.room.situation.activated_at)),
+        "done": Q(standing=TaskStatus.DONE, ended_at__gt=_parse_since(request, ctx.room.situation.activated_at)),
     }
-    found = tasks_queries.list_situation_tasks(inside.room.situation).filter(conditions[chosen])[:MAX_ROWS]
+    found = tasks_queries.list_situation_tasks(ctx.room.situation).filter(conditions[chosen])[:MAX_ROWS]
     context = {"tasks": found, "filters": TASK_FILTERS, "chosen": chosen, "now": clock.now()}
-    return render_room(request, inside, "watch/reports/tasks.html", context)
+    return render_room(request, ctx, "watch/reports/tasks.html", context)
 
 
 def _parse_since(request: HttpRequest, default: datetime) -> datetime:
-    """Return the `since` parameter, or `default` if it is missing or invalid."""
     try:
         found = parse_datetime(request.GET.get("since", ""))
     except ValueError:  # e.g. 31 April
@@ -63,13 +62,13 @@ def _parse_since(request: HttpRequest, default: datetime) -> datetime:
 @room_view
 def fiche_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """List the situation's published or pending fiches behind a report figure."""
-    inside = get_room_context(request, number)
+    ctx = get_room_context(request, number)
     chosen = request.GET.get("show", "")
     chosen = chosen if chosen in FICHE_FILTERS else State.PUBLISHED.value
-    rows = figures.select_fiches(inside.room).filter(state=chosen).select_related("territory", "theme")
+    rows = figures.select_fiches(ctx.room).filter(state=chosen).select_related("territory", "theme")
     fiches = [(row, _get_fiche_url(row)) for row in rows.order_by("-created_at", "-pk")[:MAX_ROWS]]
     context = {"fiches": fiches, "filters": FICHE_FILTERS, "chosen": chosen}
-    return render_room(request, inside, "watch/reports/fiches.html", context)
+    return render_room(request, ctx, "watch/reports/fiches.html", context)
 
 
 def _get_fiche_url(row: Contribution) -> str:

@@ -83,7 +83,7 @@ def reader_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     readers.check_manage_readers(territory, request.user)
     layout.set_page_context(request, territory, None)
     form = ReaderForm(request.POST if request.POST.get("do") == "add" else None, country=territory.country)
-    if request.method == "POST" and _handle_list_action(request, territory, request.user, form):
+    if request.method == "POST" and _update_reader_list(request, territory, request.user, form):
         return redirect("watch:readers", slug)
     found, shows_contacts = list(readers.select_readers(territory)), "who" in request.GET
     if shows_contacts:
@@ -92,7 +92,7 @@ def reader_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     return layout.render_page(request, "watch/reports/readers.html", context, status=form_actions.get_form_status(form))
 
 
-def _handle_list_action(request: HttpRequest, territory: Territory, user: User, form: ReaderForm) -> bool:
+def _update_reader_list(request: HttpRequest, territory: Territory, user: User, form: ReaderForm) -> bool:
     action = request.POST.get("do", "")
     if action == "add":
         return form_actions.run_form_action(

@@ -34,11 +34,11 @@ EXPORTERS = {
 }
 
 
-def _get_report_or_404(inside: RoomContext, uid: UUID) -> SituationReport:
-    report = queries.find_report(inside.room, uid)
+def _get_report_or_404(ctx: RoomContext, uid: UUID) -> SituationReport:
+    report = queries.find_report(ctx.room, uid)
     if report is None:
         raise Http404
-    report.room = inside.room
+    report.room = ctx.room
     return report
 
 
@@ -46,26 +46,26 @@ def _get_report_or_404(inside: RoomContext, uid: UUID) -> SituationReport:
 @room_view
 def report_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """List the room's situation reports: the draft and who must act on it, then the signed ones."""
-    inside = get_room_context(request, number)
-    draft = queries.find_draft(inside.room)
-    reports = list(queries.select_reports(inside.room).exclude(signed_at=None).order_by("-number"))
+    ctx = get_room_context(request, number)
+    draft = queries.find_draft(ctx.room)
+    reports = list(queries.select_reports(ctx.room).exclude(signed_at=None).order_by("-number"))
     context = {
         "draft": draft,
         "awaited": queries.get_pending_step(draft) if draft else None,
         "reports": reports,
         "rows": list(zip(reports, emails.count_delivery_states(reports), strict=True)),
     }
-    return render_room(request, inside, "watch/reports/list.html", context)
+    return render_room(request, ctx, "watch/reports/list.html", context)
 
 
 @require_POST
 @room_view
 def create_report(request: HttpRequest, number: int) -> HttpResponseBase:
     """Start a draft situation report, or open the existing one."""
-    inside = get_room_context(request, number)
+    ctx = get_room_context(request, number)
     created: list[SituationReport] = []
     form_actions.run_with_message(
-        request, "", lambda: created.append(drafts.get_or_create_draft(room=inside.room, user=inside.user))
+        request, "", lambda: created.append(drafts.get_or_create_draft(room=ctx.room, user=ctx.user))
     )
     return redirect("watch:write_report", number, created[0].uid) if created else redirect("watch:reports", number)
 
@@ -74,32 +74,30 @@ def create_report(request: HttpRequest, number: int) -> HttpResponseBase:
 @room_view
 def report_detail(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
     """Show a situation report as its readers get it, with the changes since the previous one."""
-    inside = get_room_context(request, number)
-    report = _get_report_or_404(inside, uid)
+    ctx = get_room_context(request, number)
+    report = _get_report_or_404(ctx, uid)
     is_signed = report.signed_at is not None
-    if not is_signed and not inside.room.situation.is_closed:
-        drafts.recount(report, inside.user)  # signing recounts too, so the signer must not read older figures
+    if not is_signed and not ctx.room.situation.is_closed:
+        drafts.recount(report, ctx.user)  # signing recounts too, so the signer must not read older figures
     context = {
         **build_report_context(report),
         "awaited": None if is_signed else queries.get_pending_step(report),
-        "can_sign": not is_signed
-        and not inside.room.situation.is_closed
-        and rules.can_publish(inside.room, inside.user),
+        "can_sign": not is_signed and not ctx.room.situation.is_closed and rules.can_publish(ctx.room, ctx.user),
         "private_details": privacy.find_private_details(
             "\n".join(each.text for each in sections.load_texts(report).values())
         ),
-        "is_mine": report.written_by_id == inside.user.pk,
+        "is_mine": report.written_by_id == ctx.user.pk,
         "recipients": len(emails.list_unsent_readers(report)),
         "has_taken": any(each.is_taken for each in sections.load_texts(report).values()),
     }
     if is_signed:
         context["deliveries"] = deliveries = emails.list_deliveries(report)
         to_call = [each.reader.contact for each in deliveries if each.email.delivery_state == DeliveryState.FAILED]
-        contact.log_contact_access(contacts=[contact for contact in to_call if contact.phone], reader=inside.user)
+        contact.log_contact_access(contacts=[contact for contact in to_call if contact.phone], reader=ctx.user)
     elif report.ready_at:
-        context["approvers"] = approvers.list_approvers(inside.room, uid=report.uid, writer_id=report.written_by_id)
-        context["is_approver"] = any(each.user == inside.user for each in context["approvers"])
-    return render_room(request, inside, "watch/reports/report.html", context)
+        context["approvers"] = approvers.list_approvers(ctx.room, uid=report.uid, writer_id=report.written_by_id)
+        context["is_approver"] = any(each.user == ctx.user for each in context["approvers"])
+    return render_room(request, ctx, "watch/reports/report.html", context)
 
 
 def build_report_context(report: SituationReport) -> dict[str, Any]:
@@ -146,19 +144,19 @@ def _diff_texts(before: str, after: str) -> list[moderation_engine.DiffChunk]:
 @room_view
 def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
     """Edit the draft situation report. The text is saved whichever button is pressed."""
-    inside = get_room_context(request, number)
-    report = _get_report_or_404(inside, uid)
+    ctx = get_room_context(request, number)
+    report = _get_report_or_404(ctx, uid)
     if report.signed_at is not None and request.method != "POST":
         return redirect("watch:report", number, uid)
     form = ReportForm(
-        form_actions.get_post_data(request), report=report, last=queries.find_last_signed(inside.room, report)
+        form_actions.get_post_data(request), report=report, last=queries.find_last_signed(ctx.room, report)
     )
     conflicts: list[str] = []
 
     def write() -> None:
-        conflicts.extend(drafts.update_draft(report=report, user=inside.user, draft=form.build_draft(request.POST)))
+        conflicts.extend(drafts.update_draft(report=report, user=ctx.user, draft=form.build_draft(request.POST)))
         if request.POST.get("do") == "figures":
-            drafts.refresh_figures(report=report, user=inside.user)
+            drafts.refresh_figures(report=report, user=ctx.user)
 
     if form_actions.run_form_action(form, write):
         for name in conflicts:
@@ -178,27 +176,25 @@ def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
         "groups": figures.group_figures(rows),
         "has_taken": any(each.is_taken for each in form.current.values()),
     }
-    return render_room(request, inside, "watch/reports/write.html", context, status=form_actions.get_form_status(form))
+    return render_room(request, ctx, "watch/reports/write.html", context, status=form_actions.get_form_status(form))
 
 
 @require_POST
 @room_view
 def sign_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
     """Sign a situation report and, unless unticked, email it to its readers."""
-    inside = get_room_context(request, number)
-    report, version = _get_report_or_404(inside, uid), get_post_int(request, "version")
+    ctx = get_room_context(request, number)
+    report, version = _get_report_or_404(ctx, uid), get_post_int(request, "version")
     signed: list[SituationReport] = []
 
     def sign() -> None:
         reason = request.POST.get("override_reason", "")
         signed.append(
-            signatures.sign_report(
-                report=report, user=inside.user, version=version, role=inside.role, override_reason=reason
-            )
+            signatures.sign_report(report=report, user=ctx.user, version=version, role=ctx.role, override_reason=reason)
         )
 
     if form_actions.run_with_message(request, _("The report is signed."), sign) and "send" in request.POST:
-        _flash_queued_count(request, emails.send_report(report=signed[0], user=inside.user))
+        _flash_queued_count(request, emails.send_report(report=signed[0], user=ctx.user))
     return redirect("watch:report", number, uid)
 
 
@@ -206,8 +202,8 @@ def sign_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
 @room_view
 def send_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
     """Email a signed report to the readers who have not had it yet."""
-    inside = get_room_context(request, number)
-    _flash_queued_count(request, emails.send_report(report=_get_report_or_404(inside, uid), user=inside.user))
+    ctx = get_room_context(request, number)
+    _flash_queued_count(request, emails.send_report(report=_get_report_or_404(ctx, uid), user=ctx.user))
     return redirect("watch:report", number, uid)
 
 

@@ -61,7 +61,7 @@ def open_refuge(*, room: Room, user: User, refuge: Refuge) -> tuple[Shelter, boo
         access=refuge.access,
         capacity=max(refuge.seats or 0, refuge.beds or 0) or None,
     )
-    return _create(shelter, user), True
+    return _save_and_publish(shelter, user), True
 
 
 @transaction.atomic
@@ -78,27 +78,29 @@ def open_shelter(*, room: Room, user: User, draft: ShelterDraft, form_key: UUID)
     for shelter in queries.select_shelters(room).filter(closed_at=None):
         if queries.build_name_key(f"{shelter.name} {shelter.address}") == wanted:
             return shelter, False
-    return _create(Shelter(room=room, territory=room.situation.territory, form_key=form_key, **vars(draft)), user), True
+    return _save_and_publish(
+        Shelter(room=room, territory=room.situation.territory, form_key=form_key, **vars(draft)), user
+    ), True
 
 
-def _create(shelter: Shelter, user: User) -> Shelter:
+def _save_and_publish(shelter: Shelter, user: User) -> Shelter:
     if shelter.room.situation.is_closed:
         raise NotAllowedError(_("This situation is closed."))
     if shelter.lat is None:
-        _locate(shelter)
+        _geocode_address(shelter)
     _assign_commune(shelter)
     shelter.phone = shelter.phone or find_help_phone(shelter.territory)[:30]
     shelter.opened_at = clock.now()
     shelter.save()
     opened = _("Shelter opened.")
     _publish_and_log(shelter, opened, user)
-    evidence.note_act(
+    evidence.add_task_evidence(
         situation_id=shelter.room_id, act=Act.SHELTER, text=f"{shelter.name} – {opened}", name=shelter.name
     )
     return shelter
 
 
-def _locate(shelter: Shelter) -> None:
+def _geocode_address(shelter: Shelter) -> None:
     point = geocoder.find_point(shelter.address, inside=shelter.territory) if shelter.address else None
     shelter.lat, shelter.lon = point or (None, None)
 
@@ -133,7 +135,7 @@ def update_shelter(*, shelter: Shelter, user: User, draft: ShelterDraft, point: 
         setattr(locked, name, value)
     has_moved = locked.address != before["address"] and point == (locked.lat, locked.lon)
     if point is None or has_moved:
-        _locate(locked)
+        _geocode_address(locked)
     else:
         locked.lat, locked.lon = point
     if any(getattr(locked, name) != before[name] for name in (*vars(draft), "lat", "lon")):

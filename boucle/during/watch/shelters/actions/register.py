@@ -98,7 +98,7 @@ def check_in(
         if Household.objects.filter(form_key=key).exists():
             continue
         household = Household(shelter=locked, arrived_at=now, left_at=now if has_left else None, form_key=key)
-        _apply(household, draft)
+        _copy_draft_fields(household, draft)
         household.similar_to = queries.find_similar_stay(household)
         household.save()
         _report_danger(household, draft)
@@ -108,7 +108,7 @@ def check_in(
     return locked
 
 
-def _apply(household: Household, draft: HouseholdDraft) -> None:
+def _copy_draft_fields(household: Household, draft: HouseholdDraft) -> None:
     if draft.needs != household.needs:
         household.needs_met_at = None
     household.name, household.name_key, household.size = draft.name, queries.build_name_key(draft.name), draft.size
@@ -163,7 +163,7 @@ def update_household(*, household: Household, user: User | None, draft: Househol
     locked = _lock_household(household)
     if draft.is_urgent or draft.needs != locked.needs:
         _report_danger(locked, draft)
-    _apply(locked, draft)
+    _copy_draft_fields(locked, draft)
     locked.save()
     recount(locked.shelter, _("Register corrected."), user)
 
@@ -215,12 +215,12 @@ def resolve_duplicate(*, household: Household, user: User | None, is_same: bool)
     text = _("A household registered twice now counts once.")
     if locked.left_at is not None and earlier.left_at is None:  # a past stay, typed from paper after the current one
         locked, earlier = earlier, locked
-    _merge(locked, earlier)
+    _merge_households(locked, earlier)
     for shelter_id in dict.fromkeys([earlier.shelter_id, locked.shelter_id]):
         recount(lock_shelter(Shelter.objects.get(pk=shelter_id)), text, user)
 
 
-def _merge(kept: Household, other: Household) -> None:
+def _merge_households(kept: Household, other: Household) -> None:
     kept.phone, kept.address = kept.phone or other.phone, kept.address or other.address
     if other.needs and other.needs_met_at is None and other.needs not in kept.needs:
         kept.needs, kept.needs_met_at = f"{kept.needs}\n{other.needs}".strip(), None

@@ -46,7 +46,7 @@ def shelter_register(request: HttpRequest, number: int, pk: int) -> HttpResponse
     def render_page(context: dict[str, Any], status: int) -> HttpResponse:
         return render_room(request, ctx, "watch/shelters/register.html", context, status=status)
 
-    return _handle(request, get_object_or_404(ctx.room.shelters, pk=pk), ctx.user, render_page)
+    return _serve_register(request, get_object_or_404(ctx.room.shelters, pk=pk), ctx.user, render_page)
 
 
 @csrf_exempt  # the secret URL authenticates, and a QR reader's browser may keep no cookies
@@ -67,17 +67,19 @@ def shelter_link(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
     def render_page(context: dict[str, Any], status: int) -> HttpResponse:
         return page_cache.mark_private(render(request, "watch/shelters/link.html", context, status=status))
 
-    return _handle(request, shelter, None, render_page)
+    return _serve_register(request, shelter, None, render_page)
 
 
-def _handle(request: HttpRequest, shelter: Shelter, user: User | None, render_page: Renderer) -> HttpResponseBase:
+def _serve_register(
+    request: HttpRequest, shelter: Shelter, user: User | None, render_page: Renderer
+) -> HttpResponseBase:
     if "paper" in request.GET:
         return HttpResponse(exports.render_register_pdf(shelter), content_type="application/pdf")
     post, country = request.POST, shelter.territory.country
     stays = shelter.households.filter(is_superseded=False).exclude(name="")
     household = stays.filter(pk=get_post_int(request, "household")).first()
     if post.get("do") not in (None, "edit"):
-        _run_command(request, household, user)
+        _run_household_command(request, household, user)
         return redirect(request.path)
     form = HouseholdForm(post if "name" in post else None, country=country, initial=household and vars(household))
     paper = PaperForm(post if "lines" in post else None, country=country, auto_id="paper_%s")
@@ -85,14 +87,16 @@ def _handle(request: HttpRequest, shelter: Shelter, user: User | None, render_pa
         return redirect(request.path)
     if form_actions.run_form_action(paper, lambda: _save_paper(request, shelter, user, paper)):
         return redirect(request.path)
-    if (form.is_bound or paper.is_bound) and register.report_unsaved_danger(shelter=shelter, drafts=_read_notes(post)):
+    if (form.is_bound or paper.is_bound) and register.report_unsaved_danger(
+        shelter=shelter, drafts=_build_unvalidated_drafts(post)
+    ):
         _flash_danger(request)
     context = {"shelter": shelter, "form": form, "paper": paper, "edited": household}
     status = form_actions.get_form_status(paper if paper.is_bound else form)
     return render_page(context | _build_listing(request, shelter, user), status)
 
 
-def _read_notes(post: QueryDict) -> list[register.HouseholdDraft]:
+def _build_unvalidated_drafts(post: QueryDict) -> list[register.HouseholdDraft]:
     """Build drafts from the raw input of an invalid form, so that its notes can still be checked for danger."""
     typed = {name: text.clean(post.get(name, ""))[:MAX_NOTE_LENGTH] for name in ("name", "phone", "address", "needs")}
     lines = text.clean(post.get("lines", "")).splitlines()[:MAX_PAPER_LINES]
@@ -136,7 +140,10 @@ def _list_registered_people(shelter: Shelter, user: User | None) -> list[Registe
 
 
 def _suggest_names(people: list[RegisteredPerson], user: User | None) -> list[str]:
-    """Return the names that complete the check-in form, and log their reading. A large register gives none."""
+    """Return the names to autocomplete in the check-in form, and log that the user saw them.
+
+    No names are returned if there are more than `MAX_SUGGESTED_NAMES`.
+    """
     if len(people) > MAX_SUGGESTED_NAMES:
         return []
     register_actions.log_view(people=people, user=user)
@@ -175,7 +182,7 @@ def _flash_danger(request: HttpRequest) -> None:
     messages.warning(request, _("The note went to the crisis team as urgent. If a life is in danger, call 112 now."))
 
 
-def _run_command(request: HttpRequest, household: Household | None, user: User | None) -> None:
+def _run_household_command(request: HttpRequest, household: Household | None, user: User | None) -> None:
     target: dict[str, Any] = {"household": household, "user": user}
     commands: dict[str, Callable[[], object]] = {
         "leave": lambda: register.set_presence(**target, is_present=False),

@@ -1,4 +1,4 @@
-"""Create tasks from a signal, notify their assignees, and pass on address corrections."""
+"""Create tasks from a signal, send address corrections to their assignees, and ingest the assignees' notes."""
 
 from datetime import timedelta
 from typing import Any
@@ -60,7 +60,10 @@ def notify_address_change(*, signal: Signal, former: str) -> None:
 
 
 def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:
-    """Raise a task note that reports danger, on the task's own signal if it has one, even after closing."""
+    """Ingest a task note that reports danger as an urgent message, even if the situation is closed.
+
+    The message is added to the task's open signal, if there is one.
+    """
     assert task.situation is not None
     own = task.signals.filter(room=task.situation.pk, ended_at=None, merged_into=None)
     draft = ingest.MessageDraft(
@@ -75,7 +78,10 @@ def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:
 
 
 def ingest_rescue_outcome(*, task: Task, user: User | None, note: str, **kwargs: Any) -> None:
-    """Add a field team's closing note to the emergency as an unread message: "done" may mean that nobody was found."""
+    """Add a field team's closing note on a rescue task to the task's signals, as an unread message.
+
+    Staff must read the note, because "done" may mean that nobody was found.
+    """
     if not (task.is_rescue and task.standing == TaskStatus.DONE and note and user is None):
         return
     for signal in task.signals.filter(ended_at=None, merged_into=None).select_related("room__situation__territory"):

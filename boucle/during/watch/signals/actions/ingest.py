@@ -198,7 +198,6 @@ def _build_signal(room: Room, item: AnalysedDraft, said_at: datetime) -> Signal:
 
 
 def _fill_signal_location(signal: Signal, item: AnalysedDraft) -> None:
-    """Locate the signal from the first of its messages that names a place."""
     signal.place = signal.place or item.draft.place or (item.place.name[:200] if item.place else "")
     if signal.lat is None and item.place:
         signal.lat, signal.lon = item.place.lat, item.place.lon

@@ -24,7 +24,11 @@ from boucle.foundation.territories.models import Territory
 
 
 def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
-    """Route an SMS to the territory that last wrote to its sender or knows them, or else to the newest crisis."""
+    """Route an SMS to the crisis room of its sender's territory, or to staff review if no crisis is open.
+
+    The sender's territory is the last one that texted the number, or else one that has the number on file. An SMS from
+    an unknown number goes to the newest crisis.
+    """
     text = message.text or _("An SMS without text.")
     territory = sms_queries.find_last_territory(message) or senders.find_territory(message.number)
     situation = situations_queries.get_current_situation(territory) if territory else list_open_situations().first()

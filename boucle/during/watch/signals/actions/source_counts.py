@@ -16,8 +16,8 @@ MAX_COMPARED = 200  # messages, compared pairwise
 def mark_duplicates(messages: QuerySet[Message]) -> None:
     """Mark each message that duplicates an earlier one among `messages`.
 
-    Ingestion misses duplicates that were in different signals. A duplicate also loses its mark when its original is
-    removed.
+    This is needed after a merge or a deletion: ingestion compares messages only within one signal, and deleting an
+    original unmarks its duplicates.
     """
     originals = list(messages.filter(copies=None).defer("photo").order_by("id")[:MAX_COMPARED])
     features = [similarity_index.extract_message_features(message) for message in originals]

@@ -102,10 +102,10 @@ def assign_task(*, signal: Signal, user: User, role: str = "", title: str, to: s
     title, to = core_text.clean_line(title), core_text.clean_line(to)
     if locked.tasks.filter(title=title, role=to, ended_at=None, is_refused=False).exists():
         return
-    attention.mark_read(locked)  # first, because the team is sent only the messages that were read
+    attention.mark_read(locked)  # before creating the task: the team is sent only read messages
     if refused := locked.tasks.open().filter(is_refused=True).first():
         draft = dispatch.build_task_draft(locked, title, to)
-        workspace_tasks.give_again(room=locked.room, task=refused, draft=draft, user=user)
+        workspace_tasks.reassign_task(room=locked.room, task=refused, draft=draft, user=user)
         return
     task = dispatch.create_task(signal=locked, user=user, title=title, role=to)
     text = _("Task assigned: %(title)s") % {"title": task.title}

@@ -48,7 +48,7 @@ def compute_similarity(first: TextFeatures, second: TextFeatures, idf: IdfWeight
 
 
 def _are_different_places(first: TextFeatures, second: TextFeatures) -> bool:
-    """Return whether two requests name different places, which makes them distinct needs."""
+    """Return whether two messages are about different places. Requests are compared more strictly."""
     near = SAME_HOUSE_METRES if first.is_request or second.is_request else NEAR_METRES
     if first.point and second.point and _compute_distance(first.point, second.point) > near:
         return True

@@ -1,4 +1,4 @@
-"""Submit, correct, withdraw and erase residents' reports, keeping their messages in the room in step."""
+"""Submit, correct, withdraw and erase residents' reports, and update the matching messages in the crisis room."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -90,7 +90,10 @@ def find_receiving_situation(territory: Territory, home: Territory) -> Situation
 
 
 def find_matching_situation(territory: Territory, content: dict[str, Any], chosen: str = "") -> Situation | None:
-    """If several situations cover the territory, return the one with a similar signal, or else the chosen one."""
+    """Choose among several open situations that cover the territory. Return None if there are fewer than two.
+
+    The situation that has a signal similar to the report is preferred to the one whose id is `chosen`.
+    """
     running = Situation.objects.running().public().filter(territory__inward__inside=territory)
     if len(running) < 2:
         return None
@@ -192,7 +195,7 @@ def defer_erasure(*, contribution: Contribution, by: rules.Principal) -> None:
 
 
 def finish_withdrawals() -> int:
-    """Remove or erase, as their authors asked, the withdrawn emergencies that have ended. Return how many."""
+    """Remove or erase the withdrawn reports that are no longer open emergencies, and return how many."""
     is_pending = Q(pk__in=Message.objects.values("contribution")) | Q(observation__awaits_erasure=True)
     withdrawn = Contribution.objects.filter(is_pending, kind="observation", state=State.WITHDRAWN)
     checked = [each for each in withdrawn if not is_open_emergency(each)]

@@ -149,4 +149,4 @@ class ReportForm(ObservationForm, HelpRequestForm):
 
 
 class CorrectReportForm(ObservationForm, VersionedForm):
-    """Revision form of the private page. Without a new photo, the former one stays."""
+    """Form for an author to correct their report. The existing photo is kept unless a new one is uploaded."""

@@ -8,9 +8,9 @@ from boucle.foundation.tasks.models import Task
 
 
 def describe_response(signal: Signal) -> str:
-    """Describe the signal's tasks, or return "" if it has none.
+    """Describe the progress of the signal's tasks, or return "" if it has none.
 
-    Only a task that its current assignee has started counts as help: an assignment may have reached nobody.
+    The author is told that help has started only once the current assignee has started the task.
     """
     tasks = list(signal.tasks.order_by("ended_at", "pk").prefetch_related("steps"))
     if not tasks:

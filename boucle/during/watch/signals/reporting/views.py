@@ -66,7 +66,7 @@ class ReportPages(ContributionPages):
         }
 
     def list_history(self, contribution: Contribution) -> list[queries.HistoryEntry]:
-        """Label the first step as a sending, because a report is not a proposal."""
+        """Return the history with its first step labelled "Report sent", since reports are not moderated."""
         *later, first = super().list_history(contribution)
         return [*later, replace(first, what=_("Report sent"))]
 

@@ -25,21 +25,21 @@ from boucle.foundation.lifecycle.views import form_actions
 @room_view
 def signal_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """List the room's signals in triage order, with filters. `part` returns the fragment that open pages reload."""
-    inside = get_room_context(request, number)
-    context = _build_queue_context(request, inside)
+    ctx = get_room_context(request, number)
+    context = _build_queue_context(request, ctx)
     if "part" in request.GET:
-        return render(request, "watch/signals/waiting.html", {"room": inside.room, **context})
-    return render_room(request, inside, "watch/signals/queue.html", context)
+        return render(request, "watch/signals/waiting.html", {"room": ctx.room, **context})
+    return render_room(request, ctx, "watch/signals/queue.html", context)
 
 
-def _build_queue_context(request: HttpRequest, inside: RoomContext) -> dict[str, Any]:
+def _build_queue_context(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]:
     filters = queue.parse_filters(request.GET)
-    last_message = queue.get_last_message_id(inside.room)
-    page = queue.load_queue_page(inside.room, inside.user, filters, parse_page_number(request.GET))
+    last_message = queue.get_last_message_id(ctx.room)
+    page = queue.load_queue_page(ctx.room, ctx.user, filters, parse_page_number(request.GET))
     query_string = filters.to_query_string()
     return {
         "queue": page,
-        "elsewhere": queue.count_waiting_elsewhere(inside.room),
+        "elsewhere": queue.count_waiting_elsewhere(ctx.room),
         "last_message": last_message,
         "max_unread": queue.MAX_UNREAD_IN_ROW,
         "filters": filters,
@@ -71,12 +71,12 @@ def _build_filter_fields(filters: queue.Filters) -> list[tuple[str, str, list[tu
     ]
 
 
-def get_signal_or_404(request: HttpRequest, inside: RoomContext, signal: int) -> Signal:
+def get_signal_or_404(request: HttpRequest, ctx: RoomContext, signal: int) -> Signal:
     """Return the signal, with `last_seen_message` set from the posted form."""
-    found = inside.room.signals.select_related("holder", "merged_into").filter(pk=signal).first()
+    found = ctx.room.signals.select_related("holder", "merged_into").filter(pk=signal).first()
     if found is None:
         raise Http404
-    found.room = inside.room
+    found.room = ctx.room
     found.last_seen_message = get_seen(request, "last_message")
     return found
 
@@ -85,15 +85,15 @@ def get_signal_or_404(request: HttpRequest, inside: RoomContext, signal: int) ->
 @room_view
 def signal_detail(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """Show a signal with its messages, tasks and similar signals. A merged signal redirects to its target."""
-    inside = get_room_context(request, number)
-    last_message = queue.get_last_message_id(inside.room)
-    found = get_signal_or_404(request, inside, signal)
+    ctx = get_room_context(request, number)
+    last_message = queue.get_last_message_id(ctx.room)
+    found = get_signal_or_404(request, ctx, signal)
     if found.merged_into is not None:
         return redirect("watch:signal", number, found.merged_into.pk)
     message_rows = queue.list_message_rows(found)
     if "who" in request.GET:
         lifecycle_actions.log_contact_access(
-            contacts=[each for row in message_rows for each in row.contacts], reader=inside.user
+            contacts=[each for row in message_rows for each in row.contacts], reader=ctx.user
         )
     context = {
         "signal": found,
@@ -105,21 +105,21 @@ def signal_detail(request: HttpRequest, number: int, signal: int) -> HttpRespons
         "lines": list(found.entries.order_by("-number")[:10]),
         "point": triage.format_coordinates(found),
         "tasks": list(found.tasks.all()),
-        "can_give": accounts_rules.can_coordinate(inside.user, inside.room.situation.territory_id),
+        "can_give": accounts_rules.can_coordinate(ctx.user, ctx.room.situation.territory_id),
         "close": suggestions.list_similar_signals(found),
         "brief": SHORT_CATEGORY_LABELS.items(),
         "topics": Topic.choices,
         "urgencies": list(Urgency.choices)[::-1],
     }
-    return render_room(request, inside, "watch/signals/signal.html", context)
+    return render_room(request, ctx, "watch/signals/signal.html", context)
 
 
 @require_safe
 @room_view
 def message_photo(request: HttpRequest, number: int, message: int) -> HttpResponse:
     """Serve a message's photo to members of the room."""
-    inside = get_room_context(request, number)
-    rows = Message.objects.filter(room=inside.room, pk=message)
+    ctx = get_room_context(request, number)
+    rows = Message.objects.filter(room=ctx.room, pk=message)
     own, observed = rows.values_list("photo", "contribution__observation__photo").first() or (None, None)
     photo = own or observed
     if not photo:
@@ -131,17 +131,17 @@ def message_photo(request: HttpRequest, number: int, message: int) -> HttpRespon
 @room_view
 def record_call(request: HttpRequest, number: int) -> HttpResponseBase:
     """Record a phone call or field report, then show an empty form for the next one."""
-    inside = get_room_context(request, number)
+    ctx = get_room_context(request, number)
     form = CallForm(form_actions.get_post_data(request))
     created: list[Message] = []
 
     def write() -> None:
         created.append(
             calls.record_call(
-                room=inside.room,
-                user=inside.user,
+                room=ctx.room,
+                user=ctx.user,
                 form_data=form.cleaned_data,
-                role=inside.role,
+                role=ctx.role,
                 is_logged="log" in request.POST,
             )
         )
@@ -150,9 +150,9 @@ def record_call(request: HttpRequest, number: int) -> HttpResponseBase:
         signal = Signal.objects.get(pk=created[0].signal_id)
         messages.success(request, _format_call_feedback(signal))
         return redirect("watch:board" if request.GET.get("back") == "overview" else "watch:call", number)
-    latest = inside.room.messages.filter(origin__in=(Origin.PHONE, Origin.FIELD)).select_related("signal")
+    latest = ctx.room.messages.filter(origin__in=(Origin.PHONE, Origin.FIELD)).select_related("signal")
     context = {"form": form, "latest": latest.defer("photo").order_by("-id")[:5]}
-    return render_room(request, inside, "watch/signals/call.html", context, status=form_actions.get_form_status(form))
+    return render_room(request, ctx, "watch/signals/call.html", context, status=form_actions.get_form_status(form))
 
 
 def _format_call_feedback(signal: Signal) -> str:

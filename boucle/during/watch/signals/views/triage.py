@@ -23,8 +23,8 @@ from boucle.foundation.lifecycle.views import form_actions
 @room_view
 def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """Correct a signal's automatic classification or mark it read, then return to the same place in the queue."""
-    inside = get_room_context(request, number)
-    found, submitted = get_signal_or_404(request, inside, signal), request.POST
+    ctx = get_room_context(request, number)
+    found, submitted = get_signal_or_404(request, ctx, signal), request.POST
     changes = {
         name: submitted[name]
         for name in ("reading", "topic", "urgency", "title", "place", "point")
@@ -34,9 +34,9 @@ def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
         request,
         "" if "back" in submitted else _("Your changes are saved."),
         lambda: (
-            triage.triage_signal(signal=found, user=inside.user, changes=changes)
+            triage.triage_signal(signal=found, user=ctx.user, changes=changes)
             if changes
-            else triage.mark_signal_read(signal=found, user=inside.user)
+            else triage.mark_signal_read(signal=found, user=ctx.user)
         ),
     )
     if "back" not in submitted:
@@ -50,14 +50,14 @@ def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
 @room_view
 def act_on_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """End, reopen, merge or split a signal, assign a task or log a message, as chosen by `do`."""
-    inside = get_room_context(request, number)
-    found, handler = get_signal_or_404(request, inside, signal), HANDLERS.get(request.POST.get("do", ""))
+    ctx = get_room_context(request, number)
+    found, handler = get_signal_or_404(request, ctx, signal), HANDLERS.get(request.POST.get("do", ""))
     if handler is None:
         raise Http404
     shown = [found]
 
     def do() -> None:
-        shown.append(handler(request, inside, found) or found)
+        shown.append(handler(request, ctx, found) or found)
 
     form_actions.run_with_message(request, _("Your changes are saved."), do)
     return redirect("watch:signal", number, shown[-1].pk)
@@ -71,35 +71,35 @@ def _get_posted_message(request: HttpRequest, signal: Signal) -> Message:
     return message
 
 
-def _handle_merge(request: HttpRequest, inside: RoomContext, signal: Signal) -> Signal:
-    other = inside.room.signals.filter(pk=get_post_int(request, "other")).first()
+def _merge_with_posted_signal(request: HttpRequest, ctx: RoomContext, signal: Signal) -> Signal:
+    other = ctx.room.signals.filter(pk=get_post_int(request, "other")).first()
     if other is None:
         raise NotAllowedError(_("Choose another signal of this room."))
-    return membership.merge_signals(signal=signal, other=other, user=inside.user)
+    return membership.merge_signals(signal=signal, other=other, user=ctx.user)
 
 
-def _handle_log(request: HttpRequest, inside: RoomContext, signal: Signal) -> None:
-    calls.log_message(message=_get_posted_message(request, signal), user=inside.user, role=inside.role)
+def _log_posted_message(request: HttpRequest, ctx: RoomContext, signal: Signal) -> None:
+    calls.log_message(message=_get_posted_message(request, signal), user=ctx.user, role=ctx.role)
 
 
-def _handle_task(request: HttpRequest, inside: RoomContext, signal: Signal) -> None:
+def _assign_posted_task(request: HttpRequest, ctx: RoomContext, signal: Signal) -> None:
     if place := request.POST.get("place", "").strip():
-        signal = triage.triage_signal(signal=signal, user=inside.user, changes={"place": place})
+        signal = triage.triage_signal(signal=signal, user=ctx.user, changes={"place": place})
     title, to = request.POST.get("title", ""), request.POST.get("to", "")
-    triage.assign_task(signal=signal, user=inside.user, role=inside.role, title=title, to=to)
+    triage.assign_task(signal=signal, user=ctx.user, role=ctx.role, title=title, to=to)
     if not signal.place:
         messages.warning(request, _("This task has no place. Add one to the signal: the team will be sent it."))
 
 
 HANDLERS: dict[str, Callable[[HttpRequest, RoomContext, Signal], Signal | None]] = {
-    "end": lambda request, inside, signal: triage.end_signal(
-        signal=signal, user=inside.user, role=inside.role, outcome=request.POST.get("outcome", "")
+    "end": lambda request, ctx, signal: triage.end_signal(
+        signal=signal, user=ctx.user, role=ctx.role, outcome=request.POST.get("outcome", "")
     ),
-    "reopen": lambda request, inside, signal: triage.reopen_signal(signal=signal, user=inside.user),
-    "task": _handle_task,
-    "join": _handle_merge,
-    "take_out": lambda request, inside, signal: membership.split_message(
-        message=_get_posted_message(request, signal), user=inside.user
+    "reopen": lambda request, ctx, signal: triage.reopen_signal(signal=signal, user=ctx.user),
+    "task": _assign_posted_task,
+    "join": _merge_with_posted_signal,
+    "take_out": lambda request, ctx, signal: membership.split_message(
+        message=_get_posted_message(request, signal), user=ctx.user
     ),
-    "log": _handle_log,
+    "log": _log_posted_message,
 }

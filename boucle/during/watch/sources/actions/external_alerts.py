@@ -69,7 +69,7 @@ def save_alerts(*, source: Source, alerts: Sequence[tuple[str, cap.Alert | None]
 
 
 def _detach_reused_urls(source: Source, alerts: Sequence[tuple[str, cap.Alert | None]]) -> None:
-    """Forget a URL that now holds another alert, or the earlier alert would count as still listed."""
+    """Clear an alert's URL if that URL now serves another alert. Otherwise the old alert would seem still listed."""
     read = {alert.identifier[:300]: address for address, alert in alerts if address and alert and alert.identifier}
     if read:
         source.alerts.filter(address__in=set(read.values())).exclude(identifier__in=read).update(address="", version="")
@@ -256,11 +256,11 @@ def log_alert(source: Source, alert: ExternalAlert, at: datetime) -> None:
             alert.shape, alert.codes, footprints.load_footprint(situation.territory)
         ):
             entries.create_entry(
-                room=actions.get_or_create_room(situation), draft=_build_draft(alert, situation.pk, at)
+                room=actions.get_or_create_room(situation), draft=_build_log_draft(alert, situation.pk, at)
             )
 
 
-def _build_draft(alert: ExternalAlert, situation_id: int, at: datetime) -> entries.EntryDraft:
+def _build_log_draft(alert: ExternalAlert, situation_id: int, at: datetime) -> entries.EntryDraft:
     with translation.override(settings.LANGUAGE_CODE):
         content = queries.localize_alert(alert)
         text = _("End of the alert: %(headline)s. %(area)s") if alert.is_over else _("Alert: %(headline)s. %(area)s")
@@ -288,7 +288,7 @@ def expire_alerts() -> int:
 
 
 def _drop_ended_periods() -> set[int]:
-    """Remove the ended periods of alerts that go on, and return the ids of their territories."""
+    """Remove the ended periods from the alerts in force, and return the ids of the affected territories."""
     territory_ids = set()
     alerts = ExternalAlert.objects.filter(is_over=False).exclude(periods=[]).select_related("source")
     for alert in alerts.select_for_update(of=("self",)):
@@ -306,6 +306,6 @@ def invalidate_pages(territory_ids: Collection[int]) -> None:
 
 
 def purge_alerts() -> int:
-    """Delete old ended alerts for other places: a national feed lists thousands."""
+    """Delete old, ended alerts that concern other places. A national feed lists thousands of them."""
     old = ExternalAlert.objects.filter(is_over=True, is_here=False, sent_at__lt=clock.now() - RETENTION)
     return old.delete()[0]

@@ -59,14 +59,14 @@ def parse_file(file: BinaryIO, name: str) -> ParsedFile:
     columns = _map_columns(table.columns)
     if "text" not in columns:
         columns["text"] = columns.pop("title", "") or _guess_text_column(rows, set(columns.values()))
-        said = _("The messages were read in the column “%(column)s”: none is called “message”.")
-        parsed.notes.append(said % {"column": columns["text"]})
+        note = _("The messages were read in the column “%(column)s”: none is called “message”.")
+        parsed.notes.append(note % {"column": columns["text"]})
     order = dates.detect_date_order(row.cells.get(columns.get("at", ""), "") for row in rows)
-    unclear = [row.line for row in rows if not _parse_row(parsed, row, columns, order)]
+    unclear = [row.line for row in rows if not _add_row(parsed, row, columns, order)]
     if unclear:
-        said = _("Some dates could not be read, and count as now. Lines: %(lines)s.")
-        parsed.notes.append(said % {"lines": _format_row_numbers(unclear)})
-    parsed.notes += [_(note.message) % note.values for note in table.notes]
+        note = _("Some dates could not be read, and count as now. Lines: %(lines)s.")
+        parsed.notes.append(note % {"lines": _format_row_numbers(unclear)})
+    parsed.notes += [_(each.message) % each.values for each in table.notes]
     return parsed
 
 
@@ -92,29 +92,30 @@ def _guess_text_column(rows: Sequence[files.Row], taken: set[str]) -> str:
     return longest
 
 
-def _parse_row(parsed: ParsedFile, row: files.Row, columns: Mapping[str, str], order: str) -> bool:
-    said = {field_name: clean_line(row.cells.get(column, "")) for field_name, column in columns.items()}
-    text = "\n".join(dict.fromkeys(filter(None, [said.get("title", ""), row.cells.get(columns["text"], "").strip()])))
+def _add_row(parsed: ParsedFile, row: files.Row, columns: Mapping[str, str], order: str) -> bool:
+    """Add the row to `parsed`, as a draft or as a skipped row. Return False if its date could not be read."""
+    values = {field_name: clean_line(row.cells.get(column, "")) for field_name, column in columns.items()}
+    text = "\n".join(dict.fromkeys(filter(None, [values.get("title", ""), row.cells.get(columns["text"], "").strip()])))
     if row.problem or not text:
         parsed.skipped.append((row.line, _format_row_error(row.problem)))
         return True
     now = clock.now()
-    raw_date = " ".join(filter(None, [said.get("at", ""), said.get("hour", "")]))
+    raw_date = " ".join(filter(None, [values.get("at", ""), values.get("hour", "")]))
     zone = timezone.get_default_timezone()
     parsed_date = datetimes.parse_datetime(raw_date, zone, order, near=clock.today()) if raw_date else None
-    if parsed_date and parsed_date.is_unclear and said.get("at"):  # e.g. a time such as “in the morning”
-        parsed_date = datetimes.parse_datetime(said["at"], zone, order)
-    author, link = said.get("author", ""), said.get("link", "")
-    lat, lon = _parse_coordinates(said.get("lat", ""), said.get("lon", ""))
+    if parsed_date and parsed_date.is_unclear and values.get("at"):  # e.g. a time such as “in the morning”
+        parsed_date = datetimes.parse_datetime(values["at"], zone, order)
+    author, link = values.get("author", ""), values.get("link", "")
+    lat, lon = _parse_coordinates(values.get("lat", ""), values.get("lon", ""))
     parsed.drafts.append(
         MessageDraft(
             text=text[:4000],
             origin=Origin.FILE,
             said_at=min(parsed_date.value, now) if parsed_date and parsed_date.value else None,
-            external_id=ids.hash_secret("\n".join([said.get("id", ""), text, author, raw_date])),
+            external_id=ids.hash_secret("\n".join([values.get("id", ""), text, author, raw_date])),
             author=author,
             address=link if link.startswith(("http://", "https://")) and len(link) <= 500 else "",
-            place=said.get("place", "")[:200],
+            place=values.get("place", "")[:200],
             lat=lat,
             lon=lon,
         )
@@ -151,7 +152,7 @@ def import_messages(*, room: Room, user: User, role: str, name: str, drafts: Seq
     pending = list(new.values())
     ingest.ingest_messages(room=room, drafts=pending)
     if pending:
-        said = _("%(count)s messages imported from the file “%(name)s”") % {"count": len(pending), "name": name}
-        draft = entries.EntryDraft(said, direction=Direction.IN, channel=Channel.OTHER)
+        note = _("%(count)s messages imported from the file “%(name)s”") % {"count": len(pending), "name": name}
+        draft = entries.EntryDraft(note, direction=Direction.IN, channel=Channel.OTHER)
         entries.create_entry(room=room, draft=draft, user=user, role=role)
     return len(pending)

@@ -1,6 +1,7 @@
 """Store the levels of Vigicrues and Ecowatt as external alerts.
 
-These services publish a state, not messages: an alert lasts as long as its subject keeps its colour.
+These services publish current levels rather than messages. An alert lasts while its river section or period keeps the
+same level.
 """
 
 from collections.abc import Callable, Collection, Sequence
@@ -22,7 +23,7 @@ from boucle.foundation.core import clock, ids
 
 
 def save_flood_levels(*, source: Source, bulletin: vigicrues.Bulletin) -> str:
-    """Save the levels of the nearby river sections. Return an error code if one is unknown, and otherwise ""."""
+    """Save the levels of the nearby river sections. Return an error code if a level is unknown, and otherwise ""."""
     shape = footprints.load_shape(source.territory)
     if shape is None:
         return "no position"
@@ -40,11 +41,11 @@ def save_flood_levels(*, source: Source, bulletin: vigicrues.Bulletin) -> str:
             phenomena=[Phenomenon.FLOOD],
             texts=_translate(partial(_describe_flood, section.level), issued_at),
         )
-        for section in sorted(near, key=lambda each: each.level)  # of a section in several parts, the worst wins
+        for section in sorted(near, key=lambda each: each.level)  # a section's worst part comes last and is kept
         if section.level > awareness.GREEN
     ]
     unknown = {section.code for section in near if not section.level}
-    # A section that is missing from the bulletin, or too broken to parse, has not turned green.
+    # Keep the alert of a section that is missing from the bulletin: its level is unknown, not green.
     unknown |= {*source.alerts.filter(is_over=False).values_list("subject", flat=True)} - {each.code for each in near}
     _replace_alerts(source, alerts, kept=unknown)
     Source.objects.filter(pk=source.pk).update(rivers=", ".join(sorted({each.name for each in near}))[:500])
@@ -119,7 +120,7 @@ def _replace_alerts(source: Source, alerts: Sequence[ExternalAlert], *, kept: Co
             stored.sent_at = alert.sent_at
         else:
             stored.is_over = True
-            if alert is None:  # otherwise the new colour is the news
+            if alert is None:  # otherwise the replacing alert is logged below
                 external_alerts.log_alert(source, stored, now)
         stored.save(update_fields=["expires_at", "sent_at", "is_over"])
         has_changed = True

@@ -81,7 +81,7 @@ def _poll_sources(sources: Sequence[Source]) -> None:
 
 def _poll_feeds(sources: Sequence[Source]) -> None:
     result = _fetch_updates(sources)
-    if result.is_alerts:  # it was added on a calm day, when nothing showed what it was
+    if result.is_alerts:  # the feed was empty when it was added, so it was taken for a news feed
         changes = {"variety": SourceType.ALERTS, "next_at": clock.now(), "read_at": None, "etag": "", "modified": ""}
         Source.objects.filter(pk__in=[each.pk for each in sources]).update(**changes)
         return
@@ -142,7 +142,7 @@ def _fetch_updates(sources: Sequence[Source]) -> FetchResult:
 
 def _align_validators(sources: Sequence[Source]) -> None:
     if len({(each.etag, each.modified) for each in sources}) > 1:
-        sources[0].etag = sources[0].modified = ""  # one of them is behind the others
+        sources[0].etag = sources[0].modified = ""  # their copies differ, so fetch unconditionally
 
 
 def _fetch_alerts(sources: Sequence[Source]) -> FetchResult:
@@ -154,8 +154,8 @@ def _fetch_alerts(sources: Sequence[Source]) -> FetchResult:
     def is_wanted(entry: Entry) -> bool:
         if entry.said_at is not None and entry.said_at < clock.now() - external_alerts.RETENTION:
             return False
-        # A name alone rules nothing out: the alert itself may have a geometry.
-        return any(areas.locate_area(entry.area, footprint) is not False for footprint in source_footprints)
+        # Keep an entry that gives only an area name: the full alert may have a geometry.
+        return any(areas.may_touch_territory(entry.area, footprint) is not False for footprint in source_footprints)
 
     return fetchers.fetch_alerts(sources[0], external_alerts.list_known_versions(sources), is_wanted)
 
@@ -207,7 +207,7 @@ def _record_poll(source: Source, result: FetchResult, error_code: str, *, has_ne
 def _record_failure(sources: Sequence[Source], failure: FetchError) -> None:
     now = clock.now()
     for source in sources:
-        # The server says when to retry.
+        # A 429 response with a retry time does not count as a failure.
         is_throttled = failure.code == "429" and backoff.parse_retry_after(failure.headers, now)
         failures = source.failures + (0 if is_throttled else 1)
         wait = backoff.compute_backoff(source.variety, failures, failure.headers, now)

@@ -18,7 +18,6 @@ MAX_SOURCES = 50  # per territory
 
 
 def check_manage_sources(territory: Territory, user: User) -> None:
-    """Raise PermissionDenied unless the user decides on all themes in the territory."""
     accounts_rules.check_right(user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
 
 

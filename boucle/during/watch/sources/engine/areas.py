@@ -34,7 +34,7 @@ NAME_STOP_WORDS = frozenset(
 
 @dataclass(frozen=True)
 class Footprint:
-    """What is known of a territory's extent: its shape in degrees, if any, and the names and codes that cover it."""
+    """A territory's shape in degrees, if known, and the names and codes that an alert may use for it."""
 
     shape: base.BaseGeometry | None
     names: frozenset[str]
@@ -63,7 +63,7 @@ def filter_relevant_infos(infos: Sequence[Info], footprint: Footprint) -> list[I
 
 
 def _is_area_relevant(area: Area, footprint: Footprint) -> bool:
-    located = locate_area(area, footprint)
+    located = may_touch_territory(area, footprint)
     if located is not None:
         return located
     return bool(list_place_names(area.description) & footprint.names) or not (area.description or area.codes)
@@ -75,7 +75,7 @@ def list_place_names(description: str) -> set[str]:
     return {normalize_place_name(name) for part in parts for name in (part, *CONJUNCTION.split(part))} - {""}
 
 
-def locate_area(area: Area, footprint: Footprint) -> bool | None:
+def may_touch_territory(area: Area, footprint: Footprint) -> bool | None:
     """Return whether the area may touch the territory, or None if it has neither a geometry nor a known code."""
     geometry = _build_area_geometry(area)
     if geometry is not None:
@@ -146,16 +146,16 @@ def _build_area_geometry(area: Area) -> base.BaseGeometry | None:
     return shapely.union_all(valid) if valid else None
 
 
-def _parse_polygon(said: str) -> base.BaseGeometry | None:
-    points = list(dict.fromkeys(_parse_points(said)))
+def _parse_polygon(value: str) -> base.BaseGeometry | None:
+    points = list(dict.fromkeys(_parse_points(value)))
     if len(points) > 2:
         return shapely.make_valid(shapely.Polygon(points))
     return shapely.LineString(points) if len(points) == 2 else shapely.Point(points[0]) if points else None
 
 
-def _parse_circle(said: str) -> base.BaseGeometry | None:
-    points = list(_parse_points(said))
-    radius = said.split()[-1] if len(said.split()) > 1 else "0"
+def _parse_circle(value: str) -> base.BaseGeometry | None:
+    points = list(_parse_points(value))
+    radius = value.split()[-1] if len(value.split()) > 1 else "0"
     if not points or not re.fullmatch(r"\d+(?:\.\d+)?", radius):
         return None
     return build_circle(*points[0], float(radius))

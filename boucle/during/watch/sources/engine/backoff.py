@@ -16,7 +16,7 @@ POLL_INTERVALS = {
 MAX_POLL_INTERVAL = timedelta(minutes=30)  # caps cache hints: many default to a day for hourly content
 MAX_RETRY_AFTER = timedelta(days=1)
 MAX_BACKOFF_BY_TYPE = {"feed": timedelta(hours=6), "mastodon": timedelta(hours=6)}
-DEFAULT_MAX_BACKOFF = timedelta(hours=1)  # a warning must not wait half a day
+DEFAULT_MAX_BACKOFF = timedelta(hours=1)  # for official sources, which must be retried sooner
 MIN_REMAINING_QUOTA = 30  # requests (Mastodon allows 300 per five minutes per IP address)
 
 

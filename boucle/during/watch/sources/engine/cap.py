@@ -115,7 +115,7 @@ def _parse_info(info: Any, zone: tzinfo) -> Info:
         instruction=_join_child_texts(info, "instruction"),
         sender_name=_get_child_text(info, "senderName"),
         web=_get_child_text(info, "web"),
-        # The colour wins: some green warnings are sent as "Moderate".
+        # Prefer the awareness level to `severity`: some green warnings are sent as "Moderate".
         severity=awareness.SEVERITIES.get(level) or _get_child_text(info, "severity").capitalize(),
         responses=tuple(core_text.clean_line(each.text or "") for each in info.iterchildren("{*}responseType")),
         begins_at=_get_child_date(info, "onset", zone) or _get_child_date(info, "effective", zone),

@@ -51,7 +51,7 @@ class Feed:
     title: str
     entries: tuple[Entry, ...]
     ttl_minutes: int = 0
-    is_alerts: bool = False  # declares or links to CAP alerts; on a calm day it has no entry
+    is_alerts: bool = False  # declares or links to CAP alerts, even if it has no entry now
     is_whole: bool = True  # False: malformed or cut short, so entries may be missing
 
 

@@ -11,7 +11,7 @@ from boucle.during.watch.sources.engine import areas, documents, timestamps
 from boucle.foundation.core import text
 
 STATION_CODE = r"[A-Z0-9]{10}"
-SEARCH_MARGIN_DEGREES = 0.25  # 20 to 28 km: the gauge that warns a town is upstream of it
+SEARCH_MARGIN_DEGREES = 0.25  # 20 to 28 km, to include the gauges upstream of a town
 PAGE_SIZE = 2000  # three days at one measurement every five minutes fit in a page
 MAX_HEIGHT_MM = 5_000_000  # some stations give an altitude
 

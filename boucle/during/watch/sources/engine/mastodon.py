@@ -41,7 +41,7 @@ class Timeline:
 
 
 def parse_timeline(user_input: str) -> Timeline | None:
-    """Parse a URL or handle. Other services have similar URLs, so only a request can confirm it."""
+    """Parse a Mastodon URL or handle. The URL may belong to another service, so the caller must probe it."""
     if handle := HANDLE.fullmatch(user_input.strip()):
         return Timeline(f"https://{handle[2].lower()}", f"@{handle[1]}")
     parts = urlsplit(user_input)

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-KEY_LENGTH = 48  # of an external id, the part that names the item; the rest names its revision
+KEY_LENGTH = 48  # an external id's first characters identify the item, and the rest its revision
 
 
 @dataclass(frozen=True)
@@ -35,7 +35,7 @@ def select_new(fetched: Sequence[Revision], stored: Iterable[Revision]) -> Itera
 
 
 def _has_changed_back(item: Revision, earlier: Sequence[Revision]) -> bool:
-    """Return whether an item is back to an earlier text. That is news too, as when a closed bridge reopens."""
+    """Return whether an item has returned to an earlier text, as when a closed bridge reopens."""
     own = [each for each in earlier if each.source_id == item.source_id]
     is_same_dated_item = item.said_at is not None and any(
         (each.text, each.said_at) == (item.text, item.said_at) for each in own

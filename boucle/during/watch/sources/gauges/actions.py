@@ -42,7 +42,7 @@ def save_heights(*, source: Source, heights: Mapping[datetime, int]) -> str:
 
 @transaction.atomic
 def name_station(*, station: str, name: str) -> None:
-    """Name the gauges, and their triggers, that were added by their code alone."""
+    """Set the name of the station's gauges and triggers, if they were added with only a station code."""
     Source.objects.filter(variety=SourceType.GAUGE, query=station, name=station).update(name=name)
     triggers_actions.name_station(station=station, name=name)
 

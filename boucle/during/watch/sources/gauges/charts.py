@@ -15,8 +15,8 @@ from boucle.foundation.figures.engine import shapes
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.lines import LineChart, Mark
 
-MAX_GAP = timedelta(hours=2)  # between two measurements that a line joins
-MIN_RANGE_METRES = 0.5  # a calm river must not look like a flood
+MAX_GAP = timedelta(hours=2)  # measurements further apart are not joined by a line
+MIN_RANGE_METRES = 0.5  # of the height axis, so that small changes do not look like a flood
 
 
 def build_height_chart(readings: Sequence[GaugeReading], thresholds: Sequence[Trigger]) -> Figure:
@@ -24,10 +24,10 @@ def build_height_chart(readings: Sequence[GaugeReading], thresholds: Sequence[Tr
     latest, peak = readings[-1], max(readings, key=lambda each: each.height_mm)
     levels = sorted({(each.height_mm or 0) / 1000 for each in thresholds})
     hourly = {each.measured_at.replace(minute=0, second=0): each for each in readings}
-    summary = _("Highest in three days: %(height)s, on %(when)s.") % _describe(peak)
+    summary = _("Highest in three days: %(height)s, on %(when)s.") % _format_reading(peak)
     return Figure(
         key="heights",
-        headline=_("%(height)s on %(when)s") % _describe(latest),
+        headline=_("%(height)s on %(when)s") % _format_reading(latest),
         reading=summary,
         title=_("Water height"),
         description=summary,
@@ -47,7 +47,7 @@ def build_height_chart(readings: Sequence[GaugeReading], thresholds: Sequence[Tr
     )
 
 
-def _describe(reading: GaugeReading) -> dict[str, str]:
+def _format_reading(reading: GaugeReading) -> dict[str, str]:
     return {"height": _format_metres(reading.metres), "when": _format_time(reading.measured_at)}
 
 
@@ -59,7 +59,7 @@ def _format_time(at: datetime) -> str:
     return formats.date_format(timezone.localtime(at), "d/m, H:i")
 
 
-def _to_share(at: datetime) -> float:
+def _compute_x_fraction(at: datetime) -> float:
     return 1 - (clock.now() - at) / queries.CHART_PERIOD
 
 
@@ -68,7 +68,7 @@ def _split_runs(readings: Sequence[GaugeReading]) -> list[list[tuple[float, floa
     for index, reading in enumerate(readings):
         if not index or reading.measured_at - readings[index - 1].measured_at > MAX_GAP:
             runs.append([])
-        runs[-1].append((_to_share(reading.measured_at), reading.metres))
+        runs[-1].append((_compute_x_fraction(reading.measured_at), reading.metres))
     return runs
 
 
@@ -83,4 +83,4 @@ def _list_ticks(values: Sequence[float]) -> list[Mark]:
 def _list_midnights() -> list[Mark]:
     days = [clock.today() - timedelta(days=back) for back in range(queries.CHART_PERIOD.days)]
     midnights = [datetime.combine(day, time(), timezone.get_current_timezone()) for day in days]
-    return [(_to_share(at), formats.date_format(at, "d/m")) for at in midnights]
+    return [(_compute_x_fraction(at), formats.date_format(at, "d/m")) for at in midnights]

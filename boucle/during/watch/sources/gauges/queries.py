@@ -14,7 +14,7 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 CHART_PERIOD = timedelta(days=3)
-MAX_AGE = timedelta(hours=3)  # stations report in batches; an older measurement says nothing of the present
+MAX_AGE = timedelta(hours=3)  # an older measurement is out of date; stations report in batches
 
 
 @dataclass(frozen=True)
@@ -47,10 +47,10 @@ def list_readings(source: Source) -> list[GaugeReading]:
 
 
 def find_recent_peak(station: str) -> GaugeReading | None:
-    """Return the highest recent measurement.
+    """Return the station's highest measurement within `MAX_AGE`.
 
-    The peak catches a rise that happens between two polls. With the peak, a level that wavers around a threshold also
-    counts as a single rise.
+    Triggers use the peak rather than the latest height. They then catch a rise between two polls, and fire only once
+    when the level hovers around a threshold.
     """
     readings = GaugeReading.objects.filter(source__query=station, source__is_on=True)
     return readings.filter(measured_at__gte=clock.now() - MAX_AGE).order_by("-height_mm", "-measured_at").first()

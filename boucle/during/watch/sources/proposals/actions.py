@@ -36,7 +36,7 @@ NOTIFICATION_VALIDITY = timedelta(minutes=30)  # after this, a further proposal 
 def evaluate_triggers() -> int:
     """Propose the scenarios whose triggers are met, report worsening warnings, and return the number of proposals.
 
-    A trigger proposes its scenario once per episode, and again if the warning gets worse.
+    A trigger that stays met proposes its scenario only once, unless the warning gets worse.
     """
     list_warnings = cache(queries.list_plan_warnings)
     count = 0
@@ -61,7 +61,7 @@ def _update_proposals(trigger: Trigger, matches: Sequence[queries.Match]) -> int
         if not Trigger.objects.select_for_update().filter(pk=trigger.pk):
             return 0
         for match in matches:
-            # The level follows a warning down, so that a second rise is proposed again.
+            # Lower the stored level when the warning eases, so that a later rise creates a new proposal.
             known = current.filter(cause=match.cause, level__gte=match.level)
             if known.update(met_at=now, level=match.level, ended_at=None):
                 queries.select_undecided().filter(pk__in=current, cause=match.cause).update(reason=match.reason)
@@ -165,13 +165,13 @@ def _report_warnings() -> None:
                 worst[cause] = match, warning
         known = {each.cause: each for each in Worsening.objects.filter(situation=situation, level__gt=0)}
         for cause, (match, warning) in worst.items():
-            _follow_warning(situation, cause, match, warning, known.get(cause))
+            _update_worsening(situation, cause, match, warning, known.get(cause))
         ended = [each.pk for cause, each in known.items() if cause not in worst and each.ended_at is None]
         if ended and not coverage.get_coverage(situation.territory).failing:
             Worsening.objects.filter(pk__in=ended).update(ended_at=clock.now())
 
 
-def _follow_warning(
+def _update_worsening(
     situation: Situation, cause: str, match: queries.Match, warning: ExternalAlert, known: Worsening | None
 ) -> None:
     if known is None:

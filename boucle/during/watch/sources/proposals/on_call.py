@@ -30,7 +30,7 @@ def list_on_call(plan: Plan) -> list[User]:
 
 
 def format_coordinators(plan: Plan) -> str:
-    """Say which coordinators to phone, for a duty person who cannot sign in."""
+    """Return a sentence that names the coordinators to phone, with their numbers."""
     users = sorted(list_on_call(plan), key=lambda user: not user.phone)[:MAX_NAMED_COORDINATORS]
     names = ", ".join(f"{user} {user.phone}".strip() for user in users)
     return _("phone %(coordinators)s.") % {"coordinators": names} if names else ""

@@ -28,7 +28,7 @@ from boucle.foundation.territories.models import Territory
 EPISODE_GAP = timedelta(hours=1)  # a warning that lapses just before its renewal is the same episode
 IS_MET = Q(ended_at=None, cleared_at=None)
 LEVELS = {severity: level for level, severity in awareness.SEVERITIES.items()}
-SOURCE_TYPES: dict[str, set[str]] = {  # that can announce a phenomenon; CAP sources announce the others
+SOURCE_TYPES: dict[str, set[str]] = {  # the source types that report each phenomenon; default: CAP only
     "": {SourceType.ALERTS, SourceType.FLOODS, SourceType.ECOWATT},
     Phenomenon.FLOOD: {SourceType.ALERTS, SourceType.FLOODS},
     Phenomenon.POWER: {SourceType.ECOWATT},
@@ -89,7 +89,7 @@ def _format_time(at: datetime) -> str:
 
 
 def list_triggers(scenario: Scenario) -> list[tuple[Trigger, bool]]:
-    """Return each trigger of a scenario, and whether a source that can meet it is being read."""
+    """Return each trigger of a scenario, and whether a working source supplies the data that the trigger needs."""
     places = Territory.objects.filter(pk__in=scenario.plan.place_ids)
     read = {source.variety for place in places for source in coverage.get_coverage(place).current}
     return [

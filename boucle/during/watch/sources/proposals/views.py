@@ -40,7 +40,7 @@ def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBa
     if action == "remove":
         _remove_trigger(request, scenario)
     if action == "remove" or (
-        form and form_actions.run_form_action(form, lambda: _save(request, scenario, form, stations))
+        form and form_actions.run_form_action(form, lambda: _save_trigger_or_refusal(request, scenario, form, stations))
     ):
         actions.evaluate_triggers()
         return redirect("watch:triggers", plan.slug, scenario.pk)
@@ -72,7 +72,7 @@ def _remove_trigger(request: HttpRequest, scenario: Scenario) -> None:
     messages.success(request, _("The trigger is removed."))
 
 
-def _save(request: HttpRequest, scenario: Scenario, form: Form, stations: Mapping[str, str]) -> None:
+def _save_trigger_or_refusal(request: HttpRequest, scenario: Scenario, form: Form, stations: Mapping[str, str]) -> None:
     user, data = current_user.get_member(request), form.cleaned_data
     if isinstance(form, DeclineForm):
         actions.decline_proposals(scenario=scenario, user=user, **data)

@@ -42,7 +42,7 @@ def start_dispatch(alert: PublicAlert) -> None:
 
 
 def cancel_replaced(alert: PublicAlert) -> None:
-    if not alert.is_silent or alert.type == CapMessageType.CANCEL:  # a silent renewal lets the sending go on
+    if not alert.is_silent or alert.type == CapMessageType.CANCEL:  # a silent update does not stop the earlier alert
         for previous in alerts_queries.list_predecessors(alert):
             _cancel_unsent(previous.pk)
 
@@ -93,7 +93,7 @@ def queue_current_alerts(subscriber_id: int) -> None:
 
 
 def resume_alerts(sender: object, *, number: str, **kwargs: object) -> None:
-    """Send the alerts in force that a number missed between its STOP and its START."""
+    """Send the alerts in force to a number that has texted START after an earlier STOP."""
     subscribers = AlertSubscriber.objects.filter(destination=number, confirmed_at__isnull=False)
     for pk in subscribers.values_list("pk", flat=True):
         queue_current_alerts(pk)

@@ -33,7 +33,7 @@ def import_subscribers(
     *, territory: Territory, user: User, file: BinaryIO, name: str, chosen: Mapping[str, str] | None = None
 ) -> ImportReport:
     """Enrol the people in a file; nobody is removed. Raise NotAllowedError if the file cannot be read."""
-    report, accepted = _read_rows(parser.parse_register(file, name, territory.country, chosen), territory)
+    report, accepted = _select_rows_to_enrol(parser.parse_register(file, name, territory.country, chosen), territory)
     for person, row in accepted:
         _enrol_person(report, person, row, territory, user)
     return report
@@ -41,7 +41,7 @@ def import_subscribers(
 
 def preview_import(parsed: parser.ParsedRegister, territory: Territory) -> parser.ParsedRegister:
     """Return a parsed list with only the people who would be enrolled, and warnings about the others."""
-    report, accepted = _read_rows(parsed, territory)
+    report, accepted = _select_rows_to_enrol(parsed, territory)
     people = [_drop_unused_phones(person, row, territory.country) for person, row in accepted]
     return replace(
         parsed, people=people, skipped=[], warnings=report.warnings, call_warnings=[], columns=report.columns
@@ -52,7 +52,7 @@ def _drop_unused_phones(person: parser.ListedPerson, row: rows.Row, country: str
     return replace(person, phones=tuple(each for each in person.phones if phones.to_e164(each, country) in row.numbers))
 
 
-def _read_rows(
+def _select_rows_to_enrol(
     parsed: parser.ParsedRegister, territory: Territory
 ) -> tuple[ImportReport, list[tuple[parser.ListedPerson, rows.Row]]]:
     consent_columns = [each for each in consent.find_columns(parsed.people) if each not in parsed.chosen]
@@ -133,7 +133,7 @@ def _enrol_person(
     mobiles = list(filter(phones.is_mobile, row.numbers))
     destinations = dict.fromkeys(mobiles, AlertChannel.SMS) or dict.fromkeys(row.numbers[:1], AlertChannel.CALL)
     landlines = [number for number in row.numbers if number not in destinations]
-    place, lat, lon = _locate(row.address, territory)
+    place, lat, lon = _geocode_address(row.address, territory)
     shared: dict[str, Any] = {"name": person.name, "address": row.address, "language": row.language}
     shared |= {
         "territory": place,
@@ -152,7 +152,7 @@ def _enrol_person(
         report.warnings.append(_("%(name)s (%(source)s) replied STOP, and gets no SMS.") % vars(person))
 
 
-def _locate(address: str, territory: Territory) -> tuple[Territory, float | None, float | None]:
+def _geocode_address(address: str, territory: Territory) -> tuple[Territory, float | None, float | None]:
     if address and geocoder.has_addresses(territory) and (found := geocoder.geocode(address, inside=territory).only):
         return Territory.objects.get(pk=found.territory_id), found.lat, found.lon
     if "," in address and territory.level != Level.COMMUNE:

@@ -38,7 +38,7 @@ def send_due_pushes() -> int:
     with ThreadPoolExecutor(THREADS) as pool:
         statuses = list(
             pool.map(
-                lambda each: _send(
+                lambda each: _send_notification(
                     each.subscriber, alerts[each.alert_id], audiences[each.alert_id], tags[each.alert_id]
                 ),
                 pushes,
@@ -50,7 +50,7 @@ def send_due_pushes() -> int:
     return len(pushes)
 
 
-def _send(subscriber: AlertSubscriber | None, alert: PublicAlert, audience: Audience, tag: str) -> int:
+def _send_notification(subscriber: AlertSubscriber | None, alert: PublicAlert, audience: Audience, tag: str) -> int:
     ttl = int((alert.expires_at - clock.now()).total_seconds())
     if subscriber is None or subscriber.push_keys is None or ttl <= 0:
         return 400

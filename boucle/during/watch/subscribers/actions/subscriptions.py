@@ -64,9 +64,9 @@ def sign_up(details: Details) -> AlertSubscriber:
         raise NotAllowedError(
             _("No more codes can be sent by SMS today. Use your email address, or ask the town hall.")
         )
-    subscriber = _create(details)
+    subscriber = _create_subscriber(details)
     if details.channel == AlertChannel.PUSH:
-        dispatch.queue_current_alerts(_confirm(subscriber).pk)
+        dispatch.queue_current_alerts(_confirm_subscriber(subscriber).pk)
         return subscriber
     _send_code(subscriber)
     return subscriber
@@ -77,7 +77,7 @@ def _get_code_budget() -> int:
     return min(MAX_UNCONFIRMED_SMS, max(1, limit // 4)) if limit else MAX_UNCONFIRMED_SMS
 
 
-def _create(details: Details, enrolled_by: User | None = None) -> AlertSubscriber:
+def _create_subscriber(details: Details, enrolled_by: User | None = None) -> AlertSubscriber:
     contact = None
     if details.channel == AlertChannel.EMAIL:
         contact = Contact.objects.create(
@@ -120,7 +120,7 @@ def confirm_code(*, subscriber: AlertSubscriber, code: str) -> None:
         raise NotAllowedError(_("This is not the code that was sent. Check its six digits."))
     with transaction.atomic():
         row.update(wrong_codes=0)
-        _confirm(subscriber)
+        _confirm_subscriber(subscriber)
         if subscriber.channel == AlertChannel.SMS:
             receive.remove_opt_out(number=subscriber.destination)
         dispatch.queue_current_alerts(subscriber.pk)
@@ -131,7 +131,7 @@ def _select_same_destination(territory_id: int, destination: str) -> QuerySet[Al
     return AlertSubscriber.objects.filter(territory=territory_id, destination=destination, confirmed_at__isnull=False)
 
 
-def _confirm(subscriber: AlertSubscriber) -> AlertSubscriber:
+def _confirm_subscriber(subscriber: AlertSubscriber) -> AlertSubscriber:
     """Confirm a subscription, and delete the earlier ones that it replaces.
 
     An earlier subscription is kept if staff enrolled it for a different street address.
@@ -159,7 +159,7 @@ def enrol(details: Details, *, user: User) -> bool:
     words = text.tokenize(details.address)
     same = next((each for each in known if text.tokenize(each.address) == words), None)
     if same is None:
-        created = _create(details, user)
+        created = _create_subscriber(details, user)
         AlertSubscriber.objects.filter(pk=created.pk).update(confirmed_at=clock.now())
         dispatch.queue_current_alerts(created.pk)
         return True

@@ -137,7 +137,7 @@ def end_notice(*, notice: Notice, user: User, role: str = "") -> Notice:
 
 
 def archive_as_over(*, notice: Notice, user: User) -> None:
-    """Set the notice's end to now and archive it, in the caller's transaction. A retracted one is left as it is."""
+    """Set the notice's end to now and archive it, in the caller's transaction. Does nothing unless it is published."""
     row = Contribution.objects.get(pk=notice.pk)
     if row.state == State.PUBLISHED:
         _correct_notice(notice, {"until": clock.now().isoformat()}, user)

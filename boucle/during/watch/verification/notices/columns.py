@@ -1,4 +1,4 @@
-"""Export columns of notices, after the shared ones."""
+"""The export columns that notices add to those of every contribution."""
 
 from operator import attrgetter
 

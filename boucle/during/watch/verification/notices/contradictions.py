@@ -1,4 +1,4 @@
-"""Find the public notices that a signal's verdict or an alert may contradict."""
+"""Find the public notices that a signal's verdict, an alert, a zone or a new message may contradict."""
 
 from collections.abc import Collection
 from datetime import timedelta
@@ -38,7 +38,10 @@ def list_opposite_notices(signal: Signal, user: User | None = None) -> dict[Noti
 
 
 def list_denials_to_ask_about(signal: Signal) -> list[Notice]:
-    """Return the denials that would stay public if the signal were confirmed, because their words differ from it."""
+    """Return the public denials whose text is not similar to the signal.
+
+    Confirming the signal does not suspend these automatically, so the form asks staff about each one.
+    """
     opposite = list_opposite_notices(signal)
     return [each for each, is_similar in opposite.items() if each.is_denial and not (is_similar or each.is_disputed)]
 

@@ -104,7 +104,7 @@ class NoticeForm(AddressChoiceForm, PlaceForm):
         self.opposite = opposite
         for other, is_similar in opposite.items():
             self.fields[f"keeps_{other.pk}"] = _build_contradiction_field(other, is_required=is_similar)
-            if not is_similar and contradictions.was_suspended_by(other, signal):  # staff have just said so
+            if not is_similar and contradictions.was_suspended_by(other, signal):  # chosen on the previous form
                 self.initial[f"keeps_{other.pk}"] = "withdraw"
 
     def list_contradiction_fields(self) -> list[forms.BoundField]:
@@ -167,7 +167,10 @@ def _build_initial(signal: Signal, notice: Notice | None) -> dict[str, Any]:
 
 
 def _suggest_fact(signal: Signal) -> str:
-    """Return what staff established when they confirmed a rumour, or else the rumour as its denial quoted it."""
+    """Return a suggested title for the notice of a confirmed signal, or "".
+
+    The signal's title is used if staff rewrote it. Otherwise the claim quoted in an earlier denial is used.
+    """
     texts = signal.messages.values_list("text", flat=True)
     if not any(similarity_index.build_title(text) == signal.title for text in texts):
         return signal.title if signal.reading != MessageCategory.REQUEST else ""

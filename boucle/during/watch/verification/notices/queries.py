@@ -74,7 +74,7 @@ def select_in_force() -> QuerySet[Notice]:
 
 
 def is_over(notice: Notice) -> bool:
-    """Return whether the notice's end has passed. Archiving alone does not mean that a road has reopened."""
+    """Return whether the notice's `until` time has passed. A notice can be archived without being over."""
     return notice.until is not None and notice.until <= clock.now()
 
 

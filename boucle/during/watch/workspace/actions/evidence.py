@@ -1,4 +1,4 @@
-"""Note an action of the workspace on the open tasks that it seems to carry out."""
+"""Record evidence on open tasks when staff do something, such as opening a shelter, that seems to complete them."""
 
 from typing import Any
 
@@ -12,17 +12,17 @@ from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 
 
-def note_act(*, situation_id: int, act: engine.Act, text: str, name: str = "") -> None:
-    """Add `text` to the evidence of the matching tasks, and leave them open.
+def add_task_evidence(*, situation_id: int, act: engine.Act, text: str, name: str = "") -> None:
+    """Add `text` to the evidence of the open tasks that match the act.
 
-    A person confirms each one, because publishing a road closure does not put a barrier on the road.
+    The tasks stay open until a person confirms them: publishing a road closure does not prove that the road is barred.
     """
     for task in Task.objects.open().filter(situation=situation_id, is_rescue=False):
         if engine.matches(act, task.title, name):
             tasks_actions.add_evidence(task=task, evidence=f"{text} ({timezone.localtime(clock.now()):%H:%M})")
 
 
-def note_calls(*, campaign: Campaign, **kwargs: Any) -> None:
+def add_calls_evidence(*, campaign: Campaign, **kwargs: Any) -> None:
     assert campaign.situation_id is not None
     text = _("“%(name)s”: everybody was called at least once.") % {"name": campaign.name}
-    note_act(situation_id=campaign.situation_id, act=engine.Act.CALLS, text=text)
+    add_task_evidence(situation_id=campaign.situation_id, act=engine.Act.CALLS, text=text)

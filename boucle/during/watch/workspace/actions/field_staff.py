@@ -23,7 +23,7 @@ MAX_MEMBERS = 1000
 
 @transaction.atomic
 def open_link(*, room: Room, user: User, phone: str) -> None:
-    """Create the link through which field staff join, unless it exists. Save the phone number for them to call."""
+    """Create the field staff's join link if there is none, and save the phone number that they should call."""
     rules.check_publish(room, user)
     locked = actions.lock_room(room)
     if not locked.join_key:

@@ -40,7 +40,7 @@ def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: st
         raise NotAllowedError(_("This situation is closed."))
     refused = (each for each in situation.tasks.open().filter(is_refused=True) if fold(each.title) == fold(draft.title))
     if same := next((each for each in refused if draft.place in ("", each.place)), None):
-        return give_again(room=room, task=same, draft=draft, user=user)
+        return reassign_task(room=room, task=same, draft=draft, user=user)
     task = tasks_actions.create_task(territory=situation.territory, draft=draft, by=user, situation=situation)
     text = _("Task assigned: %(title)s") % {"title": f"{task.title} ({task.place})" if task.place else task.title}
     entries.create_entry(room=room, draft=entries.EntryDraft(text, recipient=task.role), user=user, role=role)
@@ -48,7 +48,7 @@ def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: st
     return task
 
 
-def give_again(*, room: Room, task: Task, draft: tasks_actions.TaskDraft, user: User) -> Task:
+def reassign_task(*, room: Room, task: Task, draft: tasks_actions.TaskDraft, user: User) -> Task:
     """Reassign a task that its team returned, and notify the new team."""
     task = tasks_actions.reassign_refused(task=task, draft=draft, by=user)
     notify_role(room=room, task=task, update=f"step{task.steps.count()}")
@@ -79,7 +79,6 @@ def notify_cancellation(*, task: Task, **kwargs: Any) -> None:
 
 
 def notify_reopening(*, task: Task, source: str, **kwargs: Any) -> None:
-    """Tell the assignees of an ended task that it is to be done again."""
     if task.is_open and source not in OPEN_STATUSES:
         text = _("Task to do again: %(title)s. %(note)s") % {"title": task.title, "note": ""}
         notify_by_sms(task=task, text=text.strip(), update=f"step{task.steps.count()}")
