@@ -9,7 +9,7 @@ from datetime import timedelta
 
 from django.db import transaction
 
-from boucle.before.plans.activation.actions import activations, scenarios
+from boucle.before.plans.activation.actions import activations, injects, scenarios
 from boucle.before.plans.models import Activation, Measure, Plan
 from boucle.demo import seed
 from boucle.during.watch import actions as watch_actions
@@ -61,7 +61,7 @@ def seed_exercise(plan: Plan, progress: Callable[[str], object] = lambda sentenc
         **content["scenario"],
     )
     for inject in content["injects"]:
-        activations.add_inject(scenario=scenario, user=coordinator, **inject)
+        injects.add_inject(scenario=scenario, user=coordinator, **inject)
     activation = activations.activate_scenario(
         scenario=scenario,
         user=coordinator,

@@ -5,7 +5,7 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
-from boucle.before.plans.activation.actions import activations, scenarios
+from boucle.before.plans.activation.actions import activations, injects, scenarios
 from boucle.before.plans.models import Activation, Inject, Measure, Plan, Scenario
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.core import clock
@@ -42,7 +42,7 @@ def scenario(plan: Plan | None = None, **fields: Any) -> Scenario:
 
 def inject(of: Scenario, **fields: Any) -> Inject:
     known = {"minutes": 15, "title": f"La maison de repos appelle {next(numbers)}", "role": "Logistique", **fields}
-    return activations.add_inject(scenario=of, user=plans.manager(of.plan), **known)
+    return injects.add_inject(scenario=of, user=plans.manager(of.plan), **known)
 
 
 def activation(

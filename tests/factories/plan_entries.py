@@ -2,8 +2,8 @@
 
 from typing import Any
 
-from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.entries import types
+from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Entry, Plan, Section
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -32,7 +32,7 @@ def section(content: Content, of: Plan | None = None, **fields: Any) -> Section:
 def entry(of: Section, contact: ContactDetails | None = None, **fields: Any) -> Entry:
     """An entry with invented text."""
     content = Content(of.content)
-    return entries_actions.add_entry(
+    return entries_editing.add_entry(
         section=of,
         user=plans.manager(of.plan),
         model=types.BY_CONTENT[content].model,

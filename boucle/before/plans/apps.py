@@ -60,7 +60,7 @@ def _build_section_kind() -> "registry.Kind":
         plural=_("sections of plans"),
         model=Section,
         content=queries.serialize_section,
-        apply=sections_actions.apply_section,
+        apply=sections_actions.save_section_content,
         labels=exports.LABELS,
         search_text=queries.get_section_search_text,
         columns=exports.COLUMNS,
@@ -69,7 +69,7 @@ def _build_section_kind() -> "registry.Kind":
         is_moderated=False,
         review_months=queries.get_review_months,
         archives_when_overdue=False,
-        check=rules.check_verb,
+        check=rules.check_first_publication,
         hidden=queries.CLOSED_SECTIONS,
     )
 
@@ -91,7 +91,7 @@ def _build_note_kind() -> "registry.Kind":
         plural=_("notes on plans"),
         model=Note,
         content=queries.serialize_note,
-        apply=notes_actions.apply_note,
+        apply=notes_actions.save_note_content,
         labels=exports.LABELS,
         search_text=queries.get_note_passage,
         render_markdown=notes_queries.render_note_markdown,
@@ -116,7 +116,7 @@ def _register_activations() -> None:
     from boucle.foundation.tasks import registry as tasks_registry
 
     registry.register_periodic(registry.PeriodicTask("call-outs", 10, call_out.advance_call_outs))
-    reply_received.connect(call_out.read_reply)
+    reply_received.connect(call_out.record_sms_reply)
     registry.register_facts("plans", board.list_facts)
     tasks_registry.ROLE_CHECKS.append(activation_rules.can_act_for_role)
 

@@ -153,8 +153,6 @@ class CallOutAnswer(models.TextChoices):
 
 
 class Phenomenon(models.TextChoices):
-    """What an official warning is about."""
-
     RAIN = "rain", pgettext_lazy("phenomenon", "rain")
     FLOOD = "flood", pgettext_lazy("phenomenon", "floods")
     WIND = "wind", pgettext_lazy("phenomenon", "wind")

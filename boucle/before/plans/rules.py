@@ -69,7 +69,7 @@ def build_principal(section: Section, user: User) -> lifecycle_rules.Principal:
     )
 
 
-def check_verb(contribution: Contribution, verb: str) -> None:
+def check_first_publication(contribution: Contribution, verb: str) -> None:
     """Forbid the first publication of a section while its plan is not public."""
     is_first = verb == Verb.PUBLISH and contribution.published_at is None
     if is_first and Plan.objects.filter(sections=contribution.pk, opened_at=None).exists():

@@ -103,14 +103,12 @@ def get_managed_plan(request: HttpRequest, slug: str) -> tuple[Plan, User]:
 
 
 def get_managed_section(request: HttpRequest, reference: str) -> tuple[Section, User]:
-    """Return the section and the signed-in user. Raises unless the user manages the plan."""
     section, user = _get_section_and_user(request, reference)
     rules.check_manage(section.plan, user)
     return section, user
 
 
 def get_writable_section(request: HttpRequest, reference: str) -> tuple[Section, User]:
-    """Return the section and the signed-in user. Raises unless the user manages the plan or owns the section."""
     section, user = _get_section_and_user(request, reference)
     rules.check_write(section, user)
     return section, user
@@ -127,14 +125,14 @@ def render_form(
 ) -> HttpResponse:
     status = form_actions.get_form_status(form)
     if "plan" in context:
-        drop_foreign_discipline(form, context["plan"])
+        hide_discipline_outside_belgium(form, context["plan"])
     return render_plan_page(
         request, f"plans/work/{template}.html", {"form": form, "form_page": labels, **context}, status=status
     )
 
 
-def drop_foreign_discipline(form: Any, plan: Plan) -> None:
-    """Remove the choice of D1 to D5 from a form about to be shown outside Belgium, unless it has a value to clear."""
+def hide_discipline_outside_belgium(form: Any, plan: Plan) -> None:
+    """Remove the `discipline` field outside Belgium, where disciplines are not used. Keep it if it has a value."""
     if plan.territory.country != "BE" and "discipline" in form.fields and not form["discipline"].value():
         del form.fields["discipline"]
 

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
-from boucle.before.plans.activation.actions import activations, exercises, injects, scenarios
+from boucle.before.plans.activation.actions import activations, debriefs, exercises, injects, scenarios
 from boucle.before.plans.enums import DebriefFormat
 from boucle.before.plans.models import Activation, Inject, Measure, Scenario
 from boucle.commons.moderation.actions import close
@@ -51,7 +51,7 @@ def _seed_scenario(context: SeedContext, content: dict[str, Any]) -> None:
         **content["scenario"],
     )
     for inject in content["injects"]:
-        activations.add_inject(scenario=scenario, user=user, **inject)
+        injects.add_inject(scenario=scenario, user=user, **inject)
 
 
 def _list_activation_steps(
@@ -117,5 +117,5 @@ def _end_activation(context: SeedContext, reason: str, started: list[Activation]
 def _seed_debrief(context: SeedContext, content: dict[str, Any], started: list[Activation]) -> None:
     fields = {**content, "format": DebriefFormat(content["format"]), "held_on": clock.today()}
     activation = Activation.objects.select_related("scenario__plan").get(pk=started[0].pk)
-    activations.save_debrief(activation=activation, user=context.coordinator, **fields)
-    activations.set_debrief_public(activation=activation, user=context.coordinator, is_open=True)
+    debriefs.save_debrief(activation=activation, user=context.coordinator, **fields)
+    debriefs.set_debrief_public(activation=activation, user=context.coordinator, is_open=True)

@@ -5,8 +5,9 @@ from functools import partial
 from typing import Any
 
 from boucle.before.plans import actions
-from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.entries import types
+from boucle.before.plans.entries.actions import editing as entries_editing
+from boucle.before.plans.entries.actions import verification as entries_verification
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law.actions import adoption
 from boucle.before.plans.models import Person, Section
@@ -75,7 +76,7 @@ def _seed_entries(context: SeedContext, number: str, lines: list[dict[str, Any]]
     model = types.BY_CONTENT[section.content].model
     for line in lines:
         fields = {name: value for name, value in line.items() if name != "contact"}
-        entries_actions.add_entry(
+        entries_editing.add_entry(
             section=section,
             user=context.coordinator,
             model=model,
@@ -114,7 +115,7 @@ def _verify_section(context: SeedContext, number: str) -> None:
 
 
 def _verify_entries(context: SeedContext, number: str) -> None:
-    entries_actions.verify_entries(section=context.sections[number], user=context.coordinator)
+    entries_verification.verify_entries(section=context.sections[number], user=context.coordinator)
 
 
 def _archive_section(context: SeedContext, number: str, note: str) -> None:

@@ -11,7 +11,7 @@ from django.db import IntegrityError, connection, transaction
 from django.test.utils import CaptureQueriesContext
 
 from boucle.before.plans.activation import queries as activation_queries
-from boucle.before.plans.activation.actions import activations, injects, scenarios
+from boucle.before.plans.activation.actions import activations, debriefs, injects, scenarios
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import Activation, Debrief, Played, Scenario
 from boucle.before.plans.sections import actions as sections_actions
@@ -237,7 +237,7 @@ def test_the_next_use_inherits_what_the_last_one_left() -> None:
     user = plans.manager(scenario.plan)
     section = plans.section(scenario.plan)
     first = plan_active_factories.ended(plan_active_factories.activation(scenario))
-    activations.save_debrief(
+    debriefs.save_debrief(
         activation=first, user=user, held_on=clock.today(), expected="Une heure.", happened="Deux.", next="Un essai."
     )
     sections_actions.revise_section(section=section, user=user, content={"text": "Le groupe est essayé chaque mois."})

@@ -9,7 +9,7 @@ from django.test import Client
 from playwright.sync_api import Browser, Page, expect
 from pytest_django.live_server_helper import LiveServer
 
-from boucle.before.plans.activation.actions import activations, injects
+from boucle.before.plans.activation.actions import debriefs, injects
 from boucle.before.plans.models import Activation, Scenario
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -160,7 +160,7 @@ def test_pages_are_accessible(page: Page, live_server: LiveServer, scenario: Sce
         page.goto(address)
         axe.assert_accessible(page)
     ended = plan_active_factories.ended(row)
-    activations.save_debrief(
+    debriefs.save_debrief(
         activation=ended, user=keeper, held_on=clock.today(), expected="Une heure.", happened="Deux.", next="Un essai."
     )
     assert ended.ended_at is not None

@@ -5,7 +5,7 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.after.lessons.enums import Stage
-from boucle.before.plans.activation.actions import activations
+from boucle.before.plans.activation.actions import debriefs
 from boucle.before.plans.models import Activation, Scenario
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.core import clock
@@ -25,7 +25,7 @@ def used() -> tuple[Scenario, Activation]:
         "next": "Essayer la veille.",
         "held_on": clock.today(),
     }
-    activations.save_debrief(activation=before, user=plans.manager(row.plan), **result)
+    debriefs.save_debrief(activation=before, user=plans.manager(row.plan), **result)
     return row, plan_active_factories.activation(row)
 
 

@@ -9,7 +9,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from boucle.before.plans.activation.actions import activations, injects
+from boucle.before.plans.activation.actions import debriefs, injects
 from boucle.before.plans.models import Activation, Debrief, Inject, Plan, Scenario
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
@@ -183,7 +183,7 @@ def test_an_invalid_form_shows_errors_and_activates_nothing(row: Scenario, enter
 def test_the_next_activation_shows_what_the_last_one_taught(row: Scenario) -> None:
     first = plan_active_factories.ended(plan_active_factories.activation(row))
     user = plans.manager(row.plan)
-    activations.save_debrief(
+    debriefs.save_debrief(
         activation=first,
         user=user,
         held_on=clock.today(),

@@ -188,8 +188,8 @@ def test_the_end_stands_down_those_who_did_not_decline_and_their_ok_is_no_signal
     plan_active.ended(activation)
     assert work(gateway) == [DEPUTY] and "plus à rejoindre" in gateway.sent[0][1]
     assert [each.to for each in mailoutbox if "Levée" in each.subject] == [["adjointe@example.org"]]
-    assert call_out.read_reply(message=IncomingSms(number=DEPUTY, text="Ok"))
-    assert not call_out.read_reply(message=IncomingSms(number=DEPUTY, text="Je suis bloquée par l’eau"))
+    assert call_out.record_sms_reply(message=IncomingSms(number=DEPUTY, text="Ok"))
+    assert not call_out.record_sms_reply(message=IncomingSms(number=DEPUTY, text="Je suis bloquée par l’eau"))
 
 
 def test_the_end_does_not_send_home_somebody_on_a_rescue(gateway):

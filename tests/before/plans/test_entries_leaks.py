@@ -7,8 +7,8 @@ from typing import Any
 
 from django.test import Client
 
-from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.entries import types
+from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.enums import Content, Ownership, StakeType
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.sections import actions as sections_actions
@@ -58,7 +58,7 @@ def create_marked_sections(plan: Plan) -> list[Section]:
     keeper = plans.manager(plan)
     sections_actions.save_staff_text(section=sections[Content.RISKS], user=keeper, text=f"{SECRET} du personnel")
     gone = plan_entries.entry(sections[Content.RETURN], title=f"{SECRET} retiré")
-    entries_actions.remove_entry(entry=gone, user=keeper)
+    entries_editing.remove_entry(entry=gone, user=keeper)
     draft = plans.draft(plan, title="Brouillon", content="refuges")
     plan_entries.entry(draft, **{**marked(Content.REFUGES, SECRET), "is_open": True})
     return [*sections.values(), draft]

@@ -12,7 +12,7 @@ from django.urls import reverse
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.before.plans.entries import access, types
-from boucle.before.plans.entries import actions as entries_actions
+from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Entry, Message, Milestone, Person, Section
 from boucle.foundation.accounts.models import User
@@ -168,7 +168,7 @@ def test_two_people_cannot_stand_in_for_each_other(db: None) -> None:
 def test_an_edit_conflict_shows_both_versions_then_allows_saving(db: None) -> None:
     section = plan_entries.section(Content.RETURN)
     entry, client = plan_entries.entry(section), manager_client(section)
-    entries_actions.update_entry(
+    entries_editing.update_entry(
         entry=entry, user=plans.manager(section.plan), fields={"service": "Voirie, depuis hier"}
     )
     sent = {"title": "Analyser l’eau du robinet", "service": "Laboratoire", "seen": "1"}

@@ -11,7 +11,7 @@ from django.test import Client
 from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.attachments.actions import add_attachment
 from boucle.before.plans.cards import engine as cards_engine
-from boucle.before.plans.entries import actions as entries_actions
+from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.importing.actions import import_plan
 from boucle.before.plans.importing.engine.blocks import Table
 from boucle.before.plans.importing.engine.outline import Chapter
@@ -196,7 +196,7 @@ def test_a_model_alert_has_translations_until_it_is_edited(pcs: Plan) -> None:
 
 def test_editing_a_card_changes_the_tasks_of_its_scenarios(pcs: Plan) -> None:
     card = Card.objects.get(role="Logistique")
-    entries_actions.update_entry(
+    entries_editing.update_entry(
         entry=card, user=pcs.created_by, fields={"steps": ["Faire le plein (1 h 30)", card.steps[0]]}
     )
     steps = pcs.scenarios.get(hazard="heat").measures.filter(card=card)

@@ -6,7 +6,7 @@ from django.test import Client
 
 from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.attachments.actions import add_attachment
-from boucle.before.plans.entries import actions as entries_actions
+from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.importing.actions import import_plan
 from boucle.before.plans.importing.engine.blocks import Paragraph, Run, Table
 from boucle.before.plans.importing.engine.outline import Chapter
@@ -68,7 +68,7 @@ def test_a_member_whom_the_plan_names_is_called_once_on_the_directorys_number(is
         import_chapters(place, user)
     assert User.objects.get(pk=mayor.pk).phone == "06 39 98 10 01"
     moved = ContactDetails(name="Hélène Le Goff", phone="0639981009")
-    entries_actions.update_entry(entry=Person.objects.get(function="Maire"), user=user, fields={}, contact=moved)
+    entries_editing.update_entry(entry=Person.objects.get(function="Maire"), user=user, fields={}, contact=moved)
     opened = situation.activate(
         territory=place, by=user, template=None, name="Crue", nature=Nature.EXERCISE, end_review_on=clock.today()
     )

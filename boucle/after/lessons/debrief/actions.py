@@ -10,7 +10,7 @@ from boucle.after.lessons.debrief import queries
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
 from boucle.after.lessons.steps.actions import lessons
-from boucle.before.plans.activation.actions import activations
+from boucle.before.plans.activation.actions import activations, debriefs
 from boucle.during.watch.actions import get_or_create_room
 from boucle.during.watch.models import Room
 from boucle.during.watch.reports import privacy
@@ -21,20 +21,20 @@ from boucle.foundation.situations.models import Situation
 
 @transaction.atomic
 def save_debrief(*, situation: Situation, user: User, seen: str, **fields: Any) -> None:
-    activation = activations.get_or_create_activation(situation=situation)
-    activations.save_debrief(activation=activation, user=user, seen=seen, **fields)
+    activation = debriefs.get_or_create_activation(situation=situation)
+    debriefs.save_debrief(activation=activation, user=user, seen=seen, **fields)
 
 
 @transaction.atomic
 def publish_debrief(*, room: Room, user: User, seen: str) -> None:
     """Publish the version `seen` of the debrief. Raises NotAllowedError if it changed or repeats private text."""
-    activation = activations.lock_activation(activations.get_or_create_activation(situation=room.situation))
+    activation = activations.lock_activation(debriefs.get_or_create_activation(situation=room.situation))
     debrief = queries.find_debrief(room.situation)
-    if debrief is None or seen != activations.get_debrief_version(debrief):
+    if debrief is None or seen != debriefs.get_debrief_version(debrief):
         raise NotAllowedError(_("The debrief has since changed: check the preview again."))
     if privacy.list_copied_lines(room, queries.join_answers(debrief)):
         raise NotAllowedError(_("These lines repeat confidential crisis team texts. Reword them before publishing."))
-    activations.set_debrief_public(activation=activation, user=user, is_open=True)
+    debriefs.set_debrief_public(activation=activation, user=user, is_open=True)
 
 
 @transaction.atomic

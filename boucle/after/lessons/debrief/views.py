@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.after.lessons.debrief import actions, exports, queries, report
-from boucle.before.plans.activation.actions import activations
+from boucle.before.plans.activation.actions import debriefs
 from boucle.before.plans.activation.forms import DebriefForm
 from boucle.before.plans.activation.views.activations import build_debrief_context
 from boucle.before.plans.models import Activation, Debrief
@@ -77,7 +77,7 @@ def publish_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
     accounts_rules.check_coordinate(ctx.user, ctx.room.situation.territory_id)
     debrief = or_404(queries.find_debrief(ctx.room.situation))
     if "withdraw" in request.POST:
-        activations.set_debrief_public(activation=debrief.activation, user=ctx.user, is_open=False)
+        debriefs.set_debrief_public(activation=debrief.activation, user=ctx.user, is_open=False)
         return redirect("watch:debrief", number)
     if request.method == "POST":
         seen = request.POST.get("seen", "")
@@ -91,7 +91,7 @@ def publish_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
     details = [*privacy.find_listed_names(ctx.room, answers), *privacy.find_private_details(answers)]
     context = {
         **build_debrief_context(debrief.activation, is_staff=False),
-        "seen": activations.get_debrief_version(debrief),
+        "seen": debriefs.get_debrief_version(debrief),
         "copied": privacy.list_copied_lines(ctx.room, answers),
         "private_details": list(dict.fromkeys(details)),
     }

@@ -17,7 +17,7 @@ from boucle.before.dominos.engine.state import State
 class Deadlock:
     """Services that wait for one another in a cycle (`loop`).
 
-    `held` is the number of services that stay down: those of the cycle, and those that depend on them.
+    `held` counts the services in the cycle and the services that depend on them.
     """
 
     loop: tuple[int, ...]

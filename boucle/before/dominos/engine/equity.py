@@ -38,7 +38,6 @@ def of_outages(model: Model, outages: Outages, horizon: int) -> Equity:
 
 
 def compute_equity(hours: Floats, people: Longs) -> Equity:
-    """Compute fairness from each group's `hours` of outage and its number of `people`."""
     is_populated = people > 0
     hours, weight = np.asarray(hours, float)[is_populated], np.asarray(people, float)[is_populated]
     count, total = float(weight.sum()), float((hours * weight).sum())

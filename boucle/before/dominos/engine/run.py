@@ -71,7 +71,7 @@ class Simulation:
             moved += [doubted, *opened]
             candidates = np.concatenate((doubted, *opened))
         hit = self.outages.service[started]
-        self.close(np.concatenate((hit, freed, ready, state.service_of(np.concatenate(moved)))), minute)
+        self.end_minute(np.concatenate((hit, freed, ready, state.service_of(np.concatenate(moved)))), minute)
         if not len(renewed):
             return
         draining = renewed[state.was_unmet[renewed] & ~state.is_shut[renewed]]
@@ -172,13 +172,13 @@ class Simulation:
         behind = behind[state.get_service_values(state.model.in_loop, behind)]
         return bool((~state.is_down[behind] & (state.lost_at[behind] > 0)).any())
 
-    def close(self, services: Longs, minute: int) -> None:
+    def end_minute(self, services: Longs, minute: int) -> None:
         """End the minute by recording finished losses and scheduling reserve expiries and restarts."""
         state = self.state
         self.queue.add("gate", *state.settle(minute))
         services = state.unique_services(services)
         is_down, was_down = state.is_down[services], state.lost_at[services] > 0
-        self.note(services[was_down & ~is_down], minute)
+        self.record_losses(services[was_down & ~is_down], minute)
         state.lost_at[services[is_down & ~was_down]] = minute + 1
         down = services[is_down]
         is_free = (state.blocked[down] == 0) & (state.hits[down] == 0)
@@ -190,7 +190,7 @@ class Simulation:
         state.ready_at[starting] = when + 1
         self.queue.add("service", starting, when)
 
-    def note(self, services: Longs, end: int) -> None:
+    def record_losses(self, services: Longs, end: int) -> None:
         state = self.state
         columns: tuple[Longs | Ints, ...] = (
             services,
@@ -203,7 +203,7 @@ class Simulation:
         state.lost_at[services] = 0
 
     def collect_losses(self) -> Losses:
-        self.note(np.flatnonzero(self.state.lost_at), NEVER)
+        self.record_losses(np.flatnonzero(self.state.lost_at), NEVER)
         columns = [np.concatenate(parts) for parts in zip(*self.found, strict=True)]
         if not self.state.explains:
             return Losses(len(self.state.is_down), self.horizon, *columns, *[EMPTY] * 4)

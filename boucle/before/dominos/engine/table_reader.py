@@ -96,7 +96,7 @@ def _simplify_header(name: str) -> str:
 
 
 def _resolve_header(columns: Sequence[str], known: Mapping[str, str]) -> list[str]:
-    """Name each column. An unknown column, or a second one with the same meaning, gets a name that no parser reads."""
+    """Map each header to a column name. Unknown and duplicate headers get a `#` prefix, so parsers ignore them."""
     has_bounds = any("(max" in name.lower() for name in columns)  # “(min)” then means minimum, not minutes
     header: list[str] = []
     for name in columns:

@@ -88,17 +88,17 @@ class SampledGate:
     """One gate's sampled reserves in every copy, and its failure probability."""
 
     def __init__(self, reserves: Ints, variates: Floats, failure: float) -> None:
-        self.reserves, self.luck, self.failure = reserves.astype(float), variates, failure
+        self.reserves, self.variates, self.failure = reserves.astype(float), variates, failure
 
     @property
     def effective_reserves(self) -> Floats:
-        return np.where(self.luck < self.failure, 0.0, self.reserves)
+        return np.where(self.variates < self.failure, 0.0, self.reserves)
 
     def change(self, what: Change, value: float) -> None:
         if what == FAILURE:
             self.failure = value
         else:
-            self.reserves = np.full(len(self.luck), value)
+            self.reserves = np.full(len(self.variates), value)
 
 
 def _broadcast_change(what: int, row: Longs, minute: int, values: Floats) -> TimedChanges:

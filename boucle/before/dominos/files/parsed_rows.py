@@ -101,7 +101,6 @@ def parse_choice(values: Iterable[str], value: str, message: str) -> str:
 
 
 def parse_dependencies_file(services_by_code: dict[str, Service], file: BinaryIO, file_contents: ParsedFiles) -> None:
-    """Parse a dependencies file, whose rows may name services from the upload or from the inventory."""
     problems: list[Problem] = []
     services = inventory_queries.build_service_arrays(list(services_by_code.values()))
     arrays = dependency_parser.parse_dependencies(file, services, problems, DEPENDENCY_ALIASES)

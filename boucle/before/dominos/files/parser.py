@@ -148,7 +148,7 @@ def _parse_service_row(
     if cell.get("address") and service.lat is None and not _geocode_service(service, inventory.territory, cell):
         problem = Problem(line, UNRESOLVED_ADDRESS, {"value": cell["address"]}, is_kept=True)
         file_contents.problems.append(("services", problem))
-    _close_if_required(service, line, file_contents)
+    _make_private_if_required(service, line, file_contents)
     if before is not None and before == _get_comparable_values(service):
         file_contents.unchanged += 1
         return
@@ -159,7 +159,7 @@ def _parse_service_row(
     file_contents.services.append(service)
 
 
-def _close_if_required(service: Service, line: int, file_contents: ParsedFiles) -> None:
+def _make_private_if_required(service: Service, line: int, file_contents: ParsedFiles) -> None:
     if service.is_open and service.must_be_private:
         service.is_open = False
         file_contents.problems.append(("services", Problem(line, FORCED_PRIVATE, {"id": service.code}, is_kept=True)))

@@ -47,7 +47,6 @@ class KnownSchedule:
 def parse_cuts(
     inventory: Inventory, services_by_code: dict[str, Service], file: BinaryIO, file_contents: ParsedFiles
 ) -> None:
-    """Parse a schedules file into `file_contents`. Raise TranslatableError if it has no `from` column."""
     problems: list[Problem] = []
     tranches = {service.tranche for service in services_by_code.values()} - {""}
     known_schedules = [

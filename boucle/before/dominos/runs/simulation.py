@@ -108,7 +108,6 @@ def list_loss_spans(schedule_run: Run, row: int) -> list[Span]:
 
 
 def list_reserve_spans(schedule_run: Run, row: int) -> list[Span]:
-    """Return the periods in which the service at `row` runs on a reserve."""
     graph = schedule_run.town.model
     short: list[Span] = []
     for gate in range(int(graph.gate_from[row]), int(graph.gate_from[row + 1])):

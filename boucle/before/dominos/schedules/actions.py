@@ -72,7 +72,6 @@ def _check_cut_target(inventory: Inventory, tranche: str, service: Service | Non
 def add_rotation(
     *, inventory: Inventory, user: User, country: str, first: date, days: int, season: str
 ) -> list[Schedule]:
-    """Create one schedule per day, applying the country's rotation to the inventory's tranches."""
     rules.check_manage(inventory, user)
     if not 1 <= days <= MAX_DAYS:
         raise NotAllowedError(_("Between 1 and %(most)s days.") % {"most": MAX_DAYS})

@@ -9,7 +9,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.before.plans.activation import queries
-from boucle.before.plans.activation.actions.activations import ALLOWED_NATURES, DEBRIEF_TEXT_FIELDS, get_debrief_version
+from boucle.before.plans.activation.actions.activations import ALLOWED_NATURES
+from boucle.before.plans.activation.actions.debriefs import DEBRIEF_TEXT_FIELDS, get_debrief_version
 from boucle.before.plans.enums import DebriefFormat, Hazard
 from boucle.before.plans.models import Debrief, Inject, Measure, Plan, Scenario, Section
 from boucle.foundation.core import clock

@@ -1,4 +1,4 @@
-"""Open items for the people whom a running activation has not reached, or who have not answered its call-out."""
+"""Staff to-do items: phone the people who missed an activation's alert or have not answered it."""
 
 from datetime import timedelta
 from typing import Any
@@ -22,7 +22,7 @@ def list_item_sources() -> list[ItemSource]:
     now = clock.now()
     running = Recipient.objects.filter(activation__ended_at=None, activation__situation__closed_at=None)
     failed = Q(email__next_at=None) | Q(email__trouble__gt="") | Q(email__created_at__lt=now - MAX_PENDING)
-    # `Recipient.needs_call`, in SQL.
+    # Keep this filter consistent with `Recipient.needs_call`.
     is_leaving = Q(status=Status.QUEUED, error="", created_at__gte=now - MAX_PENDING)
     fine_sms = OutgoingSms.objects.filter(is_leaving | Q(status__in=(Status.SENT, Status.DELIVERED)))
     has_sms = Exists(Recipient.sms.through.objects.filter(recipient=OuterRef("pk"), outgoingsms__in=fine_sms))

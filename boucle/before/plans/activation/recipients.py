@@ -103,22 +103,25 @@ def list_people(plan: Plan) -> list[ListedPerson]:
     for person in [*_iter_directory_people(plan), *_iter_reserve_people(plan)]:
         own = person.identify(country)
         near = sorted({index for key in own.keys for index in by_key[key]})
-        index = next((each for each in near if _is_same_holder(own, people[each].identify(country))), len(people))
-        people[index : index + 1] = [_merge(people[index], person, country) if index < len(people) else person]
+        index = next((each for each in near if _is_same_person(own, people[each].identify(country))), len(people))
+        people[index : index + 1] = [_merge_people(people[index], person, country) if index < len(people) else person]
         for key in own.keys:
             by_key[key].add(index)
     return people
 
 
-def _is_same_holder(one: Identity, other: Identity) -> bool:
-    """Return whether two entries are one person's. Two mobiles or two emails stay apart, so that both are alerted."""
+def _is_same_person(one: Identity, other: Identity) -> bool:
+    """Return whether two directory entries describe the same person.
+
+    Entries with different email addresses are never merged, so that both addresses are alerted.
+    """
     if identity.score_match(one, other) <= identity.MAILBOX_ONLY or one.has_other_email(other):
         return False
     return bool(one.email and other.email) or (bool(one.words and other.words) and not one.has_other_mobile(other))
 
 
-def _merge(first: ListedPerson, other: ListedPerson, country: str) -> ListedPerson:
-    """Join two entries of one person. The contact that has an email is kept, with the other's number beside it."""
+def _merge_people(first: ListedPerson, other: ListedPerson, country: str) -> ListedPerson:
+    """Merge two entries of one person. Keep the contact that has an email, and add the other's phone numbers."""
     kept, spare = sorted((first, other), key=lambda each: (not each.email, not each.identify(country).phone))
     extra = sorted(spare.identify(country).numbers - kept.identify(country).numbers)
     numbers = filter(None, (first.service_phone, *(phones.format_for_display(each, country) for each in extra)))

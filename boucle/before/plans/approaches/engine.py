@@ -89,7 +89,6 @@ class QuadrantChart:
 
 
 def build_cloud(name: str, size: str, points: Sequence[Point], x: Spread, y: Spread) -> scatter.Cloud:
-    """Build a cloud of points outlined by its interquartile box."""
     corners = [(x.low, y.low), (x.high, y.low), (x.high, y.high), (x.low, y.high)]
     return scatter.Cloud(
         name, size, [_scale_point(point) for point in points], [_scale_point(corner) for corner in corners]

@@ -1,1 +1,1 @@
-"""The steps of action cards, as tasks of scenarios."""
+"""Turn the steps of action cards into measures that scenarios can use."""

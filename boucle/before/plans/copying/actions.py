@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, queries
 from boucle.before.plans.copying import engine
-from boucle.before.plans.entries import actions as entries_actions
+from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.models import Card, Measure, Message, Plan, Return, Section
 from boucle.before.plans.printing import content
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
@@ -74,16 +74,19 @@ class _Copier:
             sections_actions.add_measure(section=section, user=self.user, **values)
         if placed.entry_list and (type_ := placed.entry_list.type).model in PORTABLE_ENTRIES:
             drafts = [
-                entries_actions.EntryDraft(
+                entries_editing.EntryDraft(
                     {name: self.adapt(type_.model, name, getattr(row.entry, name)) for name in type_.fields}
                 )
                 for row in placed.entry_list.rows
             ]
-            entries_actions.add_entries(section=section, user=self.user, model=type_.model, drafts=drafts)
+            entries_editing.add_entries(section=section, user=self.user, model=type_.model, drafts=drafts)
         return section
 
     def adapt(self, model: type[models.Model], name: str, value: Any) -> Any:
-        """Return a field's value with the neighbour's places blanked out, within the field's length."""
+        """Replace the source plan's place names and contact details in `value` with a placeholder.
+
+        A shorter placeholder is used if the result would exceed the field's maximum length.
+        """
         if isinstance(value, list):
             return [self.adapt(model, name, each) for each in value]
         if not isinstance(value, str):

@@ -41,7 +41,6 @@ def check_export(plan: Plan, user: accounts_queries.AnyUser) -> None:
 
 
 def check_section_content(section: Section, model: type[Entry]) -> None:
-    """Raise unless the section holds entries of this model."""
     if types.BY_MODEL[model].content != section.content:
         raise NotAllowedError(
             _("This section holds “%(content)s”: choose another content for it first.")
@@ -59,8 +58,8 @@ def check_version(entry: Entry, seen: int | None) -> None:
 def access_entries(*, section: Section, reader: accounts_queries.AnyUser) -> queries.EntryList | None:
     """Return the section's entries that the reader may see, or None for a text-only section.
 
-    Crisis staff see every entry with its contact, and that access is logged. Others see the public entries of a
-    published section.
+    Crisis staff see every entry with its contact, and this access is logged. Other readers see only the public entries
+    of a published section.
     """
     is_staff = rules.is_staff(section.plan, reader)
     entry_list = queries.list_entries(section, is_staff=is_staff)

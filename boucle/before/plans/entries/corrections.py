@@ -1,4 +1,4 @@
-"""Find what an imported row changes in the entry that it matches. An empty cell changes nothing."""
+"""Compare an imported row with the existing entry that it matches. Empty cells are ignored."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -25,9 +25,9 @@ class Correction:
 
 
 def find_correction(entry: Entry, form: Any, given: Mapping[str, str], *, is_staff: bool) -> Correction | None:
-    """Compare an entry with a valid entry form, on the fields that have a value in `given`.
+    """Return the changes that an imported row (`form`) makes to `entry`, or None.
 
-    The note quotes old and new values only for crisis staff.
+    Only the fields that have a value in `given` are compared. The note shows old and new values only to crisis staff.
     """
     filled = {name for name, value in given.items() if value} - KEPT_FIELDS
     values = {name: value for name, value in form.get_entry_values().items() if _get_form_name(name) in filled}
@@ -53,15 +53,17 @@ def _find_contact_changes(old: Mapping[str, str], form: Any) -> dict[str, str]:
     details = form.get_contact_details()
     new = {part: value for part in CONTACT_PARTS if (value := getattr(details, part, ""))}
     fewer, more = sorted((set(text.tokenize(each)) for each in (old["name"], new.get("name", ""))), key=len)
-    if "phone" in new and fewer <= more:  # a successor does not inherit the numbers
+    if "phone" in new and fewer <= more:  # merge only if the name is still that of the same person
         new["phone"] = _merge_phones(old["phone"], form, "contact_phone")
     return {part: value for part, value in new.items() if value != old[part]}
 
 
 def _merge_phones(stored: str, form: Any, name: str) -> str:
-    """Return the row's numbers, then the stored ones that they do not replace, if the field can hold them all.
+    """Merge the imported phone numbers with the stored ones.
 
-    Mobiles are replaced by as many mobiles. Other numbers are replaced only by a row that has as many of each kind.
+    Stored mobiles are dropped if the row has at least as many mobiles. The other stored numbers are dropped if the row
+    also has at least as many other numbers. If the result is too long for the field, only the imported numbers are
+    kept.
     """
     given, country, limit = text.clean_line(form.cleaned_data[name]), form.phone_country, form.fields[name].max_length
     old, new = ({phones.normalize(each, country): each for each in phones.split(cell)} for cell in (stored, given))

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.entries.actions import EntryDraft
+from boucle.before.plans.entries.actions.editing import EntryDraft
 from boucle.before.plans.models import Entry
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -15,7 +15,10 @@ MAX_RANKED = 30  # a longer list is an address book, not a crisis team to call o
 
 
 def build_deputies(principals: Sequence[Entry], drafts: Sequence[EntryDraft], cells: Sequence[str]) -> list[EntryDraft]:
-    """Return an entry for each deputy cell. A deputy who has a row of their own takes its contact details."""
+    """Build a draft entry for each deputy named in `cells`.
+
+    If a deputy also has their own row in the file, that row's contact details are reused.
+    """
     contacts = {
         frozenset(tokenize(label)): draft.contact
         for draft in drafts
@@ -37,7 +40,10 @@ def build_deputies(principals: Sequence[Entry], drafts: Sequence[EntryDraft], ce
 
 
 def rank_in_file_order(drafts: list[EntryDraft], principals: Sequence[str]) -> bool:
-    """Give a call order to the named people who can be reached and are not deputies, and return whether any got one."""
+    """Set the call order from the order of the rows, and return whether any draft was ranked.
+
+    Deputies and people without a name or phone number are not ranked.
+    """
     ranked = [
         index
         for index, draft in enumerate(drafts)

@@ -135,18 +135,21 @@ def add_phone_columns(mapping: Mapping[str, str], samples: Mapping[str, Sequence
 
 
 def _holds_phones(column: str, cells: Sequence[str]) -> bool:
-    """Nine digits without a leading zero may be a company number, so they need another clue."""
+    """Return whether every cell is a phone number.
+
+    Nine digits could also be a company number, so a leading 0 or +, or a “domicile” header, is required.
+    """
     has_clue = any(cell.startswith(("0", "+")) or "domicile" in _list_words(column) for cell in cells)
     return has_clue and all(map(FULL_PHONE_NUMBER.fullmatch, cells))
 
 
 def _list_words(header: str) -> frozenset[str]:
-    """Return a header's words in any order, so that “Suppléant Nom” matches “nom du suppléant”."""
+    """Return the set of a header's words, so that “Suppléant Nom” matches “nom du suppléant”."""
     return frozenset(normalize_header(header).split()) - {"du", "des", "d"}
 
 
 def _find_address_parts(columns: Sequence[str], fields: Mapping[str, str]) -> dict[str, str]:
-    """Map the house number just before a street column, and the postal code and town just after an address."""
+    """Map the house number, postal code and town columns next to an address column to the same field."""
     names = [normalize_header(column) for column in columns]
     parts: dict[str, str] = {}
     for index, column in enumerate(columns):

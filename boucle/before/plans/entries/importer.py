@@ -1,4 +1,4 @@
-"""Import entries from a file, or preview the import. Each row is reported as imported, corrected, known or rejected."""
+"""Import entries from a file, or preview the import, and report the outcome of each row."""
 
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterable, Mapping, Sequence
@@ -12,7 +12,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import override
 
 from boucle.before.plans import rules
-from boucle.before.plans.entries import actions, corrections, directory_import, engine, namesakes, publication, types
+from boucle.before.plans.entries import corrections, directory_import, engine, namesakes, publication, types
+from boucle.before.plans.entries.actions import contacts, editing, locking
 from boucle.before.plans.entries.row_parser import PHONE_FIELDS, REMARK_SEPARATOR, ParsedRow, RowParser
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.models import Entry, Means, Person, Section
@@ -47,7 +48,7 @@ class ImportReport:
     rows: list[ImportedRow] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)  # notes on the file as a whole
     variety: str = ""  # the default type, for rows that state none
-    is_ranked_by_row: bool = False  # the file gives no call order, so that of its rows is used
+    is_ranked_by_row: bool = False  # the call order was taken from the order of the rows
     offers: list[publication.Offer] = field(default_factory=list)
 
     @property
@@ -78,13 +79,12 @@ def import_entries(
     public: Container[str] = (),
     is_trial: bool,
 ) -> ImportReport:
-    """Import a directory, inventory or list of places.
+    """Import the rows of a file as entries of the section. With `is_trial`, save nothing.
 
-    `columns` maps the file's columns to fields. `variety` is the default type, for rows that state no type. Both are
-    guessed if omitted. Entries are private, except those whose offer's token is in `public`. Raises if the user cannot
-    edit the section, the file is not a table, or the key column is missing (a preview only notes that).
+    `columns` maps the file's columns to fields, and `variety` is the type of the rows that have none. Both are guessed
+    if omitted. `public` holds the tokens of the rows that the user chose to publish; all other rows stay private.
     """
-    actions.check_can_edit(section, user)
+    locking.check_can_edit(section, user)
     type_ = types.BY_CONTENT[section.content]
     rows, header, notes = parse_file(file, section.content)
     samples = files_queries.collect_samples([row.cells for row in rows], header)
@@ -99,35 +99,34 @@ def import_entries(
     row_importer.is_staff = bool(row_importer.existing) and rules.is_staff(section.plan, user)
     report.variety, report.offers = row_importer.cells.variety, row_importer.offers
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
-    report.notes += row_importer.format_missing_note()
+    report.notes += row_importer.list_missing_entry_notes()
     if type_.model is Person and "rank" not in mapping.values() and not section.persons.exclude(rank=None).exists():
         report.is_ranked_by_row = directory_import.rank_in_file_order(drafts, row_importer.deputies)
-    _save(row_importer, drafts, user, report)
+    _save_rows(row_importer, drafts, user, report)
     quoted = (getattr(each.entry, "contact", None) for each in row_importer.corrections if each.quotes_contact)
     lifecycle_actions.log_contact_access(contacts=filter(None, quoted), reader=user)
     return report
 
 
 @transaction.atomic
-def _save(row_importer: "RowImporter", drafts: list[actions.EntryDraft], user: User, report: ImportReport) -> None:
+def _save_rows(row_importer: "RowImporter", drafts: list[editing.EntryDraft], user: User, report: ImportReport) -> None:
     section = row_importer.section
     for each in () if report.is_dry_run else row_importer.corrections:
-        actions.update_entry(entry=each.entry, user=user, fields=each.fields, contact=each.contact)
+        editing.update_entry(entry=each.entry, user=user, fields=each.fields, contact=each.contact)
     # A preview also links deputies, to report those who cannot be linked.
     if not report.is_dry_run or any(row_importer.deputies):
-        created = actions.add_entries(section=section, user=user, model=row_importer.type.model, drafts=drafts)
+        created = editing.add_entries(section=section, user=user, model=row_importer.type.model, drafts=drafts)
         if principals := {each.pk: label for each, label in zip(created, row_importer.deputies, strict=True) if label}:
             report.notes += _link_deputies(section, principals)
         if any(row_importer.deputy_cells):
             deputies = directory_import.build_deputies(created, drafts, row_importer.deputy_cells)
-            actions.add_entries(section=section, user=user, model=Person, drafts=deputies)
+            editing.add_entries(section=section, user=user, model=Person, drafts=deputies)
         transaction.set_rollback(report.is_dry_run)
 
 
 def _link_deputies(section: Section, principals: Mapping[int, str]) -> list[str]:
-    """Link the deputies and return a warning for each failure."""
     warning = _("“%(deputy)s” could not be set as the deputy of “%(principal)s”. Choose whom they replace by hand.")
-    unlinked = actions.link_deputies(section, principals)
+    unlinked = contacts.link_deputies(section, principals)
     return [warning % {"deputy": deputy, "principal": principals[deputy.pk][:120]} for deputy in unlinked]
 
 
@@ -180,7 +179,7 @@ class RowImporter:
         self.suffixes = self.find_suffixes(rows) if type_.model is Means else {}
 
     def find_suffixes(self, rows: Sequence[files.Row]) -> dict[int, str]:
-        """Return, by line, what is added to a name to tell namesakes apart, here or in an earlier import."""
+        """Map line numbers to the suffixes that distinguish resources with the same name."""
         groups: dict[tuple[str, ...], list[files.Row]] = defaultdict(list)
         suffixes = {}
         for row in (row for row in rows if not row.problem):
@@ -201,11 +200,11 @@ class RowImporter:
         )
 
     def build_key(self, values: Iterable[Any]) -> tuple[str, ...]:
-        """Return what identifies an entry. A means stays the same when the remark after its name changes."""
+        """Return the key used to detect duplicates. A remark appended to a resource's name is ignored."""
         first, *others = values
         return _fold_values([first.partition(REMARK_SEPARATOR)[0] if self.type.model is Means else first, *others])
 
-    def build_draft(self, row: files.Row, report: ImportReport) -> actions.EntryDraft | None:
+    def build_draft(self, row: files.Row, report: ImportReport) -> editing.EntryDraft | None:
         if row.problem:
             report.rows.append(
                 ImportedRow(row.line, "", Outcome.SKIPPED, opendata_rows.format_parse_error(row.problem))
@@ -228,31 +227,33 @@ class RowImporter:
             report.rows.append(ImportedRow(row.line, title, Outcome.KNOWN, sentence, has_altered_cell=True))
             return None
         if key in self.existing:
-            report.rows.append(ImportedRow(row.line, title, *self.correct(self.existing[key], form, row, parsed)))
+            report.rows.append(
+                ImportedRow(row.line, title, *self.queue_correction(self.existing[key], form, row, parsed))
+            )
             return None
         is_altered = len(parsed.notes) > parsed.has_inferred_type
-        is_open = self.type.is_public_by_default and self.offer(form, row, parsed)
+        is_open = self.type.is_public_by_default and self.offer_publication(form, row, parsed)
         report.rows.append(
             ImportedRow(row.line, title, Outcome.IMPORTED, " ".join(parsed.notes), has_altered_cell=is_altered)
         )
         self.deputies.append(parsed.deputy_of)
         self.deputy_cells.append(parsed.deputy)
-        return actions.EntryDraft({**form.get_entry_values(), "is_open": is_open}, form.get_contact_details())
+        return editing.EntryDraft({**form.get_entry_values(), "is_open": is_open}, form.get_contact_details())
 
-    def correct(self, entry: Entry, form: Any, row: files.Row, parsed: ParsedRow) -> tuple[Outcome, str]:
-        """Plan the row's changes to an entry of the list, ignoring what was only guessed."""
+    def queue_correction(self, entry: Entry, form: Any, row: files.Row, parsed: ParsedRow) -> tuple[Outcome, str]:
+        """Add the row's changes to `self.corrections`, and return (outcome, note). Guessed values are ignored."""
         mapped = set(self.cells.columns.values()) - set(self.type.key) - ({"variety"} if parsed.notes else set())
         given = {name: parsed.data.get(name, "") for name in mapped}
         correction = corrections.find_correction(entry, form, given, is_staff=self.is_staff)
         is_public = entry.is_open and self.type.is_public_by_default
-        if is_public and (refusal := self.check.find_refusal(row)):
+        if is_public and (refusal := self.check.find_file_refusal(row)):
             correction = correction or corrections.Correction(entry, {}, None, "")
             correction.fields["is_open"] = False
             parsed.notes.append(refusal)
         elif correction is None:
             return Outcome.KNOWN, _format_ignored_remark(parsed.remark or parsed.closure) or " ".join(parsed.notes)
         elif is_public and (parsed.closure or any(isinstance(each, str) for each in correction.fields.values())):
-            correction.fields["is_open"] = self.offer(form, row, parsed)
+            correction.fields["is_open"] = self.offer_publication(form, row, parsed)
             if self.offers and self.offers[-1].line == row.line:
                 parsed.notes.append(_("This public entry becomes private, unless you tick it below."))
         self.corrections.append(correction)
@@ -276,9 +277,12 @@ class RowImporter:
             kept[name] = data[name] if len(data[name]) <= limit else data[name][: limit + 1].rsplit(",", 1)[0][:limit]
         return self.form_class({**data, **kept}, section=self.section, initial=kept) if kept else form
 
-    def offer(self, form: Any, row: files.Row, parsed: ParsedRow) -> bool:
-        """Offer to publish the row, or note why it stays private. Return whether the user has ticked it."""
-        if obstacle := self.check.find_obstacle(row, parsed):
+    def offer_publication(self, form: Any, row: files.Row, parsed: ParsedRow) -> bool:
+        """Add the row to the rows that may be published, and return whether the user ticked it.
+
+        If the row must stay private, add the reason to its notes instead.
+        """
+        if obstacle := self.check.find_privacy_reason(row, parsed):
             parsed.notes.append(obstacle)
             return False
         values = {name: parsed.data.get(name, "") for name in (*self.type.labels, "point")}
@@ -288,8 +292,8 @@ class RowImporter:
         self.offers.append(publication.Offer(row.line, shown))
         return self.offers[-1].token in self.public
 
-    def format_missing_note(self) -> list[str]:
-        """Name the entries that a new version of the list no longer has, since importing removes nothing."""
+    def list_missing_entry_notes(self) -> list[str]:
+        """Return a note that lists the existing entries missing from the file. The import does not delete them."""
         names = [_format_entry(entry) for key, entry in self.existing.items() if key not in self.first_lines]
         known = {key[0] for key in self.existing}
         shared = sum(key[0] in known for key in self.first_lines)

@@ -1,4 +1,4 @@
-"""Tell apart the means of one file that share a name, holder and place, such as two minibuses."""
+"""Distinguish imported resources that have the same name, owner and location, such as two minibuses."""
 
 import re
 from collections import defaultdict
@@ -16,7 +16,11 @@ def list_identifiers(row: files.Row, columns: Mapping[str, str]) -> list[str]:
 
 
 def find_suffixes(rows: Sequence[files.Row], columns: Mapping[str, str]) -> dict[int, str]:
-    """Map the lines of namesakes that differ in an unread column to their identifier, or else to a number from 2."""
+    """Return a name suffix for each of these same-name rows, by line number.
+
+    Rows get suffixes only if they differ in a column that is not imported. The suffix is a plate or serial number if
+    there is one, or else a counter.
+    """
     unread = [column for column, name in columns.items() if not name]
     variants: dict[tuple[str, ...], list[files.Row]] = defaultdict(list)
     for row in rows:

@@ -1,4 +1,4 @@
-"""Decide which imported stakes and refuges the preview may offer to publish. All the others stay private."""
+"""Decide which imported sites and shelters the user may publish. All other rows stay private."""
 
 import hashlib
 import re
@@ -21,7 +21,7 @@ HOME = re.compile(
     r"|\bassistante?s? (maternel|familial)"
 )
 CONFIDENTIAL = re.compile(r"\b(confidenti|non (publi|diffus|communi)|ne pas (publi|diffus|communi|affich))")
-# Columns with one of these header words say nothing about publication. Any other unread column may.
+# Columns with one of these header words are harmless. Text in other ignored columns keeps the row private.
 NEUTRAL_WORDS = ROLE_WORDS | frozenset(
     "cuisine douche douches sanitaires wc toilettes parking pmr chauffage electrogene inondable surface capacite"
     " commune ville cp quartier".split()
@@ -30,14 +30,14 @@ NEUTRAL_WORDS = ROLE_WORDS | frozenset(
 
 @dataclass(frozen=True)
 class Offer:
-    """A row that is published only if the user ticks it. `fields` is all that the public would read."""
+    """An imported row that the user may choose to publish. `fields` holds the values that would become public."""
 
     line: int
     fields: tuple[tuple[str, str], ...]  # (label, value)
 
     @property
     def token(self) -> str:
-        """Return the checkbox's value, which no longer matches if other columns are chosen after the preview."""
+        """The value of the row's checkbox. It is a hash of the row, so a tick is void if the row changes."""
         return hashlib.sha256(repr((self.line, self.fields)).encode()).hexdigest()[:16]
 
 
@@ -46,17 +46,17 @@ class PublicationCheck:
         self.columns, self.country = columns, country
         self.flags = cells.list_flag_columns({column for row in rows for column in row.cells})
 
-    def find_refusal(self, row: files.Row) -> str:
+    def find_file_refusal(self, row: files.Row) -> str:
         """Return a note if the file says not to publish the row, else "". A blank consent cell is a refusal."""
         answers = {**row.cells, **{column: "" for column in self.flags if column not in row.cells}}
         confidential = (column for column, cell in row.cells.items() if CONFIDENTIAL.search(text.fold(cell)))
         column = cells.find_excluding_column(answers, self.flags) or next(confidential, "")
-        return _quote(column, answers[column]) if column else ""
+        return _format_private_note(column, answers[column]) if column else ""
 
-    def find_obstacle(self, row: files.Row, parsed: ParsedRow) -> str:
+    def find_privacy_reason(self, row: files.Row, parsed: ParsedRow) -> str:
         """Return a note that says why the row stays private, or "" if it may be offered."""
         data = parsed.data
-        if refusal := self.find_refusal(row):
+        if refusal := self.find_file_refusal(row):
             return refusal
         if data.get("variety") in NEVER_OPEN_STAKES:
             return _("Priority sites and vulnerable people are never shown to the public.")
@@ -64,7 +64,7 @@ class PublicationCheck:
             return _("Not shown to the public: it may hold personal details, a code or a key’s place.")
         if row.is_withdrawn or parsed.closure:
             return _("Not shown to the public, since it may no longer apply.")
-        return next((_quote(*each) for each in row.cells.items() if self.is_free_text(*each)), "")
+        return next((_format_private_note(*each) for each in row.cells.items() if self.is_free_text(*each)), "")
 
     def is_personal(self, data: Mapping[str, str]) -> bool:
         shown = [value for name, value in data.items() if not name.startswith("contact_")]
@@ -76,7 +76,10 @@ class PublicationCheck:
         )
 
     def is_free_text(self, column: str, cell: str) -> bool:
-        """Return whether a cell holds a need, or words that were not read and so may forbid publication."""
+        """Return whether a cell holds text that could be sensitive or could forbid publication.
+
+        This is the case for the `need` field, and for text in most columns that are not imported.
+        """
         if field := self.columns.get(column):
             return field == "need"
         is_understood = column in self.flags and scalars.parse_boolean(cell) is not None
@@ -85,6 +88,6 @@ class PublicationCheck:
         return any(map(str.isalpha, cell)) or scalars.parse_boolean(cell) is not None
 
 
-def _quote(column: str, cell: str) -> str:
+def _format_private_note(column: str, cell: str) -> str:
     note = _("Not shown to the public, because of the cell “%(column)s”: “%(cell)s”.")
     return note % {"column": column, "cell": cell[:120]}

@@ -60,7 +60,7 @@ class EntryGroup:
 
 @dataclass(frozen=True)
 class CallChainLink:
-    """A person to call. Somebody who holds several roles is listed once, at the first."""
+    """One person in the call order. A person with several roles appears once, at the rank of their first role."""
 
     number: int
     row: EntryRow
@@ -177,10 +177,10 @@ def _build_call_chain(rows: Sequence[EntryRow]) -> dict[str, Any]:
     for row in people:
         if rank := _get_rank(row):
             link = CallChainLink(rank - merged, row, list(_list_deputies(row, deputies_by_id, {row.entry.pk})))
-            first = link if link.deputies else by_holder.get(_get_holder(row), link)
+            first = link if link.deputies else by_holder.get(_get_person_key(row), link)
             if first is link:
                 chain.append(link)
-                by_holder.setdefault(_get_holder(row), link)
+                by_holder.setdefault(_get_person_key(row), link)
             else:
                 first.other_roles.append(row)
                 merged += 1
@@ -188,8 +188,8 @@ def _build_call_chain(rows: Sequence[EntryRow]) -> dict[str, Any]:
     return {"chain": chain, "others": [row for row in people if row.entry.pk not in seen]}
 
 
-def _get_holder(row: EntryRow) -> object:
-    """Return a key that entries share only if the same person is reached in the same way."""
+def _get_person_key(row: EntryRow) -> object:
+    """Return a key for merging the rows of one person. Rows with a service phone or on-call periods are not merged."""
     entry, contact = row.entry, row.contact
     if not (isinstance(entry, Person) and contact and contact.name) or entry.public_phone or entry.on_call:
         return entry.pk

@@ -10,7 +10,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import queries
-from boucle.before.plans.entries import actions
+from boucle.before.plans.entries.actions import editing, locking
 from boucle.before.plans.entries.importer import ImportedRow, ImportReport
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Plan, Risk, Section
@@ -52,7 +52,6 @@ class RiskRow:
 
 
 def parse_gaspar_file(file: BinaryIO) -> list[RiskRow]:
-    """Parse a GASPAR file. Raises NotAllowedError if it is unreadable or lacks the register's columns."""
     try:
         table = files.read_table(file, known=[name for names in GASPAR_HEADERS.values() for name in names])
         columns = _map_gaspar_columns(table.columns)
@@ -112,7 +111,7 @@ def import_risks(*, section: Section, user: User | None, file: BinaryIO, is_tria
 
     Raises if the country has no register or the file is not that register.
     """
-    actions.check_can_edit(section, user)
+    locking.check_can_edit(section, user)
     if section.plan.territory.country == "BE":
         message = _(
             "Belgium publishes no national list of the risks of each municipality: write them here one by one, from"
@@ -126,7 +125,7 @@ def import_risks(*, section: Section, user: User | None, file: BinaryIO, is_tria
     report = ImportReport(is_trial)
     drafts = [reader.build_draft(row) for row in rows if reader.accept_row(row, report)]
     if not is_trial:
-        actions.add_entries(section=section, user=user, model=Risk, drafts=drafts)
+        editing.add_entries(section=section, user=user, model=Risk, drafts=drafts)
     return report
 
 
@@ -178,6 +177,6 @@ class RiskImporter:
             return _("“%(code)s” is not a code in the list of risks.") % {"code": row.code[:20]}
         return ""
 
-    def build_draft(self, row: RiskRow) -> actions.EntryDraft:
+    def build_draft(self, row: RiskRow) -> editing.EntryDraft:
         fields = {"territory": self.here[row.commune], "code": row.code[:20], "label": row.label[:160]}
-        return actions.EntryDraft({**fields, "hazard": row.hazard, "source": GASPAR_SOURCE})
+        return editing.EntryDraft({**fields, "hazard": row.hazard, "source": GASPAR_SOURCE})

@@ -91,7 +91,7 @@ class RowParser:
         for name, columns in self.columns_by_field.items():
             cells = [row.cells[column] for column in columns if column in row.cells]
             cells = [line for cell in cells for line in cell.splitlines()] if name == "on_call" else cells
-            if name == "people" and len(cells) > 1:  # by day and by night: the plan must provide for the larger
+            if name == "people" and len(cells) > 1:  # day and night counts: keep the larger
                 counts = [self.parse_cell(each, name, row.cells.get(each, ""), parsed.notes) for each in columns]
                 parsed.data[name] = max(counts, key=lambda count: int(count or -1))
             elif name == "quantity" and _has_own_unit(cells):
@@ -123,7 +123,7 @@ class RowParser:
         return parsed
 
     def list_remarks(self, row: files.Row) -> list[str]:
-        """Return the cells that may say that the row no longer holds. A count such as “2 (1 HS)” does not."""
+        """Return the cells in which to look for words such as “closed”. Counts and on-call periods are excluded."""
         return [
             cell for column, cell in row.cells.items() if self.columns.get(column) not in (*COUNT_FIELDS, "on_call")
         ]
@@ -152,7 +152,7 @@ class RowParser:
         return cell
 
     def fill_type(self, parsed: ParsedRow) -> None:
-        """Set the row's type, with a note unless its cell names that type."""
+        """Set the row's `variety`. Add a note if it had to be guessed or defaulted."""
         cell, name = parsed.data.get("variety", ""), parsed.data.get("name", "")
         found = engine.find_choice(cell, self.choices["variety"]) or kinds.find_kind(cell, self.names)
         if not found:
@@ -174,8 +174,8 @@ def _has_own_unit(cells: Sequence[str]) -> bool:
     return len(cells) == 2 and cells[0].isdigit() and not COUNT_UNITS.issuperset(text.tokenize(cells[1]))
 
 
-def _find_state(remark: str) -> str:
-    """Return the words that say that a means, or some of its items (“1 HS”), cannot be used."""
+def _find_condition(remark: str) -> str:
+    """Return the part of a remark that says a resource is out of order, such as “en panne” or “1 HS”."""
     for count, words in PARTIAL_STATE.findall(remark):
         if (state := statuses.find_closure(words)) and words.startswith(state):
             return f"{count} {state}"
@@ -203,13 +203,13 @@ def _format_parsed_number(
 
 
 def _append_to_name(parsed: ParsedRow) -> None:
-    """Put an amount that is not a count (“2,5 t”) or a state (“en panne”) after the name of a means.
+    """Append a measured amount (“2,5 t”) or a condition (“en panne”) to a resource's name.
 
-    The name may become public, so the rest of a remark is only quoted in the report.
+    The rest of the remark appears only in the import report, because the name may become public.
     """
     amount = parsed.data.pop("quantity") if any(map(str.isalpha, parsed.data.get("quantity", ""))) else ""
     remark, name = parsed.data.pop("remark", ""), parsed.data.get("name", "")
-    state = _find_state(remark)
+    state = _find_condition(remark)
     if name and (added := ", ".join(filter(None, [amount, state]))):
         parsed.data["name"] = f"{name}{REMARK_SEPARATOR}{added}"[:MAX_NAME_LENGTH]
         parsed.notes.append(_("“%(words)s” is added to the name.") % {"words": added})
@@ -232,7 +232,7 @@ def _normalize_contact(data: dict[str, Any]) -> None:
 
 
 def _move_service_phone(data: dict[str, str]) -> None:
-    """Treat a landline or short number as the service's when the row names nobody."""
+    """Move a landline or short number from `contact_phone` to `public_phone` if the row has no contact name."""
     phone = data.get("contact_phone", "")
     is_single = len(phones.split(phone)) == 1
     if is_single and not (data.get("contact_name") or data.get("public_phone") or phones.is_mobile(phone)):
@@ -240,7 +240,11 @@ def _move_service_phone(data: dict[str, str]) -> None:
 
 
 def _normalize_on_call(parsed: ParsedRow) -> None:
-    """Keep the row if its on-call cell is not a period: such a column may also hold ticks or duty numbers."""
+    """Replace an on-call cell that is not a period, so that the row is not rejected.
+
+    A tick such as “oui” becomes “every day”. A phone number is moved to `contact_phone`. Other text is dropped with a
+    note.
+    """
     cell = parsed.data.get("on_call", "")
     try:
         on_call.parse_periods(cell)

@@ -9,8 +9,8 @@ from django.utils.text import Truncator, capfirst
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions
-from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.entries import importer
+from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.enums import Content
 from boucle.before.plans.importing.engine import blocks, outline, personal_data, tables
 from boucle.before.plans.importing.engine.blocks import Table
@@ -24,7 +24,7 @@ from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
-MAX_TEXT_LENGTH = 7500  # of 8,000, which leaves room to edit
+MAX_TEXT_LENGTH = 7500  # below the limit of 8,000, to leave room for edits
 
 
 @dataclass
@@ -45,9 +45,10 @@ def import_plan(
     contents: Sequence[str],
     prepares_public_text: bool = False,
 ) -> ImportResult:
-    """Create a plan of drafts, and attach the original. `contents` gives each table's list, or "" to keep it as text.
+    """Create a plan of draft sections from a document, and attach the original file.
 
-    Text is staff-only. With `prepares_public_text`, sections where no personal data is found get a draft public text.
+    `contents` has one value per table: the entry type to import it as, or "" to keep it as text. The text is staff-
+    only. With `prepares_public_text`, sections in which no personal data is found get a draft public text instead.
     """
     plan = actions.create_plan(territory=territory, user=user, name=name)
     if not Attachment.objects.filter(pk=original.pk, plan=None).update(plan=plan):
@@ -99,10 +100,10 @@ class _PlanBuilder:
         return section
 
     def add_card(self, chapter: Chapter, fields: dict[str, Any], parent: Section | None) -> Section:
-        """Add a private action card, in a section that keeps the rest of its chapter."""
+        """Add a section with the chapter's text and a private action card."""
         section = self.add_chapter(chapter, parent, holds_card=True)
         fields = fields | {"title": str(section), "is_open": False}
-        entries_actions.add_entry(section=section, user=self.user, model=Card, fields=fields)
+        entries_editing.add_entry(section=section, user=self.user, model=Card, fields=fields)
         self.result.entries += 1
         return section
 
@@ -131,7 +132,7 @@ class _PlanBuilder:
         return section
 
     def import_rows(self, section: Section, table: Table) -> bool:
-        """Import a table's rows as private entries, and return whether every cell found its place."""
+        """Import a table's rows as private entries, and return whether every cell was imported unchanged."""
         try:
             rows, header, _notes = importer.parse_file(tables.to_csv(table), section.content)
             columns = tables.map_columns(header, section.content)

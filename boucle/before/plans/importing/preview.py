@@ -58,7 +58,7 @@ class Preview:
 
 
 def build_preview(data: bytes) -> Preview:
-    """Raises NotAllowedError, naming the cause, if the document cannot be imported."""
+    """Parse a document into a Preview. Raise NotAllowedError if it cannot be imported."""
     try:
         document = readers.read_document(data)
     except TranslatableError as error:

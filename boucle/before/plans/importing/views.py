@@ -64,7 +64,7 @@ def confirm_import(request: HttpRequest, slug: str, number: int) -> HttpResponse
         results.append(actions.import_plan(territory=place, user=user, **options))
 
     if form_actions.run_form_action(form, save):
-        _report(request, results[0])
+        _flash_import_result(request, results[0])
         return redirect("plans:plan", results[0].plan.slug)
     page = views.FormPage(
         title=_("Preview of the import"),
@@ -83,7 +83,7 @@ def _build_default_name(place: Territory) -> str:
     return str(model_text.load(place.country)["name"]).format(of_commune=model_text.prefix_with_de(place.name))
 
 
-def _report(request: HttpRequest, result: actions.ImportResult) -> None:
+def _flash_import_result(request: HttpRequest, result: actions.ImportResult) -> None:
     counts = {"sections": result.plan.sections.count(), "entries": result.entries}
     message = _("The plan is imported, for the crisis staff only. Sections: %(sections)s. List entries: %(entries)s.")
     messages.success(request, message % counts)

@@ -8,8 +8,9 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions
 from boucle.before.plans.activation.actions import scenarios
-from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.entries import types
+from boucle.before.plans.entries.actions import contacts as entries_contacts
+from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.enums import Content, Hazard, WarningLevel
 from boucle.before.plans.interview import queries
 from boucle.before.plans.interview.draft import Draft
@@ -48,7 +49,10 @@ def purge_abandoned() -> int:
 
 @transaction.atomic
 def create_plans(*, territory: Territory, user: User) -> Plan:
-    """Create or complete the plan (and, in France, create its DICRIM) from a complete interview, which is deleted."""
+    """Create the plan from a finished interview, or complete the imported plan, then delete the interview.
+
+    In France, also create the DICRIM, the risk leaflet for residents.
+    """
     interview = Interview.objects.select_for_update().filter(territory=territory).first()
     if interview is None:
         raise NotAllowedError(_("This plan has already been created."))
@@ -70,7 +74,7 @@ def _create_plan(draft: Draft, model: dict[str, Any], user: User) -> Plan:
 
 
 def _add_model_sections(draft: Draft, plan: Plan, model: dict[str, Any], user: User) -> None:
-    """Add the model's sections. A list that the plan already has is extended instead."""
+    """Add the model plan's sections. If the plan already has a list of some type, new entries go into that list."""
     own_ids = list(plan.sections.values_list("pk", flat=True))
     imported = draft.imported if own_ids else ImportedPlan(draft.territory, {})
     regime = checklists.load_regimes()[model["regime"]]
@@ -116,23 +120,23 @@ def _fill_list(draft: Draft, section: Section, user: User) -> None:
         shelters = draft.imported.list_entries(Content.REFUGES)
         rows = [{name: getattr(each, name) for name in SHELTER_FIELDS} for each in shelters] + rows
     drafts = [
-        entries_actions.EntryDraft(
+        entries_editing.EntryDraft(
             {name: value for name, value in row.items() if name != "contact"}, ContactDetails(**row.get("contact", {}))
         )
         for row in rows
     ]
     model = types.BY_CONTENT[section.content].model
-    entries = entries_actions.add_entries(section=section, user=user, model=model, drafts=drafts)
+    entries = entries_editing.add_entries(section=section, user=user, model=model, drafts=drafts)
     if model is Person:
         deputy, mayor = draft.country["terms"]["deputy"], draft.get_role("director")["role"]
-        entries_actions.link_deputies(section, {entry.pk: mayor for entry in entries if str(entry) == deputy})
+        entries_contacts.link_deputies(section, {entry.pk: mayor for entry in entries if str(entry) == deputy})
 
 
 def _update_imported_directory(draft: Draft, user: User) -> None:
-    """Save the team's contact details, and give each role its entry, which takes the name that tasks refer to."""
+    """Save the team's contact details in the imported directory, and create or update one entry per role."""
     for entry in draft.imported.directory:
         if entry.contact and (key := queries.find_person(draft.team, entry.contact.name)):
-            entries_actions.update_entry(entry=entry, user=user, fields={}, contact=ContactDetails(**draft.team[key]))
+            entries_editing.update_entry(entry=entry, user=user, fields={}, contact=ContactDetails(**draft.team[key]))
     section, mayor = draft.imported.directory[0].section, None
     for key, fields in draft.list_roles().items():
         contact = ContactDetails(**fields.pop("contact"))
@@ -142,14 +146,14 @@ def _update_imported_directory(draft: Draft, user: User) -> None:
             if not saved and (saved := _find_own_entry(draft, contact.name)):
                 fields |= {"function": saved.function, "rank": None}
         if saved:
-            saved = entries_actions.update_entry(entry=saved, user=user, fields=fields, contact=contact)
+            saved = entries_editing.update_entry(entry=saved, user=user, fields=fields, contact=contact)
         else:
-            saved = entries_actions.add_entry(section=section, user=user, model=Person, fields=fields, contact=contact)
+            saved = entries_editing.add_entry(section=section, user=user, model=Person, fields=fields, contact=contact)
         mayor = saved if key == "director" else mayor
 
 
 def _find_own_entry(draft: Draft, name: str) -> Person | None:
-    """Return a person's imported entry in the mayor's directory, unless it is that of a role or a deputy."""
+    """Find the person's entry in the section that lists the mayor. Entries of roles and deputies are skipped."""
     roles = {draft.imported.find_role(key) for key in draft.country["roles"]}
     mayor = draft.imported.find_role("director") or draft.imported.directory[0]
     free = (each for each in draft.imported.directory if each not in roles and not each.stands_in_for_id)

@@ -18,7 +18,7 @@ LOCAL_RISKS = "**Secteurs exposés et événements passés.**"
 
 
 class Draft:
-    """The model text of the territory's country, filled in, and the entries of each list."""
+    """The content of a new plan: the country's model text, completed with the interview's answers."""
 
     def __init__(self, territory: Territory, answers: queries.Answers) -> None:
         self.territory, self.answers = territory, answers

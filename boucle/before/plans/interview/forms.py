@@ -52,7 +52,7 @@ class StepForm(forms.Form):
         self._groups.append((legend, list(fields), is_open))
 
     def add_row(self, key: str, legend: str, columns: dict[str, forms.Field], *, is_open: bool) -> None:
-        """Add an optional row of a list. One of its columns is `name`."""
+        """Add the fields of one optional list item. `columns` must include `name`."""
         self._rows.append(key)
         self.add_group(legend, {f"{key}_{name}": field for name, field in columns.items()}, is_open=is_open)
 

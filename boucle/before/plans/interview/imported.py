@@ -27,7 +27,10 @@ SERVICE_ALIASES = {
 
 
 def list_plans(territory: Territory) -> QuerySet[Plan]:
-    """Return the plans that have an original document, no model text and no other legal regime, newest first."""
+    """Return the imported plans that the interview can complete, newest first.
+
+    Such a plan has an attached document, has no model text yet, and follows no other legal checklist.
+    """
     if territory.country not in model_text.COUNTRIES:
         return Plan.objects.none()
     other_regimes = Regime.objects.exclude(code=model_text.load(territory.country)["regime"])
@@ -44,13 +47,13 @@ def _list_stems(text: str) -> list[str]:
 
 
 def is_named(name: str, label: str) -> bool:
-    """Return whether a name starts with the main words of a label, as “Lit de camp” for “Lits de camp et draps”."""
+    """Return whether `name` starts with the first words of `label`: “Lit de camp” matches “Lits de camp et draps”."""
     stems = _list_stems(re.split(r" \(| et | ou ", label)[0])
     return _list_stems(name)[: len(stems)] == stems
 
 
 class ImportedPlan:
-    """The plan chosen at the first step. Without one, `plan` is None and every list is empty."""
+    """The existing plan that the user chose to complete. If none was chosen, `plan` is None and all lists are empty."""
 
     def __init__(self, territory: Territory, answers: dict[str, Any]) -> None:
         slug = answers.get("risks", {}).get("plan")
@@ -67,14 +70,17 @@ class ImportedPlan:
         return list(entries.select_related("section", *(["contact"] if type_.has_contact else [])))
 
     def find_list(self, content: str) -> Section | None:
-        """Return the imported list that new entries join. Service numbers go with those that the plan already has."""
+        """Return the section to which new entries of this type are added, or None.
+
+        For a directory, a section that already has service numbers is preferred.
+        """
         entries = self.list_entries(content) if content and content != Content.CARDS else []
         services = [each for each in entries if isinstance(each, Person) and each.public_phone and each.rank is None]
         return next((each.section for each in services or entries), None)
 
     @cached_property
     def sections(self) -> list[Section]:
-        """Return the plan's own sections, chapters first."""
+        """The plan's active sections, top-level sections first."""
         if self.plan is None:
             return []
         own = self.plan.sections.filter(contribution__state__in=ACTIVE_STATES).select_related("contribution")
@@ -89,7 +95,6 @@ class ImportedPlan:
         return self.list_entries(Content.DIRECTORY)
 
     def find_role(self, key: str) -> Person | None:
-        """Return the directory entry of a role of the model plan, or of the mayor's deputy."""
         if key == "deputy":
             mayor = self.find_role("director")
             return next((each for each in self.directory if mayor and each.stands_in_for_id == mayor.pk), None)

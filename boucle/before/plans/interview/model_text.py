@@ -13,7 +13,6 @@ COUNTRIES = ("FR", "BE")
 
 @lru_cache
 def load(name: str) -> dict[str, Any]:
-    """Return the content of `hazards`, `shared`, `alert_translations` or a country's file."""
     return tomllib.loads((DATA_DIR / f"{name.lower()}.toml").read_text(encoding="utf-8"))
 
 

@@ -22,7 +22,7 @@ def get_answers(territory: Territory) -> Answers:
 
 
 def rekey_people(territory: Territory, answers: Answers) -> Answers:
-    """Make the answers follow each person whose key changed because they were invited or joined meanwhile."""
+    """Update the keys that identify people in the answers. A key changes when its person is invited or signs up."""
     if not (before := answers.get("people")):
         return answers
     typed, known = dict(answers.get("team", {})), list_known_people(territory, answers)
@@ -51,7 +51,7 @@ def list_known_risks(territory: Territory) -> list[KnownRisk]:
 
 
 def list_members(territory: Territory) -> list[User]:
-    """Return the members of the territory itself or, if it has none, those who cover it from above."""
+    """Return the territory's own members or, if it has none, the members of enclosing territories."""
     members = User.objects.filter(is_active=True).order_by("name", "email")
     own = members.filter(pk__in=Scope.objects.filter(territory=territory).values("user"))
     covering = Scope.objects.filter(accounts_queries.match_covering(territory.pk, None))
@@ -83,7 +83,6 @@ def list_known_people(territory: Territory, answers: Answers) -> Team:
 
 
 def list_team(territory: Territory, answers: Answers) -> Team:
-    """Return the name, phone and email of everyone who can be given a role."""
     data = answers.get("team", {})
     known = {
         key: {name: data.get(f"{key}_{name}") or value for name, value in person.items()}
@@ -111,7 +110,7 @@ def _merge_duplicates(people: Team, country: str) -> Team:
 
 
 def _is_same_person(one: dict[str, str], other: dict[str, str], country: str) -> bool:
-    """Also recognise an invitation that has no name, by its email address or its mobile number."""
+    """Compare two people by name or, if a name is missing, by email address or mobile number."""
     if one["name"] and other["name"]:
         return score_match(Identity(**one, country=country), Identity(**other, country=country)) > MAILBOX_ONLY
     if one["email"] and other["email"]:

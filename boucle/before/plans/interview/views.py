@@ -18,7 +18,7 @@ from boucle.foundation.territories.models import Territory
 @require_http_methods(["GET", "HEAD", "POST"])
 @current_user.require_sign_in
 def answer_interview(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Ask one step of the interview that drafts a plan: `?step=`, by default where it was left."""
+    """Show and save one step of the plan interview. `?step=` defaults to the step where the user stopped."""
     place = views.get_coordinated_territory(request, slug)
     answers, names = queries.get_answers(place), list(STEPS)
     paused = answers.get("paused", {}).get("step")
@@ -35,7 +35,7 @@ def answer_interview(request: HttpRequest, slug: str) -> HttpResponseBase:
             messages.success(request, _("Your answers are saved. You can resume from this page."))
             return redirect("plans:new", place.slug)
         if step == names[-1]:
-            return _finish(request, place)
+            return _create_plan_and_redirect(request, place)
         return redirect(f"{request.path}?step={names[names.index(step) + 1]}")
     context = {
         "place": place,
@@ -57,7 +57,7 @@ def _find_unanswered_step(place: Territory, answers: queries.Answers) -> str:
     return ""
 
 
-def _finish(request: HttpRequest, place: Territory) -> HttpResponseBase:
+def _create_plan_and_redirect(request: HttpRequest, place: Territory) -> HttpResponseBase:
     if step := _find_unanswered_step(place, queries.get_answers(place)):
         messages.error(request, _("Complete this step before creating the plan."))
         return redirect(f"{request.path}?step={step}")

@@ -31,14 +31,12 @@ def load_regimes() -> Mapping[str, LegalRegime]:
 
 
 def find_checklist(code: str, since: date) -> Checklist | None:
-    """Return the checklist of the version starting on `since`, or None if the regime or version is unknown."""
     regime = load_regimes().get(code)
     version = regime.version(since) if regime else None
     return regime.build_checklist(version) if regime and version else None
 
 
 def find_newer_version(regime: LegalRegime, since: date) -> Version | None:
-    """Return the version in force today if it is newer than `since`."""
     current = regime.find_version_in_force(clock.today())
     return current if current is not None and current.since > since else None
 

@@ -105,9 +105,10 @@ def list_coverage(plan: Plan) -> list[ChecklistCoverage]:
 
 
 def _list_claims(plan: Plan, chosen: Iterable[Regime]) -> dict[tuple[str, str, int], tuple[Any, bool]]:
-    """Map (regime, point, section id) to the section and whether it covers the point only in part.
+    """Map (regime, point code, section id) to (section, is_partial) for each point that a section covers.
 
-    A section claims the points that it is tagged with, and those that its entries satisfy. A tag takes precedence.
+    A section covers the points that it is tagged with, and the points that its entries satisfy. If both apply, the tag
+    decides `is_partial`.
     """
     listed = _list_listed_points(chosen)
     sections = plan.sections.filter(contribution__state__in=[State.PUBLISHED, *DRAFT_STATES]).annotate(
@@ -238,7 +239,6 @@ class SectionPoint:
 
 
 def list_section_points(covered_lists: Iterable[ChecklistCoverage], section: Section) -> list[SectionPoint]:
-    """Return the points that a section is tagged with, or that its entries satisfy."""
     return [
         SectionPoint(covered_list.short, line.title, line.article, not cited.is_whole)
         for covered_list in covered_lists

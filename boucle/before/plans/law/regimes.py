@@ -178,7 +178,6 @@ class Vocabulary:
 
 
 def load_regime(data: Mapping[str, Any], vocabulary: Vocabulary) -> LegalRegime:
-    """Parse and validate the content of a regime file. Raises InvalidRegimeError."""
     try:
         regime = _parse_regime(data)
     except (KeyError, TypeError, AttributeError, ValueError) as error:

@@ -7,7 +7,7 @@ from boucle.before.plans.models.plan import Plan
 
 
 class Attachment(models.Model):
-    """A file for the crisis staff only. It has no plan while its import awaits confirmation."""
+    """A file visible to crisis staff only. `plan` is null for an upload whose import is not confirmed yet."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, null=True, blank=True, related_name="attachments")
     name = models.CharField(max_length=120)

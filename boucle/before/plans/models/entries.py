@@ -129,7 +129,7 @@ class Person(Entry):
 
 
 class PersonPhoneKey(models.Model):
-    """An index entry that finds a directory entry by phone number (`phones.list_index_keys`)."""
+    """A search key for finding a directory entry by phone number. See `phones.list_index_keys`."""
 
     person = models.ForeignKey(Person, models.CASCADE, related_name="phone_keys")
     key = models.CharField(max_length=6, db_index=True)

@@ -68,7 +68,6 @@ class Section(models.Model):
 
     @property
     def is_approved(self) -> bool:
-        """Return whether a coordinator has published or reviewed the section."""
         return self.contribution.state == State.PUBLISHED or self.reviewed_on is not None
 
     @property

@@ -1,4 +1,4 @@
-"""The warning levels and water heights at which a plan proposes a scenario."""
+"""Scenario triggers."""
 
 from django.db import models
 from django.db.models import Q

@@ -28,7 +28,7 @@ TITLE_LENGTH, MAX_ANSWER_LENGTH = 100, 1000
 NOTE_FIELDS = ("variety", "passage", "proposed", "speaker", "revision")
 
 
-def apply_note(contribution: Contribution, content: dict[str, Any]) -> None:
+def save_note_content(contribution: Contribution, content: dict[str, Any]) -> None:
     note = Note.objects.filter(pk=contribution.pk).first() or Note(contribution=contribution)
     if note._state.adding:
         note.section = Section.objects.get(contribution__reference=content["section"])

@@ -47,8 +47,6 @@ class NumberedSection:
 
 @dataclass(frozen=True)
 class PlanContent:
-    """A plan's content as seen by the public or by staff."""
-
     plan: Plan
     is_staff: bool
     sections: Sequence[NumberedSection]
@@ -119,8 +117,8 @@ def _list_sections(plan: Plan) -> list[Section]:
     return list(sections.select_related("contribution").order_by("position", "contribution"))
 
 
-def _space_phones(entry: Entry, country: str) -> None:
-    """Space the numbers that were typed as bare digits, for display only: the entry is not saved."""
+def _format_phones(entry: Entry, country: str) -> None:
+    """Add spaces to phone numbers entered as bare digits. The entry is changed in memory only."""
     if (contact := getattr(entry, "contact", None)) and contact.phone.lstrip("+").isdigit():
         contact.phone = phones.format_for_display(contact.phone, country)
     if isinstance(entry, Person) and entry.public_phone.lstrip("+").isdigit():
@@ -138,7 +136,7 @@ def _load_entry_lists(plan: Plan, sections: Sequence[Section], *, is_staff: bool
             _get_readable_entries(plan, type_, is_staff=is_staff), type_, is_staff=is_staff
         ):
             if is_staff and type_.has_contact:
-                _space_phones(entry, plan.territory.country)
+                _format_phones(entry, plan.territory.country)
             entries_by_section[entry.section_id].append(entry)
         entry_lists |= {
             pk: entries_queries.build_entry_list(type_, entries_by_section[pk], is_staff=is_staff) for pk in section_ids

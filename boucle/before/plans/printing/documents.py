@@ -115,7 +115,7 @@ def _list_contact_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Par
 
 
 def _list_task_tables(pack: RolePack) -> Iterator[blocks.Prose | Table]:
-    """Yield a table per hazard, since only one of them applies in a given crisis."""
+    """Yield one task table per hazard."""
     if not pack.tasks:
         yield blocks.Prose(Markdown(_("No measures are defined for this role: see its action cards.")))
     head = (_("When"), _("Measure"), _("Section"))
@@ -141,7 +141,6 @@ def _build_sources_table(pack: RolePack) -> blocks.Table:
 
 
 def build_directory_document(whole_plan: PlanContent) -> Paper:
-    """Build the staff-only document that lists whom to call, in order, with their deputies."""
     lists = [
         placed for placed in whole_plan.sections if placed.section.content == Content.DIRECTORY and placed.entry_list
     ]

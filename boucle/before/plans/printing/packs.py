@@ -138,7 +138,7 @@ def _list_people_to_call(
 def _list_other_people(
     whole_plan: PlanContent, people: Sequence[entries_queries.EntryRow], chain: Sequence[entries_queries.CallChainLink]
 ) -> list[entries_queries.EntryRow]:
-    """Return the rest of a short directory. Of a long one, return the first services that have a number."""
+    """Return the directory rows that are not in the pack yet. If there are too many, keep only service numbers."""
     listed = {row.entry.pk for row in (*people, *(row for link in chain for row in (link.row, *link.deputies)))}
     others = [row for row in _list_rows(whole_plan.sections, "person") if row.entry.pk not in listed]
     if len(others) > MAX_OTHER_PEOPLE:
@@ -165,9 +165,10 @@ def _is_first_word_in(name: str, text: str) -> bool:
 def _list_resource_sections(
     whole_plan: PlanContent, sections: Sequence[NumberedSection], disciplines: set[str], text: str
 ) -> list[NumberedSection]:
-    """Return the shelters, the lists of the role's sections and discipline, and the means that `text` mentions.
+    """Return the sections whose lists belong in a role's pack.
 
-    A role without a discipline gets all means, since nothing says which it needs.
+    These are the shelters, the lists of the role's own sections and discipline, and the resources mentioned in `text`.
+    A role without a discipline gets all the resources.
     """
     own = {content for discipline in disciplines for content in CONTENTS_BY_DISCIPLINE.get(discipline, ())}
     own |= {Content.REFUGES} if disciplines else {Content.REFUGES, Content.MEANS}

@@ -23,7 +23,7 @@ SECTION_FIELDS = ("phase", "hazard", "discipline", "content", "holder", "evidenc
 MEASURE_MAX_LENGTHS = {"title": 160, "role": 60, "moment": 60}
 
 
-def apply_section(contribution: Contribution, content: dict[str, Any]) -> None:
+def save_section_content(contribution: Contribution, content: dict[str, Any]) -> None:
     section = Section.objects.filter(pk=contribution.pk).first() or Section(contribution=contribution)
     if section._state.adding:
         section.plan = Plan.objects.get(slug=content["plan"])
@@ -232,7 +232,6 @@ def save_staff_text(*, section: Section, user: User, text: str, seen: int | None
 
 @transaction.atomic
 def add_measure(*, section: Section, user: User, title: str, role: str, **fields: Any) -> Measure:
-    """Append a measure. Raises without a title or a role."""
     rules.check_write(section, user)
     last = section.measures.filter(card=None).aggregate(last=Max("position"))["last"] or 0
     return _save_measure(Measure(section=section, position=last + 1), {"title": title, "role": role, **fields})

@@ -1,4 +1,4 @@
-"""Offer a plan's people for invitation, and fill the gaps of accounts and of the directory from each other."""
+"""Suggest a plan's contacts for invitation, and copy missing phones and emails between accounts and the directory."""
 
 from dataclasses import replace
 from typing import Any
@@ -45,7 +45,7 @@ def list_candidates(territory: Territory, reader: User | None) -> list[Candidate
 
 
 def copy_invited_email(*, invitation: Invitation, **kwargs: Any) -> None:
-    """Give an invitation's address to the invitee's directory entries that have none."""
+    """Copy an invitation's email address to the invitee's directory entries that have no address."""
     invitee = Identity(invitation.name, invitation.phone, invitation.email, invitation.territory.country)
     for plan in Plan.objects.filter(territory=invitation.territory).select_related("territory"):
         people = _list_named_people(plan)
@@ -54,7 +54,7 @@ def copy_invited_email(*, invitation: Invitation, **kwargs: Any) -> None:
 
 
 def link_new_member(*, scope: Scope, **kwargs: Any) -> None:
-    """Fill a new member's missing number from the directory, or the directory's from their account."""
+    """Copy missing contact details between a new member's account and the plan's directory, in both directions."""
     if (plan := recipients.find_own_plan(scope.territory)) is None:
         return
     link_accounts(plan)
@@ -66,7 +66,10 @@ def link_new_member(*, scope: Scope, **kwargs: Any) -> None:
 
 
 def link_accounts(plan: Plan, *, replaced_phone: str = "") -> None:
-    """Give the directory's number to the crisis staff who have none, or who still have `replaced_phone`."""
+    """Copy phone numbers from the directory to the crisis staff's accounts.
+
+    An account is updated only if it has no number, or if its number is `replaced_phone`.
+    """
     country, people = plan.territory.country, _list_named_people(plan)
     if not people:
         return

@@ -16,15 +16,17 @@ def localized(text: BilingualText) -> str:
 
 
 @register.simple_tag
-def coverage_of(plan: Plan) -> list[coverage.ChecklistCoverage]:
+def list_plan_coverage(plan: Plan) -> list[coverage.ChecklistCoverage]:
     return coverage.list_coverage(plan)
 
 
 @register.simple_tag(takes_context=True)
-def clocks_of(context: Context, plan: Plan) -> list[deadlines.Deadline]:
+def list_plan_deadlines(context: Context, plan: Plan) -> list[deadlines.Deadline]:
     return deadlines.list_legal_deadlines(plan, is_staff=bool(context.get("is_staff")))
 
 
 @register.simple_tag
-def points_of(covered_lists: list[coverage.ChecklistCoverage], section: Section) -> list[coverage.SectionPoint]:
+def list_section_points(
+    covered_lists: list[coverage.ChecklistCoverage], section: Section
+) -> list[coverage.SectionPoint]:
     return coverage.list_section_points(covered_lists, section)

@@ -26,7 +26,7 @@ class DocumentLink:
 
 
 @register.simple_tag
-def documents_of(plan: Plan, section: Section | str | None, is_staff: bool | str) -> list[DocumentLink]:
+def list_document_links(plan: Plan, section: Section | str | None, is_staff: bool | str) -> list[DocumentLink]:
     """Return the document links shown on a plan or section page. Non-staff get none until the plan is public."""
     current = section if isinstance(section, Section) else None
     return list(_list_short_documents(plan, current, is_staff=bool(is_staff))) if is_staff or plan.is_public else []

@@ -1,1 +1,1 @@
-"""The warning levels and gauge thresholds that propose a scenario."""
+"""Triggers: the warning levels and water heights at which a scenario is suggested."""

@@ -11,7 +11,7 @@ from boucle.foundation.accounts.models import User
 
 @transaction.atomic
 def save_zone(*, plan: Plan, user: User, name: str, hazard: str, geometry: dict[str, Any], is_public: bool) -> None:
-    """Add a zone, unless the same one is there: a form that is sent twice only sets its visibility."""
+    """Add a hazard zone. If an identical zone exists, only update its visibility."""
     rules.check_manage(plan, user)
     same = [zone for zone in plan.hazard_zones.filter(name=name, hazard=hazard) if zone.geometry == geometry]
     zone = same[0] if same else HazardZone(plan=plan, name=name, hazard=hazard, geometry=geometry)

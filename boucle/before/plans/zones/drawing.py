@@ -36,7 +36,7 @@ def list_zones(plan: Plan, *, is_staff: bool) -> list[HazardZone]:
 
 
 def build_map(plan: Plan, zones: Sequence[HazardZone], entries: Iterable[Entry]) -> PlanMap | None:
-    """Return None if there is no zone and no entry has a position."""
+    """Draw the map. Return None if there is no zone and no entry with coordinates."""
     places = [
         (entry, (entry.lat, entry.lon))
         for entry in entries
@@ -47,7 +47,7 @@ def build_map(plan: Plan, zones: Sequence[HazardZone], entries: Iterable[Entry])
     points = [point for _entry, point in places]
     box = _choose_box(plan, zones, points)
     view = outlines.fit_viewport(box, WIDTH, HEIGHT)
-    shapes = [*_draw_ground(plan, box, view)]
+    shapes = [*_draw_background(plan, box, view)]
     legend = []
     for index, zone in enumerate(zones):
         mark = ascii_uppercase[index % 26] + str(index // 26 or "")
@@ -74,7 +74,7 @@ def _choose_box(plan: Plan, zones: Sequence[HazardZone], points: Sequence[backgr
     return background.compute_padded_box([*corners, *points])
 
 
-def _draw_ground(plan: Plan, box: tiles.Box, view: outlines.Viewport) -> Iterator[str]:
+def _draw_background(plan: Plan, box: tiles.Box, view: outlines.Viewport) -> Iterator[str]:
     yield f'<rect width="{WIDTH}" height="{HEIGHT}" fill="#f6f4ee"/>'
     street_tiles = "".join(_inline_tiles(view))
     yield street_tiles

@@ -1,8 +1,7 @@
-"""Edit injects, activate a scenario, end the activation and save its debrief."""
+"""Start, end and resume an activation, and record who has been reached."""
 
 from collections.abc import Collection
 from datetime import date, datetime, timedelta
-from typing import Any
 from uuid import UUID
 
 from django.db import transaction
@@ -15,10 +14,10 @@ from boucle.before.plans.activation import rules as activation_rules
 from boucle.before.plans.activation.actions import call_out, stand_down
 from boucle.before.plans.activation.actions.alerts import alert_people
 from boucle.before.plans.enums import MilestoneType
-from boucle.before.plans.models import Activation, Debrief, Inject, Measure, Recipient, Scenario
+from boucle.before.plans.models import Activation, Measure, Recipient, Scenario
 from boucle.commons.moderation.actions import situation as moderation_situation
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -29,75 +28,13 @@ from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
 
-INJECT_FIELD_LENGTHS = {"title": 160, "role": 60, "expected": 500}
-MAX_TEXT_LENGTH = 2000
 ALLOWED_NATURES = (Nature.EXERCISE, Nature.REAL, Nature.PLANNED)
 MILESTONE_NATURES = (Nature.EXERCISE, Nature.REAL)  # a real activation counts as an exercise in every regime
 MAX_START_OFFSET = timedelta(days=365)  # between now and the start
-DEBRIEF_TEXT_FIELDS = ("expected", "happened", "why", "next")
-
-
-@transaction.atomic
-def add_inject(*, scenario: Scenario, user: User, form_key: UUID | None = None, **fields: Any) -> Inject:
-    """Add an inject to the scenario. Idempotent on `form_key`.
-
-    `fields` are `minutes` (from the start), `title`, `text` (Markdown), `role` and `expected`.
-    """
-    rules.check_manage(scenario.plan, user)
-    lock_scenario(scenario)
-    result = Inject.objects.filter(form_key=form_key).first() if form_key else None
-    return result or _save_inject(Inject(scenario=scenario, form_key=form_key), fields)
-
-
-@transaction.atomic
-def update_inject(*, inject: Inject, user: User, **fields: Any) -> Inject:
-    """Update an inject.
-
-    An inject that was already played is retired and replaced by a copy, so that past exercises keep the old text.
-    """
-    rules.check_manage(inject.scenario.plan, user)
-    lock_scenario(inject.scenario)
-    reloaded = Inject.objects.select_related("scenario__plan").get(pk=inject.pk)
-    if not reloaded.played.exists():
-        return _save_inject(reloaded, fields)
-    _retire_inject(reloaded)
-    current = {name: getattr(reloaded, name) for name in ("minutes", "title", "text", "role", "expected")}
-    return _save_inject(Inject(scenario=reloaded.scenario), current | fields)
-
-
-@transaction.atomic
-def remove_inject(*, inject: Inject, user: User) -> None:
-    """Delete an inject, or retire it if it has been played."""
-    rules.check_manage(inject.scenario.plan, user)
-    lock_scenario(inject.scenario)
-    reloaded = Inject.objects.filter(pk=inject.pk).first()
-    if reloaded is None:
-        return
-    if reloaded.played.exists():
-        _retire_inject(reloaded)
-    else:
-        reloaded.delete()
 
 
 def lock_scenario(scenario: Scenario) -> Scenario:
     return Scenario.objects.select_for_update(of=("self",)).get(pk=scenario.pk)
-
-
-def _retire_inject(inject: Inject) -> None:
-    inject.is_retired = True
-    inject.save(update_fields=["is_retired"])
-
-
-def _save_inject(inject: Inject, fields: dict[str, Any]) -> Inject:
-    for name, value in fields.items():
-        setattr(inject, name, value)
-    for name, max_length in INJECT_FIELD_LENGTHS.items():
-        setattr(inject, name, text.clean_line(getattr(inject, name))[:max_length])
-    inject.text = text.clean(inject.text)[:MAX_TEXT_LENGTH]
-    if not inject.title:
-        raise NotAllowedError(_("Briefly describe the event."))
-    inject.save()
-    return inject
 
 
 def lock_activation(activation: Activation) -> Activation:
@@ -197,10 +134,10 @@ def _build_task_draft(measure: Measure, start: datetime) -> tasks_actions.TaskDr
     )
 
 
-def access_recipients(*, activation: Activation, reader: User) -> list[Recipient]:
-    """Return an activation's recipients for crisis staff, and log access to their contact details.
+def read_recipients_and_log_access(*, activation: Activation, reader: User) -> list[Recipient]:
+    """Return the activation's recipients, and log the reader's access to their contact details.
 
-    Access is logged once an hour, because the board refreshes constantly.
+    Each access is logged at most once an hour, because the board refreshes constantly.
     """
     recipients = list(
         activation.recipients.select_related(
@@ -229,7 +166,7 @@ def set_reached(*, recipient: Recipient, user: User, is_reached: bool) -> None:
 
 
 def mark_present(*, situation_id: int, user: User) -> None:
-    """Record that a member works in the crisis room, so that nobody is asked to phone them."""
+    """Mark a user who is working in the crisis room as reached, so that nobody is asked to phone them."""
     unanswered = Recipient.objects.filter(activation__situation=situation_id, user=user, reached_at=None, answer="")
     unanswered.update(reached_at=clock.now(), reached_by=user)
 
@@ -267,62 +204,3 @@ def resume_activation(*, situation: Situation) -> None:
     for activation in Activation.objects.filter(situation=situation):
         stand_down.cancel_unsent(activation)
     Activation.objects.filter(situation=situation).update(ended_at=None, ended_by=None, plays_alone=False)
-
-
-def get_or_create_activation(*, situation: Situation) -> Activation:
-    """Return the situation's activation, creating an empty one if needed so that a debrief can be attached to it."""
-    defaults = {"started_at": situation.activated_at, "ended_at": situation.closed_at}
-    return Activation.objects.get_or_create(situation=situation, defaults=defaults)[0]
-
-
-@transaction.atomic
-def save_debrief(*, activation: Activation, user: User, seen: str | None = None, **fields: Any) -> Debrief:
-    """Create or update the activation's debrief from `fields`, which are `Debrief` field values.
-
-    `seen` is the `get_debrief_version` token that the form carried. Raises NotAllowedError if it is stale, if the date
-    is invalid, or if `expected` or `happened` is empty.
-    """
-    activation_rules.check_run(activation, user)
-    locked = lock_activation(activation)
-    debrief = Debrief.objects.filter(activation=locked).first() or Debrief(activation=locked)
-    before = {name: getattr(debrief, name) for name in fields}
-    for name, value in fields.items():
-        setattr(debrief, name, text.clean(value) if name in DEBRIEF_TEXT_FIELDS else value)
-    if debrief.pk and all(getattr(debrief, name) == value for name, value in before.items()):
-        return debrief  # a resubmitted form
-    if seen is not None and seen != get_debrief_version(Debrief.objects.filter(activation=locked).first()):
-        raise NotAllowedError(
-            _("This debrief has changed since you opened this page. Read it again; your text is kept below.")
-        )
-    _validate_debrief(locked, debrief)
-    debrief.written_at, debrief.written_by = clock.now(), user
-    debrief.is_open = False  # the new text has not been previewed
-    debrief.save()
-    if locked.plan:
-        actions.invalidate_pages(locked.plan)
-    return debrief
-
-
-def get_debrief_version(debrief: Debrief | None) -> str:
-    """Return the debrief's optimistic locking token, which changes on every save."""
-    return debrief.written_at.isoformat() if debrief else ""
-
-
-def _validate_debrief(activation: Activation, debrief: Debrief) -> None:
-    if not debrief.expected or not debrief.happened:
-        raise NotAllowedError(_("Describe what was expected and what happened."))
-    if not timezone.localdate(activation.started_at) <= debrief.held_on <= clock.today():
-        raise NotAllowedError(_("The debrief date must be between the start of the activation and today."))
-
-
-@transaction.atomic
-def set_debrief_public(*, activation: Activation, user: User, is_open: bool) -> Debrief:
-    activation_rules.check_run(activation, user)
-    debrief = Debrief.objects.select_for_update(of=("self",)).filter(activation=activation).first()
-    if debrief is None:
-        raise NotAllowedError(_("Write the debrief first."))
-    debrief.is_open = is_open
-    debrief.save(update_fields=["is_open"])
-    if activation.plan:
-        actions.invalidate_pages(activation.plan)
-    return debrief

@@ -67,7 +67,7 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
 def _create_recipients(
     activation: Activation, plan: Plan | None, measure_tasks: MeasureTasks, by: User
 ) -> tuple[list[Recipient], list[tuple[ListedPerson, Recipient]]]:
-    """Create one recipient per person, and return them all, then those whom the plan lists."""
+    """Create one recipient per person. Return (all recipients, (person, recipient) pairs for the plan's contacts)."""
     territory = activation.situation.territory
     call_at = None if activation.situation.nature == Nature.PLANNED else max(activation.started_at, clock.now())
     members = {

@@ -79,7 +79,9 @@ def select_running() -> QuerySet[Activation]:
 
 def advance_call_outs() -> int:
     recent = select_running().filter(recipients__call_at__range=(clock.now() - CALL_OUT_PERIOD, clock.now())).distinct()
-    return sum(advance_call_out(activation) for activation in recent if any(_iter_due(_load_recipients(activation))))
+    return sum(
+        advance_call_out(activation) for activation in recent if any(_iter_due_calls(_load_recipients(activation)))
+    )
 
 
 @transaction.atomic
@@ -89,8 +91,8 @@ def advance_call_out(activation: Activation) -> int:
         return 0
     recipients, count = _load_recipients(activation), 0
     with translation.override(settings.LANGUAGE_CODE):
-        while due := next(_iter_due(recipients), None):
-            _call(*due)
+        while due := next(_iter_due_calls(recipients), None):
+            _call_recipient(*due)
             count += 1
     return count
 
@@ -99,8 +101,8 @@ def _load_recipients(activation: Activation) -> list[Recipient]:
     return list(activation.recipients.select_related("user", "contact"))
 
 
-def _iter_due(recipients: list[Recipient]) -> Iterator[tuple[Recipient, Recipient | None]]:
-    """Yield each person to call now, with the person whom they replace."""
+def _iter_due_calls(recipients: list[Recipient]) -> Iterator[tuple[Recipient, Recipient | None]]:
+    """Yield (recipient to call now, recipient being replaced or None)."""
     for recipient in recipients:
         if recipient.call_at is None or recipient.call_at > clock.now():
             continue
@@ -114,13 +116,13 @@ def _iter_due(recipients: list[Recipient]) -> Iterator[tuple[Recipient, Recipien
                 yield waiting[0], recipient
 
 
-def _call(recipient: Recipient, replaced: Recipient | None) -> None:
+def _call_recipient(recipient: Recipient, replaced: Recipient | None) -> None:
     activation, now = recipient.activation, clock.now()
     territory = activation.situation.territory
     message = _format_call(recipient, replaced, list_mobiles(recipient, territory.country))
     key = f"activated:{activation.pk}:call:{recipient.pk}:{replaced.pk if replaced else ''}:{now.timestamp():.0f}"
     if replaced is not None:
-        _hand_over(recipient, replaced, message, key)
+        _hand_over_tasks(recipient, replaced, message, key)
     _send_sms(recipient, message, key)
     recipient.call_at, recipient.called_at = min(recipient.call_at or now, now), recipient.called_at or now
     recipient.save(update_fields=["call_at", "called_at", "took_over_at", "roles", "email"])
@@ -134,9 +136,9 @@ def _send_sms(recipient: Recipient, message: str, key: str) -> None:
 
 
 def carry_over_answers(activation: Activation, recipients: Sequence[Recipient]) -> None:
-    """Count as available whoever is already in the cell for another real crisis here. The caller saves them.
+    """Mark as coming the recipients who are already mobilised for another real crisis in the same territory.
 
-    They are told of the new crisis, but not asked to answer again.
+    They get an SMS about the new crisis and need not reply. The caller saves the recipients.
     """
     situation, country = activation.situation, activation.situation.territory.country
     if situation.nature != Nature.REAL:
@@ -171,11 +173,11 @@ def _is_same_person(one: Recipient, other: Recipient, country: str) -> bool:
 
 
 def _release_deputies(recipient: Recipient) -> None:
-    """Stop calling the deputies who have not answered, now that the holder of the function can come after all."""
+    """Cancel the calls to the recipient's deputies who have not answered, because the recipient is now coming."""
     waiting = recipient.deputies.filter(
         answer="", reached_at=None, reply="", call_at__gt=recipient.call_at or clock.now()
     )
-    # A deputy who was called at the same time as the holder is needed for a function of their own.
+    # `call_at__gt` skips deputies called together with the recipient: they have their own role to fill.
     for deputy in waiting.exclude(took_over_at=None):
         for batch in deputy.sms.filter(next_at__isnull=False).values_list("batch", flat=True):
             enqueue.cancel_batch(batch=batch)
@@ -193,7 +195,7 @@ def _release_deputies(recipient: Recipient) -> None:
 def _format_call(recipient: Recipient, replaced: Recipient | None, mobiles: list[str]) -> str:
     situation = recipient.activation.situation
     is_real = situation.nature in PUBLIC_NATURES
-    # A reply to this exercise would count for the real crisis.
+    # If this person is also called for a real crisis, an SMS reply would be recorded for that crisis.
     is_link_only = not is_real and _select_called(mobiles).filter(IS_REAL).exists()
     parts = [
         "" if is_real else _("EXERCISE."),
@@ -207,7 +209,7 @@ def _format_call(recipient: Recipient, replaced: Recipient | None, mobiles: list
     return " ".join(filter(None, parts))
 
 
-def _hand_over(deputy: Recipient, replaced: Recipient, message: str, key: str) -> None:
+def _hand_over_tasks(deputy: Recipient, replaced: Recipient, message: str, key: str) -> None:
     """Give a deputy the tasks of the person they replace, and email the deputy.
 
     The replaced person also keeps the tasks, in case they turn up.
@@ -250,7 +252,7 @@ def record_answer(*, recipient: Recipient, is_coming: bool, minutes: int | None 
     advance_call_out(recipient.activation)
 
 
-def read_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
+def record_sms_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
     """Record a "yes" or "no" SMS as the answer to its sender's latest call-out. Return True if the SMS is handled.
 
     A real call-out takes precedence over that of an exercise. A courtesy such as "thanks" is handled and changes

@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, rules
-from boucle.before.plans.activation.actions import activations, scenarios
+from boucle.before.plans.activation.actions import injects, scenarios
 from boucle.before.plans.activation.queries import ACTIVE_MEASURES, list_offered_lessons
 from boucle.before.plans.models import Exercise, Measure, Plan, Scenario
 from boucle.before.plans.registry import PastLesson
@@ -152,7 +152,7 @@ def _create_lesson_scenario(plan: Plan, user: User, title: str, lessons: Sequenc
     measures = _list_affected_measures(plan, [past_lesson.contribution for past_lesson in lessons])
     created = scenarios.create_scenario(plan=plan, user=user, name=title, measures=measures, introduction=introduction)
     for number, past_lesson in enumerate(lessons):
-        activations.add_inject(
+        injects.add_inject(
             scenario=created,
             user=user,
             minutes=FIRST_INJECT_MINUTE + number * INJECT_INTERVAL_MINUTES,

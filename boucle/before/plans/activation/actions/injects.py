@@ -1,6 +1,8 @@
-"""Play injects, manually or automatically at their scheduled minute."""
+"""Add, edit and remove injects (the fictional events of an exercise), and play them manually or on schedule."""
 
 from datetime import timedelta
+from typing import Any
+from uuid import UUID
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -17,8 +19,68 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import Nature
 
 MAX_INJECTS = 300
-
 MAX_OBSERVATION_LENGTH = 1000
+INJECT_FIELD_LENGTHS = {"title": 160, "role": 60, "expected": 500}
+MAX_TEXT_LENGTH = 2000
+
+
+@transaction.atomic
+def add_inject(*, scenario: Scenario, user: User, form_key: UUID | None = None, **fields: Any) -> Inject:
+    """Add an inject to the scenario. Idempotent on `form_key`.
+
+    `fields` are `minutes` (from the start), `title`, `text` (Markdown), `role` and `expected`.
+    """
+    plans_rules.check_manage(scenario.plan, user)
+    activations.lock_scenario(scenario)
+    result = Inject.objects.filter(form_key=form_key).first() if form_key else None
+    return result or _save_inject(Inject(scenario=scenario, form_key=form_key), fields)
+
+
+@transaction.atomic
+def update_inject(*, inject: Inject, user: User, **fields: Any) -> Inject:
+    """Update an inject.
+
+    An inject that was already played is retired and replaced by a copy, so that past exercises keep the old text.
+    """
+    plans_rules.check_manage(inject.scenario.plan, user)
+    activations.lock_scenario(inject.scenario)
+    reloaded = Inject.objects.select_related("scenario__plan").get(pk=inject.pk)
+    if not reloaded.played.exists():
+        return _save_inject(reloaded, fields)
+    _retire_inject(reloaded)
+    current = {name: getattr(reloaded, name) for name in ("minutes", "title", "text", "role", "expected")}
+    return _save_inject(Inject(scenario=reloaded.scenario), current | fields)
+
+
+@transaction.atomic
+def remove_inject(*, inject: Inject, user: User) -> None:
+    """Delete an inject, or retire it if it has been played."""
+    plans_rules.check_manage(inject.scenario.plan, user)
+    activations.lock_scenario(inject.scenario)
+    reloaded = Inject.objects.filter(pk=inject.pk).first()
+    if reloaded is None:
+        return
+    if reloaded.played.exists():
+        _retire_inject(reloaded)
+    else:
+        reloaded.delete()
+
+
+def _retire_inject(inject: Inject) -> None:
+    inject.is_retired = True
+    inject.save(update_fields=["is_retired"])
+
+
+def _save_inject(inject: Inject, fields: dict[str, Any]) -> Inject:
+    for name, value in fields.items():
+        setattr(inject, name, value)
+    for name, max_length in INJECT_FIELD_LENGTHS.items():
+        setattr(inject, name, text.clean_line(getattr(inject, name))[:max_length])
+    inject.text = text.clean(inject.text)[:MAX_TEXT_LENGTH]
+    if not inject.title:
+        raise NotAllowedError(_("Briefly describe the event."))
+    inject.save()
+    return inject
 
 
 @transaction.atomic
@@ -54,7 +116,6 @@ def save_observation(*, played: Played, user: User, seen: str) -> Played:
 
 @transaction.atomic
 def set_autoplay(*, activation: Activation, user: User, alone: bool) -> Activation:
-    """Switch automatic playing of injects on or off."""
     rules.check_run(activation, user)
     locked = lock_activation(activation)
     rules.check_playable(locked)
@@ -101,13 +162,13 @@ def create_injects(*, scenario: Scenario, user: User, timed: list[tuple[int, eng
         title, rest = _split_title(event.title)
         if (minute, title) not in existing:
             text = "\n\n".join(filter(None, (rest, event.text)))
-            new.append(Inject(scenario=scenario, minutes=minute, title=title, text=text[:2000]))
+            new.append(Inject(scenario=scenario, minutes=minute, title=title, text=text[:MAX_TEXT_LENGTH]))
     Inject.objects.bulk_create(new)
     return len(new)
 
 
 def _split_title(description: str) -> tuple[str, str]:
-    max_length = activations.INJECT_FIELD_LENGTHS["title"]
+    max_length = INJECT_FIELD_LENGTHS["title"]
     return (
         (description, "")
         if len(description) <= max_length

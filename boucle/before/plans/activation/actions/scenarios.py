@@ -79,7 +79,6 @@ def _is_same_scenario(scenario: Scenario, name: str, measures: list[Measure], fi
 
 
 def lock_plan(plan: Plan) -> Plan:
-    """Lock the plan row to serialise writes to its scenarios."""
     return Plan.objects.select_for_update(of=("self",)).get(pk=plan.pk)
 
 

@@ -1,4 +1,4 @@
-"""Tell the people who were called out that the crisis cell is stood down."""
+"""Tell the people who were called out that the crisis team is no longer needed (the "stand-down")."""
 
 from django.conf import settings
 from django.db.models import Q
@@ -31,7 +31,7 @@ def send_stand_down(*, activation: Activation, user: User) -> None:
         return
     elsewhere = list(expected.filter(call_out.IS_REAL, activation__in=call_out.select_running()))
     with translation.override(settings.LANGUAGE_CODE):
-        unreached = [each for each in recipients if not _notify(each, activation, elsewhere)]
+        unreached = [each for each in recipients if not _notify_recipient(each, activation, elsewhere)]
         entry = _("Stand-down message queued for the crisis team. Recipients: %(count)d.")
         lines = [entry % {"count": len(recipients) - len(unreached)}]
         if unreached:
@@ -41,12 +41,15 @@ def send_stand_down(*, activation: Activation, user: User) -> None:
 
 def cancel_unsent(activation: Activation) -> None:
     if activation.ended_at is not None:
-        enqueue.cancel_batch(batch=_get_batch(activation))
-        messages_actions.cancel_unsent(prefix=f"{_get_batch(activation)}:")
+        enqueue.cancel_batch(batch=_get_batch_name(activation))
+        messages_actions.cancel_unsent(prefix=f"{_get_batch_name(activation)}:")
 
 
 def cancel_superseded(situation: Situation) -> None:
-    """Cancel the territory's queued stand-downs, which contradict a new call-out. An exercise spares real ones."""
+    """Cancel the territory's unsent stand-down messages, because they would contradict the new call-out.
+
+    An exercise does not cancel the messages of a real crisis.
+    """
     ended = Activation.objects.filter(
         situation__territory=situation.territory_id, ended_at__gt=clock.now() - call_out.CALL_OUT_PERIOD
     )
@@ -54,9 +57,9 @@ def cancel_superseded(situation: Situation) -> None:
         cancel_unsent(each)
 
 
-def _notify(recipient: Recipient, activation: Activation, elsewhere: list[Recipient]) -> bool:
-    """Queue one person's messages. Return False if they have neither a usable mobile nor an email address."""
-    situation, batch = activation.situation, _get_batch(activation)
+def _notify_recipient(recipient: Recipient, activation: Activation, elsewhere: list[Recipient]) -> bool:
+    """Queue one recipient's stand-down SMS and email. Return False if neither can be sent."""
+    situation, batch = activation.situation, _get_batch_name(activation)
     prefix = "" if situation.nature in PUBLIC_NATURES else f"{_('EXERCISE.')} "
     subject = prefix + _("Crisis team stood down: %(situation)s.") % {"situation": situation.name}
     own = _list_identifiers(recipient, situation.territory.country)
@@ -90,7 +93,7 @@ def _notify(recipient: Recipient, activation: Activation, elsewhere: list[Recipi
 
 
 def _format_release(activation: Activation, recipient: Recipient) -> str:
-    """Release people only from coming: tasks, shelters and other crises outlast the crisis cell."""
+    """Return the sentence that tells the recipient whether to stop, or to continue with a task or another crisis."""
     if count := _count_open_tasks(activation, recipient):
         return _("Your tasks under way or urgent: %(count)d. Carry on until you are relieved.") % {"count": count}
     others = Situation.objects.running().filter(territory=activation.situation.territory_id, nature=Nature.REAL)
@@ -117,7 +120,7 @@ def _list_identifiers(recipient: Recipient, country: str) -> set[str]:
     return {*emails, *call_out.list_mobiles(recipient, country)}
 
 
-def _get_batch(activation: Activation) -> str:
-    """Return a name that includes the end time, because a reopened crisis ends again."""
+def _get_batch_name(activation: Activation) -> str:
+    """Return the batch name of the stand-down messages. It includes the end time, because a crisis can end twice."""
     assert activation.ended_at is not None
     return f"{call_out.STAND_DOWN_BATCH}{activation.pk}:{activation.ended_at.timestamp():.0f}"

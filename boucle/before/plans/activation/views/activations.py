@@ -68,7 +68,11 @@ def _build_live_board_context(
     user, role = current_user.get_member(request), request.GET.get("role", "").strip()
     shown = board.build_board(situation, user, is_staff=is_staff, role=role)
     shows_calls = is_staff and activation is not None and activation.ended_at is None
-    people = activations.access_recipients(activation=activation, reader=user) if activation and shows_calls else []
+    people = (
+        activations.read_recipients_and_log_access(activation=activation, reader=user)
+        if activation and shows_calls
+        else []
+    )
     return {
         "situation": situation,
         "activation": activation,

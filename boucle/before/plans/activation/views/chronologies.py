@@ -91,10 +91,6 @@ def _import_chronology(scenario: Scenario, user: User, cleaned: dict[str, Any]) 
 
 
 def parse_events(file: BinaryIO, name: str) -> list[engine.Event]:
-    """Parse a chronology file into events.
-
-    Raises NotAllowedError if the file is not a table or lacks a date or event column.
-    """
     names = {alias: field for field, aliases in HEADER_ALIASES.items() for alias in aliases}
     try:
         table = files.read_table(file, name=name, known=list(names))

@@ -12,7 +12,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from boucle.before.plans import rules
 from boucle.before.plans.activation import queries, recipients
 from boucle.before.plans.activation.actions import activations as activation_activations
-from boucle.before.plans.activation.actions import scenarios
+from boucle.before.plans.activation.actions import injects, scenarios
 from boucle.before.plans.activation.forms import (
     ActivateForm,
     InjectForm,
@@ -178,10 +178,8 @@ def _get_inject_prefill(request: HttpRequest, inject: Inject | None) -> dict[str
 def _save_inject(request: HttpRequest, scenario: Scenario, inject: Inject | None, form: InjectForm) -> Inject:
     user, fields = current_user.get_member(request), form.get_inject_fields()
     if inject is not None:
-        return activation_activations.update_inject(inject=inject, user=user, **fields)
-    return activation_activations.add_inject(
-        scenario=scenario, user=user, form_key=form.cleaned_data["form_key"], **fields
-    )
+        return injects.update_inject(inject=inject, user=user, **fields)
+    return injects.add_inject(scenario=scenario, user=user, form_key=form.cleaned_data["form_key"], **fields)
 
 
 @require_POST
@@ -191,7 +189,5 @@ def delete_inject(request: HttpRequest, slug: str, number: int, inject: int) -> 
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     scenario, row = _get_inject_or_404(plan, number, inject)
     user = current_user.get_member(request)
-    form_actions.run_with_message(
-        request, _("Removed."), lambda: activation_activations.remove_inject(inject=row, user=user)
-    )
+    form_actions.run_with_message(request, _("Removed."), lambda: injects.remove_inject(inject=row, user=user))
     return redirect(reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects")

@@ -10,8 +10,9 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.before.plans import views
-from boucle.before.plans.entries import access, actions, queries
+from boucle.before.plans.entries import access, queries
 from boucle.before.plans.entries.access import StaleEntryError
+from boucle.before.plans.entries.actions import editing, ordering, verification
 from boucle.before.plans.entries.base_form import EntryForm, build_entry_form
 from boucle.before.plans.entries.forms import MessageForm
 from boucle.before.plans.entries.views import detail
@@ -47,7 +48,7 @@ def create_entry(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 def _add_entry_from_form(section: Section, user: Any, form: EntryForm) -> Entry:
-    return actions.add_entry(
+    return editing.add_entry(
         section=section,
         user=user,
         model=form.type.model,
@@ -76,7 +77,7 @@ def edit_entry(request: HttpRequest, reference: str, number: int) -> HttpRespons
 
 
 def _update_entry_from_form(entry: Entry, user: Any, form: EntryForm) -> Entry:
-    return actions.update_entry(
+    return editing.update_entry(
         entry=entry,
         user=user,
         fields=form.get_entry_values(),
@@ -107,7 +108,7 @@ def _render_entry_form(
         "theirs": _list_conflicting_values(form),
         "size": _measure_message_text(form),
     }
-    views.drop_foreign_discipline(form, section.plan)
+    views.hide_discipline_outside_belgium(form, section.plan)
     return detail.render_entries_page(request, section, "edit", context, status=form_actions.get_form_status(form))
 
 
@@ -155,7 +156,7 @@ def delete_entry(request: HttpRequest, reference: str, number: int) -> HttpRespo
     form_actions.run_with_message(
         request,
         _("“%(name)s” is removed.") % {"name": entry},
-        lambda: actions.remove_entry(entry=entry, user=user, seen=get_seen(request)),
+        lambda: editing.remove_entry(entry=entry, user=user, seen=get_seen(request)),
     )
     return detail.redirect_to_entries(section)
 
@@ -177,7 +178,7 @@ def move_entry(request: HttpRequest, reference: str, number: int) -> HttpRespons
     if entry is None:
         return _redirect_removed_entry(request, section, number)
     is_up = request.POST.get("way") == "up"
-    form_actions.run_with_message(request, "", lambda: actions.move_entry(entry=entry, user=user, is_up=is_up))
+    form_actions.run_with_message(request, "", lambda: ordering.move_entry(entry=entry, user=user, is_up=is_up))
     return detail.redirect_to_entries(section)
 
 
@@ -192,7 +193,7 @@ def verify_entry(request: HttpRequest, reference: str, number: int) -> HttpRespo
     form_actions.run_with_message(
         request,
         _("“%(name)s”: checked today.") % {"name": entry},
-        lambda: actions.verify_entry(entry=entry, user=user),
+        lambda: verification.verify_entry(entry=entry, user=user),
     )
     return detail.redirect_to_entries(section)
 
@@ -202,7 +203,7 @@ def verify_entry(request: HttpRequest, reference: str, number: int) -> HttpRespo
 def verify_all_entries(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Mark all entries of a section as verified today."""
     section, user, _type = detail.get_editable_section(request, reference)
-    done = actions.verify_entries(section=section, user=user)
+    done = verification.verify_entries(section=section, user=user)
     message = ngettext("%(count)s row checked today.", "%(count)s rows checked today.", done)
     messages.success(request, message % {"count": done} if done else _("All lines were checked today already."))
     return detail.redirect_to_entries(section)
@@ -215,6 +216,6 @@ def verify_directory(request: HttpRequest, reference: str) -> HttpResponseBase:
     section, user, _type = detail.get_editable_section(request, reference)
     done = _("The contact check is recorded in the plan.")
     form_actions.run_with_message(
-        request, done, lambda: actions.add_contacts_verified_milestone(plan=section.plan, user=user)
+        request, done, lambda: verification.add_contacts_verified_milestone(plan=section.plan, user=user)
     )
     return detail.redirect_to_entries(section)

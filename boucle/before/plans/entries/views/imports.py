@@ -150,7 +150,7 @@ class EntryImport(ImportWizard[str]):
         return detail.redirect_to_entries(self.section)
 
     def list_cancelled_ticks(self, report: ImportReport) -> list[str]:
-        """Return a warning if ticked rows no longer read as they did in the preview."""
+        """Return a warning if rows ticked for publication have changed since the preview, and so stay private."""
         count = len(set(self.request.POST.getlist("public")) - {offer.token for offer in report.offers})
         warning = _(
             "Ticks cancelled because the rows changed since the preview: %(count)s. These rows are not published."

@@ -13,7 +13,7 @@ TOO_LARGE = _("Once decompressed, this document is too large to import. Split it
 
 
 class Archive:
-    """An archive whose limits apply to all the parts that are read, taken together."""
+    """A zip archive reader that limits the total size and number of XML tags read."""
 
     def __init__(self, archive: zipfile.ZipFile) -> None:
         self.archive, self.names = archive, set(archive.namelist())

@@ -69,7 +69,7 @@ class Document:
 
 
 def build_table(rows: Sequence[Sequence[Sequence[Block]]]) -> Iterator[Block]:
-    """Yield a table from its cells, or just their content if the table only serves as a frame."""
+    """Yield a Table built from the cells. If the table is only used for layout, yield the cells' content instead."""
     rows = [row for row in rows if any(row)]
     is_nested = any(isinstance(block, Table) for row in rows for cell in row for block in cell)
     if is_nested or len(rows) < 2 or max(map(len, rows)) < 2:

@@ -50,7 +50,7 @@ def _build_draft(role: str, content: list[Block]) -> CardDraft | None:
     steps = [re.sub(r"^([-–•☐]|\d{1,2}[.)]) ?", "", each.text).replace(blocks.IMAGE, "").strip() for each in items]
     if not 0 < len(steps) <= MAX_STEPS or not all(0 < len(step) <= MAX_STEP_LENGTH for step in steps):
         return None
-    # Text between two steps (“Après la crise :”) says when they apply, which a flat list of tasks would lose.
+    # Give up if there is text between the steps (“Après la crise :”), because a flat list would lose it.
     first = content.index(items[0])
     if content[first : first + len(items)] != items:
         return None

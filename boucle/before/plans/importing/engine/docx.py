@@ -80,9 +80,9 @@ class _Reader:
         name = ((_get_value(styles[0], "name") if styles else None) or style_id).lower()
         asides: list[Block] = []
         runs = list(self.read_runs(element, styles, asides))
-        outline = int(_inherit([element, *styles], "pPr/outlineLvl") or BODY_OUTLINE_LEVEL)
+        outline = int(_get_inherited_value([element, *styles], "pPr/outlineLvl") or BODY_OUTLINE_LEVEL)
         heading = HEADING_STYLE.fullmatch(name)
-        list_id = _inherit([element, *styles], "pPr/numPr/numId") or "0"
+        list_id = _get_inherited_value([element, *styles], "pPr/numPr/numId") or "0"
         paragraph = Paragraph(
             runs,
             level=int(heading[1]) if heading else outline + 1 if outline < BODY_OUTLINE_LEVEL else 0,
@@ -100,8 +100,8 @@ class _Reader:
             name = _get_name(element)
             if name == "t" or name in CHARACTERS:
                 sources = [parent, *self.list_styles(_get_value(parent, "rPr/rStyle") or ""), *styles]
-                is_bold = _inherit(sources, "rPr/b") not in (None, "0", "false", "off")
-                size = _inherit(sources, "rPr/sz") or ""
+                is_bold = _get_inherited_value(sources, "rPr/b") not in (None, "0", "false", "off")
+                size = _get_inherited_value(sources, "rPr/sz") or ""
                 yield Run(CHARACTERS.get(name) or element.text or "", is_bold, int(size) / 2 if size.isdecimal() else 0)
             elif name in IMAGES:
                 asides.append(Paragraph([Run(blocks.IMAGE)]))
@@ -120,7 +120,6 @@ class _Reader:
                 yield from runs if is_shown else [*runs, Run(f" ({url})")]
 
     def list_styles(self, style_id: str) -> list[Element]:
-        """Return a style, then those that it is based on."""
         found: list[Element] = []
         while (style := self.styles.get(style_id)) is not None and style not in found:
             found.append(style)
@@ -146,7 +145,7 @@ def _get_value(element: Element, path: str) -> str | None:
     return _get_attribute(element, "val")
 
 
-def _inherit(sources: list[Element], path: str) -> str | None:
+def _get_inherited_value(sources: list[Element], path: str) -> str | None:
     return next((value for source in sources if (value := _get_value(source, path)) is not None), None)
 
 

@@ -17,7 +17,7 @@ DIVISION = re.compile(r"(?i)(chapitre|partie|titre|livret|annexe|chapter|part)\s
 CONTENTS_LINE = re.compile(r"(\. ?){4}|…{2}")
 UNNUMBERED_DEPTH = 9
 
-Rank = tuple[float, ...]  # a heading contains the following ones of greater rank
+Rank = tuple[float, ...]  # a heading with a greater rank is nested under the previous heading
 
 
 @dataclass(eq=False)
@@ -57,7 +57,7 @@ def _rank_headings(blocks: Sequence[Block]) -> dict[int, Rank]:
         return styled | {
             at: rank for at, rank in guessed.items() if paragraphs[at].is_bold and _get_depth(paragraphs[at])
         }
-    # The large lines of a cover page each have a look of their own, and must not contain the whole plan.
+    # Skip the cover page's large lines: start at the first heading that is numbered or whose style recurs.
     counts = Counter(guessed.values())
     first = next((at for at, rank in guessed.items() if counts[rank] > 1 or _get_depth(paragraphs[at])), 0)
     return styled | {index: rank for index, rank in guessed.items() if index >= first}
@@ -83,7 +83,10 @@ def _guess_rank(paragraph: Paragraph, body_size: float, is_in_list: bool) -> Ran
 
 
 def _get_depth(paragraph: Paragraph) -> float:
-    """Return the depth of a paragraph's number, or 0. Chapters and Roman numerals come above 1, letters below."""
+    """Return the nesting depth implied by a paragraph's numbering, or 0 if it is not numbered.
+
+    “Chapter 1” gives 0.25, “I.” gives 0.5, “1.” gives 1, “A.” gives 1.5 and “1.1” gives 2.
+    """
     if DIVISION.match(paragraph.text):
         return 0.25
     number = NUMBER.match(paragraph.text)
@@ -93,7 +96,7 @@ def _get_depth(paragraph: Paragraph) -> float:
 
 
 def _is_in_list(paragraphs: dict[int, Paragraph], index: int) -> bool:
-    """Return whether a neighbour is numbered and set the same way, as in a list of steps."""
+    """Return whether an adjacent paragraph has the same numbering depth and boldness, as list items do."""
     own = paragraphs[index]
     neighbours = [paragraphs[at] for at in (index - 1, index + 1) if at in paragraphs]
     return any(_get_depth(each) == _get_depth(own) and each.is_bold == own.is_bold for each in neighbours)

@@ -73,25 +73,25 @@ def _read_page(page: pypdf.PageObject, deadline: float) -> list[Run]:
         return []
     spaced = page.extract_text(extraction_mode="layout", layout_mode_strip_rotated=False)
     # Layout mode misses some embedded text; losing columns is better than losing words.
-    text = spaced if len(_squeeze(spaced)) >= MIN_LAYOUT_SHARE * len(_squeeze(plain)) else plain
-    fonts = {_squeeze(line.text): line for line in map(Paragraph, fragments.values())}
-    return [_describe_line(line, fonts.get(_squeeze(line))) for line in text.splitlines()]
+    text = spaced if len(_remove_whitespace(spaced)) >= MIN_LAYOUT_SHARE * len(_remove_whitespace(plain)) else plain
+    fonts = {_remove_whitespace(line.text): line for line in map(Paragraph, fragments.values())}
+    return [_build_line_run(line, fonts.get(_remove_whitespace(line))) for line in text.splitlines()]
 
 
-def _describe_line(line: str, source: Paragraph | None) -> Run:
-    """Give a line its font, and mark with a tab each narrow gap between two separately positioned pieces of text."""
+def _build_line_run(line: str, source: Paragraph | None) -> Run:
+    """Return the line with its font. Spaces between separately positioned fragments get a tab, to mark a column."""
     line = PUNCTUATION_GAP.sub(" ", line.replace("\t", " "))
     if source is None:
         return Run(line)
-    starts = set(accumulate(len(_squeeze(run.text)) for run in source.runs))
+    starts = set(accumulate(len(_remove_whitespace(run.text)) for run in source.runs))
 
     def mark(gap: re.Match[str]) -> str:
-        return "\t" + gap[0][1:] if len(_squeeze(line[: gap.start()])) in starts else gap[0]
+        return "\t" + gap[0][1:] if len(_remove_whitespace(line[: gap.start()])) in starts else gap[0]
 
     return Run(re.sub(r"(?<=\S) {2,}", mark, line), source.is_bold, source.size)
 
 
-def _squeeze(text: str) -> str:
+def _remove_whitespace(text: str) -> str:
     return "".join(text.split())
 
 
@@ -108,7 +108,7 @@ def _list_edges(lines: Sequence[Run]) -> list[Run]:
 
 
 def _mask_page_number(line: Run) -> str:
-    return _squeeze(re.sub(r"(?i)(?:^\s*|page |\s{3})\d+(?: ?(?:/|sur) ?\d+)?\s*$", "#", line.text))
+    return _remove_whitespace(re.sub(r"(?i)(?:^\s*|page |\s{3})\d+(?: ?(?:/|sur) ?\d+)?\s*$", "#", line.text))
 
 
 def _build_blocks(lines: Sequence[Run]) -> Iterator[Block]:

@@ -1,4 +1,4 @@
-"""Spot phone numbers, email addresses and people's names in free text. It errs towards finding too many."""
+"""Detect phone numbers, email addresses and people's names in free text. False positives are preferred to misses."""
 
 import re
 from collections.abc import Set
@@ -16,7 +16,7 @@ FULL_NAME = re.compile(
 
 
 def has_personal_data(text: str, names: Set[str]) -> bool:
-    """Return whether the text seems to name or reach somebody. `names` holds the folded words of known names."""
+    """Return whether the text seems to contain a name or contact details. `names` holds the words of known names."""
     text = text.replace("*", "")
     if CONTACT.search(text) or TITLED_NAME.search(text) or FULL_NAME.search(text):
         return True
@@ -24,5 +24,5 @@ def has_personal_data(text: str, names: Set[str]) -> bool:
 
 
 def is_personal_title(title: str, names: Set[str]) -> bool:
-    """Apply a narrower test to a title, where capitals are common: “Plan Communal de Sauvegarde”."""
+    """Return whether a title seems to contain personal data. Capitalised words alone do not count."""
     return bool(CONTACT.search(title) or TITLED_NAME.search(title)) or len(names & set(tokenize(title))) > 1

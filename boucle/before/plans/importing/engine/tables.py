@@ -1,4 +1,4 @@
-"""Guess which of the plan's lists a table is, and what its columns hold."""
+"""Guess which entry type an imported table holds, and map its columns to fields."""
 
 import csv
 import io
@@ -23,13 +23,13 @@ NAME_HEADER = re.compile(r"\b(nom|prenom)s?\b")
 
 
 def is_register(table: Table, heading: str) -> bool:
-    """Return whether a table names vulnerable residents, and not sites."""
+    """Return whether the table lists vulnerable residents rather than sites."""
     words = " ".join(tokenize(" ".join([heading, *table.rows[0]])))
     return bool(REGISTER_TITLE.search(words)) and not re.search(r"etablissement|\bsites?\b|\btype\b|effectif", words)
 
 
 def guess_content(table: Table, heading: str) -> str:
-    """Return the list that the table most likely is, or "" to leave it in the text."""
+    """Return the most likely entry type for the table, or "" to keep the table as text."""
     if is_register(table, heading):
         return ""
     header, title = " ".join(tokenize(" ".join(table.rows[0]))), " ".join(tokenize(heading))
@@ -44,7 +44,7 @@ def guess_content(table: Table, heading: str) -> str:
 
 
 def map_columns(columns: list[str], content: str) -> dict[str, str]:
-    """Map columns to fields as a spreadsheet import does, then make sure that the list's required field has one."""
+    """Map columns to entry fields. If no header matches the required field, a column is assigned to it anyway."""
     mapping = entries_engine.guess_column_mapping(columns, content)
     for field, pattern in (("contact_phone", PHONE_HEADER), ("contact_name", NAME_HEADER)):
         free = [column for column in columns if not mapping[column] and pattern.search(normalize_header(column))]
@@ -57,7 +57,6 @@ def map_columns(columns: list[str], content: str) -> dict[str, str]:
 
 
 def list_name_words(table: Table) -> set[str]:
-    """Return the folded words of the people's names in a table."""
     header = list(table.rows[0])
     mapping = map_columns(header, guess_content(table, "") or "stakes")
     columns = [index for index, column in enumerate(header) if mapping[column].endswith("_name")]

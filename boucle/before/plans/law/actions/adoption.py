@@ -15,13 +15,11 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
 def _validate_checklist(code: str, version: date) -> None:
-    """Raise for an unknown checklist, listing the known codes or versions."""
     if problem := get_checklist_error(code, version):
         raise NotAllowedError(problem)
 
 
 def _validate_points(plan: Plan, code: str, points: Iterable[str]) -> None:
-    """Raise if the plan does not follow the checklist, or a point is not in it."""
     chosen = plan.regimes.filter(code=code).first()
     if chosen is None:
         raise NotAllowedError(_("This plan does not follow this list: select it first."))
@@ -35,7 +33,6 @@ def _validate_points(plan: Plan, code: str, points: Iterable[str]) -> None:
 
 @transaction.atomic
 def adopt_checklist(*, plan: Plan, user: User, code: str, version: date) -> Regime:
-    """Make the plan follow a version of a checklist. Raises if it is unknown."""
     rules.check_manage(plan, user)
     _validate_checklist(code, version)
     return actions.set_regime(plan=plan, user=user, code=code, version=version)

@@ -1,4 +1,4 @@
-"""Flatten a printable document into the paragraphs, tables and images that a word processor knows."""
+"""Convert a printable document into a flat list of paragraphs, tables and images, for the docx and ODT writers."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -35,7 +35,6 @@ class Grid:
 
     @property
     def widths(self) -> list[int]:
-        """Return each column's relative width, from its longest line."""
         longest = [0] * len(self.rows[0])
         for row in self.rows:
             for index, cell in enumerate(row[: len(longest)]):
@@ -62,7 +61,7 @@ STYLES = {
 
 
 def keeps_with_next(style: str) -> bool:
-    """Return whether a page must not end on this style: a heading, a caption, or the note under a heading."""
+    """Return whether a paragraph in this style must stay on the same page as the next paragraph."""
     return style not in ("Normal", "Item")
 
 
