@@ -37,10 +37,10 @@ def place() -> Territory:
 def plan(place: Territory) -> Plan:
     """A directory, what there is, who does what: with the words of whoever never wrote one."""
     keeper = Reader(accounts.coordinator(place))
-    keeper.open(f"/t/{place.slug}/plans/work/").go(_("Begin a plan"))
+    keeper.open(f"/t/{place.slug}/plans/work/").go(_("Create a plan"))
     assert "Nom du plan" in keeper.text and "Nom de la clé" not in keeper.text
     keeper.press(_("Create a blank plan"), name="Plan de Bron")
-    keeper.go(_("Open it to the public")).press(_("Open it to the public"))
+    keeper.go(_("Make public")).press(_("Make public"))
     plan = Plan.objects.get()
     add_section(keeper, plan, "Annuaire", "directory")
     fire = {"function": "Officier de garde", "organisation": "Zone de secours", "rank": "1", "contact_email": FIRE}
@@ -85,34 +85,34 @@ def test_a_testimony_resurfaces_at_the_next_activation(place: Territory, plan: P
     # Somebody submits a testimony; their email links back to it.
     witness.open(f"/t/{place.slug}/lessons/testify/")
     told = {"words": "Plus d’eau dès six heures dix.", "email": WITNESS, "consent": "on", "may_quote": "on"}
-    witness.press(_("Send what I saw"), **told).open_letter(WITNESS)
+    witness.press(_("Send my testimony"), **told).open_letter(WITNESS)
     assert told["words"] in witness.text
 
     # It becomes a lesson, decided, and given to a service that has no account.
-    keeper.open(f"/t/{place.slug}/lessons/work/").go(_("read it")).go(_("Begin a lesson from it"))
-    keeper.press(_("Write it down"), title="Une heure d’eau").go(_("Understand it"))
+    keeper.open(f"/t/{place.slug}/lessons/work/").go(_("read it")).go(_("Draw a lesson from it"))
+    keeper.press(_("Write it down"), title="Une heure d’eau").go(_("Analyse"))
     keeper.press(_("Write it down"), happened="Le réservoir s’est vidé.").press(pgettext("lesson", "Publish it"))
-    keeper.go(_("Have it decided"))
+    keeper.go(_("Submit for decision"))
     keeper.press(_("Write the decision"), verdict="accepted", body="Conseil", reason="Le groupe est à nous.")
     due = (clock.today() + timedelta(days=9)).isoformat()
     action = {"title": "Poser la prise", "role": "Service des eaux", "email": ROADS, "due": due}
-    keeper.go(_("Give an action")).press(_("Give it"), **action)
+    keeper.go(_("Assign an action")).press(_("Give it"), **action)
     assert "Poser la prise" in service.open_letter(ROADS)
     service.press(pgettext("tick", "Done"), evidence="Posée, essayée dix minutes.")
     assert Task.objects.get().evidence == "Posée, essayée dix minutes."
 
     # The change is a new section; the witness is notified of the outcome.
     lesson = Lesson.objects.get()
-    keeper.open(f"/l/{lesson.contribution.reference}/").go(_("Write what changed"))
+    keeper.open(f"/l/{lesson.contribution.reference}/").go(_("Record the change"))
     new = next(value for value in keeper.choices("section") if ":0:" in value)
     keeper.press(_("Write it down"), target="section", section=new)
     assert "Nouveau dans le plan" in keeper.text
-    keeper.press(_("All is done")).go(_("Check that it holds"))
-    keeper.press(_("Write the check"), method="retest", holds="yes", evidence="Trois heures d’eau.")
+    keeper.press(_("All done")).go(_("Check effectiveness"))
+    keeper.press(_("Save verification"), method="retest", holds="yes", evidence="Trois heures d’eau.")
     assert "Trois heures d’eau." in witness.open_letter(WITNESS)
 
     # The next activation reads it, and reaches whoever has something to do: nobody is late in the first second.
-    keeper.open(f"/plans/{plan.slug}/scenarios/").go(_("Write a scenario"))
+    keeper.open(f"/plans/{plan.slug}/scenarios/").go(_("Create a scenario"))
     keeper.press(_("Save the scenario"), name="Coupure", measures=[str(Measure.objects.get(card=None).pk)])
     keeper.go(pgettext("scenario", "Activate"))
     assert "Une heure d’eau" in keeper.text

@@ -149,8 +149,8 @@ def test_a_file_that_lacks_a_column_is_named(files: dict[str, Path]) -> None:
 @pytest.mark.parametrize(
     ("words", "output"),
     [
-        (("--hours", "soon"), "“soon” is no number of hours, from a minute to ten years."),
-        (("--hours", "0"), "“0” is no number of hours, from a minute to ten years."),
+        (("--hours", "soon"), "“soon” is not a number of hours, from a minute to ten years."),
+        (("--hours", "0"), "“0” is not a number of hours, from a minute to ten years."),
         (("--draws", "-3"), "“-3” is not a whole number, 0 or more."),
         (("--draws", "many"), "“many” is not a whole number, 0 or more."),
     ],

@@ -85,7 +85,7 @@ def test_a_scenario_without_a_name_preserves_the_ticked_measures() -> None:
     plan = plans.plan()
     measure = plan_active_factories.measured(plan)[1]
     page = manager_client(plan).post(plan_url("scenario_new", plan.slug), {"name": "", "measures": [measure.pk]})
-    assert (page.status_code, "Give the scenario a name" in text(page)) == (422, True)
+    assert (page.status_code, "Enter the scenario name" in text(page)) == (422, True)
     assert re.search(rf'value="{measure.pk}" checked', text(page))
 
 
@@ -94,7 +94,11 @@ def test_a_stale_scenario_form_shows_an_error_and_preserves_the_input(row: Scena
     held = [measure.pk for measure in row.measures.all()]
     client.post(scenario_url("scenario_change", row), {"name": "Crue", "measures": held, "seen": 1})
     page = client.post(scenario_url("scenario_change", row), {"name": "Autre", "measures": held, "seen": 1})
-    assert (page.status_code, "Somebody changed this scenario" in text(page), 'value="Autre"' in text(page)) == (
+    assert (
+        page.status_code,
+        "This scenario has changed since you opened this" in text(page),
+        'value="Autre"' in text(page),
+    ) == (
         422,
         True,
         True,
@@ -237,7 +241,7 @@ def test_the_owner_of_a_task_follows_the_board_and_ticks_only_theirs(activation:
     task = plan_active_factories.tasks(row)[0]
     tasks_actions.assign_task(task=task, by=plans.manager(row.scenario.plan), to=owner)
     page = text(client_for(owner).get(plan_url("board", row.pk)))
-    assert (page.count('value="finish"'), "What the last times left" in page) == (1, False)
+    assert (page.count('value="finish"'), "Previous after-action reviews" in page) == (1, False)
 
 
 def test_the_staff_of_a_place_that_shares_the_plan_ticks_too() -> None:
@@ -347,7 +351,7 @@ def test_a_real_use_refuses_to_play_injects_with_a_reason(row: Scenario) -> None
     one = plan_active_factories.inject(scenario)
     row = plan_active_factories.activation(scenario, nature=Nature.REAL)
     page = manager_client(row).post(plan_url("play", row.pk, one.pk), follow=True)
-    assert ("played in an exercise only" in text(page), row.played.count()) == (True, 0)
+    assert ("played in an exercise" in text(page), row.played.count()) == (True, 0)
 
 
 def test_the_end_lets_one_choose_task_by_task() -> None:
@@ -432,7 +436,11 @@ def test_concurrent_debrief_edits_show_a_conflict_and_preserve_the_input() -> No
     client = manager_client(row)
     assert [post_debrief(client, row).status_code for _ in range(2)] == [302, 302]
     page = post_debrief(client, row, happened="Trois heures.")
-    assert (page.status_code, "Somebody wrote this debrief" in text(page), "Trois heures." in text(page)) == (
+    assert (
+        page.status_code,
+        "This debrief has changed since you opened this" in text(page),
+        "Trois heures." in text(page),
+    ) == (
         422,
         True,
         True,

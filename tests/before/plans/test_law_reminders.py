@@ -113,10 +113,10 @@ def test_an_installation_in_english_writes_in_english(moment: datetime, post: Sm
     reminders.send_reminders()
     jobs.send_due()
     (mail,) = post.mails
-    assert mail["Subject"] == "One deadline of your plans"
+    assert mail["Subject"] == "One deadline in your plans"
     text = mail.get_body(("plain",)).get_content()  # type: ignore[union-attr]  # an email has a text
     assert f"Verify the contacts, twice a year ({plan.name}): in 39 days." in text
-    assert "You coordinate these plans, or keep these sections." in text
+    assert "You coordinate these plans or own these sections." in text
 
 
 def past(section: Section, days: int = 3) -> Section:

@@ -56,9 +56,9 @@ def test_one_failure_is_reported_and_does_not_stop_the_others(signed_in: SignedI
     answer = client.post("/moderation/bulk/", {"verb": "publish", "item": ticked(held, moved, fine)})
     page = answer.content.decode()
     assert states(held, moved, fine) == [State.PROPOSED, State.PUBLISHED, State.PUBLISHED]
-    assert "1 fiche done, 2 left as they were." in page
+    assert "1 fiche done, 2 unchanged." in page
     assert "Référente repas is on this fiche until" in page
-    assert "This fiche has moved since you opened it." in page
+    assert "This fiche has changed since you opened it." in page
 
 
 def test_items_that_cannot_be_archived_are_reported(row: Contribution, signed_in: SignedIn) -> None:

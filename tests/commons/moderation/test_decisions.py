@@ -78,8 +78,8 @@ def test_after_a_decision_the_next_item_opens_in_the_same_tab(bron: Territory, s
     ("contact", "result", "output"),
     [
         ({"email": "awa@bron.example"}, True, "Your question is on its way to the author"),
-        ({"phone": "06 11 22 33 44"}, False, "only a telephone number. Call its author."),
-        ({"name": "Awa"}, False, "The question waits on its author’s private page."),
+        ({"phone": "06 11 22 33 44"}, False, "only a phone number. Call its author."),
+        ({"name": "Awa"}, False, "The question is on its author’s private page."),
     ],
 )
 def test_an_email_is_promised_only_when_one_can_be_sent(
@@ -88,7 +88,7 @@ def test_an_email_is_promised_only_when_one_can_be_sent(
     row = contributions.contribution(territory=bron, contact=lifecycle_actions.ContactDetails(**contact))
     client = signed_in(accounts.coordinator(bron))
     page = client.get(item_url(row, "")).content.decode()
-    assert ("Its author is told by mail." in page) is result
+    assert ("Its author is notified by email." in page) is result
     assert ("No email address: no message will be sent." in page) is not result
     form = {"verb": "return", "question": "À quelle heure ?", "seen": get_last_transition_number(row)}
     assert output in client.post(item_url(row), form, follow=True).content.decode()
@@ -129,7 +129,7 @@ def test_a_stale_decision_shows_what_happened_and_preserves_the_input(signed_in:
     answer = signed_in(coordinator).post(item_url(row), form)
     page = answer.content.decode()
     assert answer.status_code == 409
-    assert "This fiche has moved since you opened it." in page
+    assert "This fiche has changed since you opened it." in page
     assert "Meanwhile: <strong>Corrected</strong> by its author" in page
     assert ">Est-ce chauffé ?</textarea>" in page
     assert f'name="seen" value="{get_last_transition_number(row)}"' in page
@@ -279,7 +279,7 @@ def test_an_invalid_or_stale_edit_preserves_the_input(signed_in: SignedIn, edita
     [
         ({"email": "awa@bron.example"}, "Your question is on its way to the author"),
         ({"phone": "04 65 71 08 21"}, "Call its author"),
-        ({}, "The question waits on its author’s private page"),
+        ({}, "The question is on its author’s private page"),
     ],
 )
 def test_a_question_is_reported_as_sent_only_when_an_email_carries_it(

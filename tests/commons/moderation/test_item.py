@@ -48,7 +48,7 @@ def test_a_withdrawn_revision_appears_in_the_history_and_is_no_longer_pending(si
     keeper = accounts.coordinator(row.territory)
     lifecycle_actions.revise(contribution=row, content={"address": row.address}, by=rules.Principal(user=keeper))
     page = signed_in(keeper).get(item_url(row)).content.decode()
-    assert "Revision taken back" in page
+    assert "Revision withdrawn" in page
     assert "Revision 2 proposed" not in page
 
 

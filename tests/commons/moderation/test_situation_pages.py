@@ -138,7 +138,7 @@ def test_a_stale_form_preserves_the_input_and_can_be_resubmitted(place: Territor
     situation.update_texts(situation=made, by=coordinator, banner="Une collègue était là.")
     stale = client.post(page.request["PATH_INFO"], build_form_data(page, banner="Le mien."))
     assert stale.status_code == 422
-    assert "Somebody changed these texts" in stale.content.decode()
+    assert "These texts have changed" in stale.content.decode()
     assert "Le mien." in stale.content.decode()
     client.post(page.request["PATH_INFO"], build_form_data(stale))
     made.refresh_from_db()

@@ -131,7 +131,7 @@ def test_a_reply_to_a_relayed_message_goes_to_its_sender(somebody: Contact, post
     assert post.mails[0]["Reply-To"] == "awa@bron.example"
     plain = post.mails[0].get_body(("plain",)).get_content()
     assert "il reste de la soupe ?" in plain
-    assert "Your answer to this mail goes straight to them" in plain
+    assert "Your reply to this email goes straight to them" in plain
 
 
 @pytest.mark.parametrize("template", sorted(Template.values))

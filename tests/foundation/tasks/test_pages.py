@@ -61,7 +61,7 @@ def test_my_page_shows_mine_and_those_that_wait_for_my_role(place: Territory) ->
 
 def test_a_stranger_has_an_empty_page_and_a_visitor_signs_in() -> None:
     tasks_factories.task()
-    assert "Nothing is waiting for you." in client_for(accounts.stranger()).get(reverse("tasks:mine")).content.decode()
+    assert "No pending tasks." in client_for(accounts.stranger()).get(reverse("tasks:mine")).content.decode()
     assert client_for().get(reverse("tasks:mine")).status_code == 302
 
 

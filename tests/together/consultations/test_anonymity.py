@@ -202,7 +202,7 @@ def test_a_reissued_letter_is_the_same_for_whoever_answered_and_counts_nobody_tw
     round_ = consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.SCALE)])
     answer(round_, people[0])
     client = client_for(user)
-    assert "has opened the former one" not in client.get(consultation_url(row, "letters")).content.decode()
+    assert "has opened the previous one" not in client.get(consultation_url(row, "letters")).content.decode()
     page = client.post(consultation_url(row, "letters"), {"who": [one.panellist.pk for one in people]})
     first, second = (letter["code"] for letter in page.context["made"])
     assert [lookups.find_panellist_by_code(code) for code in (first, second)] == [one.panellist for one in people]

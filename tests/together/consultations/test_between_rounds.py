@@ -54,9 +54,9 @@ def test_results_between_rounds_are_not_labelled_as_still_changing(method: Metho
         consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.OPTION)])
     )
     page = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "results")).content.decode()
-    assert "public at the close" in page and "people still vote" not in page
+    assert "public at the close" in page and "voting is still open" not in page
     assert (
-        "Whoever facilitates reads those of a round that has ended"
+        "Facilitators see those of a finished round"
         in client_for().get(consultation_url(row, "results")).content.decode()
     )
 
@@ -129,7 +129,7 @@ def test_the_rule_stops_once_every_result_is_steady() -> None:
             answers.save_answer(participant=participant, item=item, value=value)
             answers.submit_ballot(participant=participant, code=code)
         consultations_factories.close_round(round_)
-    with pytest.raises(NotAllowedError, match="every result is steady"):
+    with pytest.raises(NotAllowedError, match="all results are stable"):
         rounds.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=[item])
 
 
@@ -153,7 +153,7 @@ def test_an_empty_last_round_hides_nothing_of_the_one_before(method: Method, kin
     if method == Method.DELPHI:
         assert "rejected" in settled
         page = client_for().get(consultation_url(row, "results") + f"{item.number}/").content.decode()
-        assert "What was answered in round 1" in page and "Fewer than 5 people" not in page
+        assert "Answers in round 1" in page and "Fewer than 5 people" not in page
 
 
 def test_options_that_are_tied_choose_nothing() -> None:
@@ -185,7 +185,9 @@ def test_lines_tied_for_the_last_place_are_reported_as_tied() -> None:
     assert [line.item.text for line in found.winners] == ["Lampes"]
     assert [line.item.text for line in found.tied] == ["Radios", "Bancs"]
     assert "“Radios” and “Bancs” are tied, and there is room for 1 of them" in presentation.format_summary(found)
-    assert client_for().get(consultation_url(row, "results")).content.decode().count("the decision will say.") == 2
+    assert (
+        client_for().get(consultation_url(row, "results")).content.decode().count("the decision will settle it.") == 2
+    )
 
 
 def test_a_consent_of_a_few_among_many_is_none() -> None:

@@ -47,7 +47,7 @@ def test_a_proposal_that_is_not_written_does_not_open() -> None:
 
 def test_another_method_has_no_proposal() -> None:
     row = consultations_factories.consultation(Method.VOTE)
-    with pytest.raises(NotAllowedError, match="does not proceed by consent"):
+    with pytest.raises(NotAllowedError, match="is not decided by consent"):
         consent_actions.save_proposal(
             consultation=row, user=consultations_factories.facilitator(row), text=consent_factory.TEXT
         )
@@ -60,7 +60,7 @@ def test_the_first_text_can_be_rewritten_until_people_read_it() -> None:
         consent_actions.save_proposal(consultation=row, user=user, text=text)
     assert [version.text for version in row.versions.all()] == [consent_factory.TEXT]
     consent_actions.start_consent(consultation=row, user=user)
-    with pytest.raises(NotAllowedError, match="People already read this text"):
+    with pytest.raises(NotAllowedError, match="This text has already been read"):
         consent_actions.save_proposal(consultation=row, user=user, text="Autre chose.")
 
 
@@ -91,7 +91,7 @@ def test_nothing_is_accepted_after_the_close() -> None:
         consent_actions.ask_question(participant=participant, text="Qui ouvre ?")
 
 
-@pytest.mark.parametrize(("text", "why"), [("   ", "Write your question"), ("a" * 1001, "more than 1000 characters")])
+@pytest.mark.parametrize(("text", "why"), [("   ", "Enter your question"), ("a" * 1001, "more than 1000 characters")])
 def test_an_empty_or_endless_question_is_refused(text: str, why: str) -> None:
     participant, _code = consultations_factories.participant(consent_factory.begun())
     with pytest.raises(NotAllowedError, match=why):
@@ -134,7 +134,7 @@ def test_a_reaction_is_not_answered() -> None:
     row = consent_factory.advance_to(ConsentStep.REACT)
     participant, _code = consultations_factories.participant(row)
     reaction = consent_actions.react_to_proposal(participant=participant, text="Cela me rassure.")
-    with pytest.raises(NotAllowedError, match="heard, not answered"):
+    with pytest.raises(NotAllowedError, match="does not need a reply"):
         consent_actions.answer_question(
             remark=reaction, user=consultations_factories.facilitator(row), text="Tant mieux."
         )
@@ -143,7 +143,7 @@ def test_a_reaction_is_not_answered() -> None:
 def test_an_objection_that_the_new_text_takes_in_names_its_version() -> None:
     row, objection, _participant = consent_factory.advance_to_integration()
     user = consultations_factories.facilitator(row)
-    with pytest.raises(NotAllowedError, match="what becomes of each objection"):
+    with pytest.raises(NotAllowedError, match="Record the outcome of each objection"):
         consent_actions.go_to_next_step(consultation=row, user=user)
     sentence = "Un agent de soin est présent chaque soir."
     version = consent_actions.amend_proposal(
@@ -176,13 +176,13 @@ def test_a_new_text_may_harm_otherwise_and_is_heard_again() -> None:
 def test_the_same_text_is_no_new_version_and_a_new_one_says_what_changed() -> None:
     row, objection, _participant = consent_factory.advance_to_integration()
     user = consultations_factories.facilitator(row)
-    with pytest.raises(NotAllowedError, match="same as before"):
+    with pytest.raises(NotAllowedError, match="unchanged"):
         consent_actions.amend_proposal(
             consultation=row, user=user, text=consent_factory.TEXT, note="Rien", integrates={}
         )
     with pytest.raises(NotAllowedError, match="what changed"):
         consent_actions.amend_proposal(consultation=row, user=user, text=consent_factory.MENDED, note="", integrates={})
-    with pytest.raises(NotAllowedError, match="not one of this proposal"):
+    with pytest.raises(NotAllowedError, match="not relate to this proposal"):
         consent_actions.amend_proposal(
             consultation=row, user=user, text=consent_factory.MENDED, note="x", integrates={objection.pk + 9: "Oui."}
         )
@@ -208,7 +208,7 @@ def test_settling_an_objection_needs_a_reason_and_integrating_it_needs_a_text() 
     user = consultations_factories.facilitator(row)
     with pytest.raises(NotAllowedError, match="in one sentence"):
         consent_actions.settle_objection(objection=objection, user=user, fate=ObjectionOutcome.UPHELD, resolution=" ")
-    with pytest.raises(NotAllowedError, match="integrated by a new text"):
+    with pytest.raises(NotAllowedError, match="requires a new text"):
         consent_actions.settle_objection(
             objection=objection, user=user, fate=ObjectionOutcome.INTEGRATED, resolution="Oui."
         )

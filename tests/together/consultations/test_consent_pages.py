@@ -59,8 +59,8 @@ def test_the_holder_of_a_code_is_asked_one_thing_at_each_step() -> None:
         row = consent_actions.go_to_next_step(consultation=row, user=consultations_factories.facilitator(row))
     assert asked == {
         "clarify": ["Is something unclear?"],
-        "react": ["How does it sound to you?"],
-        "object": ["Would it harm?"],
+        "react": ["How do you feel about it?"],
+        "object": ["Would it do harm?"],
         "decide": ["And now?"],
     }
 
@@ -70,7 +70,7 @@ def test_a_submission_is_stored_and_confirmed() -> None:
     _participant, code = consultations_factories.participant(row)
     client = client_for()
     page = client.post(participant_url(code), {"step": "clarify", "text": "Qui ouvre la salle ?"}, follow=True)
-    assert "It is kept." in page.content.decode()
+    assert "Saved." in page.content.decode()
     consent_actions.answer_question(
         remark=Remark.objects.get(), user=consultations_factories.facilitator(row), text="La mairie."
     )
@@ -93,7 +93,7 @@ def test_a_stale_page_preserves_the_input_and_shows_why() -> None:
     _participant, code = consultations_factories.participant(row)
     page = client_for().post(participant_url(code), {"step": "clarify", "text": "Qui ouvre la salle ?"})
     assert page.status_code == 409
-    assert "The group has gone on to another step" in page.content.decode()
+    assert "The group has since moved to another step" in page.content.decode()
     assert "Qui ouvre la salle ?" in page.content.decode()
     assert not Remark.objects.exists()
 
@@ -170,11 +170,11 @@ def test_the_facilitator_completes_every_step_by_page() -> None:
 @pytest.mark.parametrize(
     ("form_data", "expected"),
     [
-        ({"do": "dance"}, "does not know that act"),
-        ({"do": "answer", "key": "x", "text": "Oui."}, "not one of this proposal"),
-        ({"do": "settle", "key": "99", "fate": "lifted", "resolution": "Oui."}, "not one of this proposal"),
+        ({"do": "dance"}, "Unknown command:"),
+        ({"do": "answer", "key": "x", "text": "Oui."}, "not relate to this proposal"),
+        ({"do": "settle", "key": "99", "fate": "lifted", "resolution": "Oui."}, "not relate to this proposal"),
         ({"do": "settle", "key": "99", "fate": "integrated", "resolution": "Oui."}, "integrated is not one of"),
-        ({"do": "amend", "text": "", "note": "x"}, "Write the proposal."),
+        ({"do": "amend", "text": "", "note": "x"}, "Enter the proposal."),
         ({"do": "close"}, "now at this step"),
         ({"do": "again"}, "now at this step"),
     ],

@@ -90,7 +90,7 @@ def test_an_open_question_has_no_outcome() -> None:
 @pytest.mark.parametrize(
     ("changes", "sentence"),
     [
-        ({"text": " "}, "Write what is decided."),
+        ({"text": " "}, "Enter the decision."),
         ({"text": "x" * 8001}, "Shorten the decision: it has more than 8,000 characters."),
         ({"review_on": clock.today()}, "The review date must be in the future."),
     ],
@@ -106,9 +106,9 @@ def test_an_incomplete_decision_is_rejected(changes: dict[str, Any], sentence: s
 @pytest.mark.parametrize(
     ("choice", "sentence"),
     [
-        (None, "Say whether “"),
-        (ItemOutcome(True, " "), "Say why, for “"),
-        (ItemOutcome(True, "x" * 1001), "Shorten the reason of “"),
+        (None, "Specify whether “"),
+        (ItemOutcome(True, " "), "Enter a reason for “"),
+        (ItemOutcome(True, "x" * 1001), "Shorten the reason for “"),
     ],
 )
 def test_each_item_has_its_outcome_and_its_reason(choice: ItemOutcome | None, sentence: str, in_english: None) -> None:

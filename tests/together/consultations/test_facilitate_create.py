@@ -80,10 +80,10 @@ def test_every_form_field_is_stored(place: Territory) -> None:
     ("changes", "field", "sentence"),
     [
         ({"method": ""}, "method", "Choose a method."),
-        ({"title": ""}, "title", "Write the question."),
+        ({"title": ""}, "title", "Enter the question."),
         ({"text": ""}, "text", "Explain why the question is asked: it encourages people to answer."),
         ({"minimum_cell": "2"}, "minimum_cell", "Ensure this value is greater than or equal to 3."),
-        ({"about": "rien-01"}, "about", "Nothing has the reference “RIEN-01”: check its characters."),
+        ({"about": "rien-01"}, "about", "Reference “RIEN-01” not found: check what you entered."),
         (
             {"is_open_to_statements": "on"},
             "is_open_to_statements",
@@ -150,7 +150,7 @@ def test_its_texts_can_be_edited_until_the_first_round() -> None:
     consultations_factories.open_round(row)
     answer = client.post(consultation_url(row, "settings"), words | {"title": "Autre chose ?"})
     assert answer.status_code == 422
-    assert "they no longer change" in answer.content.decode()
+    assert "the description can no longer be edited" in answer.content.decode()
     assert Consultation.objects.get().contribution.title == "Que faire ?"
 
 

@@ -77,10 +77,10 @@ def test_each_type_has_its_own_settings(method: Method, form_data: dict[str, Any
 @pytest.mark.parametrize(
     ("form_data", "field", "sentence"),
     [
-        (SCALE | {"text": " "}, "text", "Write what is asked."),
-        (SCALE | {"high": "1"}, "high", "The scale goes up, over 21 marks at most."),
-        (SCALE | {"high": "60"}, "high", "The scale goes up, over 21 marks at most."),
-        (CHOICE | {"options": "une seule"}, "options", "Propose from 2 to 40 answers, one per line."),
+        (SCALE | {"text": " "}, "text", "Enter the question text."),
+        (SCALE | {"high": "1"}, "high", "The scale must increase, with at most 21 points."),
+        (SCALE | {"high": "60"}, "high", "The scale must increase, with at most 21 points."),
+        (CHOICE | {"options": "une seule"}, "options", "Enter 2 to 40 answers, one per line."),
         (CHOICE | {"options": "Oui\nouï"}, "options", "Two lines say the same: remove one."),
         (CHOICE | {"most": "3"}, "most", "There are fewer answers than that."),
     ],
@@ -106,7 +106,7 @@ def test_many_lines_become_items_and_the_same_list_again_adds_none() -> None:
     row = consultations_factories.consultation(Method.BUDGET)
     client = client_for(consultations_factories.facilitator(row))
     lines = {"lines": "Qui prévient ?\n\nOù recharger ?\n qui prévient ? \n"}
-    for sentence in ("2 lines are added. 1 was there already.", "0 lines are added. 3 were there already."):
+    for sentence in ("2 lines added. 1 was there already.", "0 lines added. 3 were there already."):
         page = client.post(consultation_url(row, "items_many"), lines, follow=True)
         assert sentence in page.content.decode()
     assert [item.text for item in row.items.all()] == ["Qui prévient ?", "Où recharger ?"]
@@ -147,11 +147,11 @@ def test_an_asked_item_is_locked_and_marked_as_such(row: Consultation) -> None:
     consultations_factories.open_round(row, [item])
     client = client_for(consultations_factories.facilitator(row))
     assert "asked: locked" in client.get(consultation_url(row, "items")).content.decode()
-    assert "what was asked once is never changed" in client.get(consultation_url(row, "item", 1)).content.decode()
+    assert "and can never be changed" in client.get(consultation_url(row, "item", 1)).content.decode()
     assert client.post(consultation_url(row, "item", 1), SCALE | {"text": "deux"}).status_code == 422
     for route in ("item_remove", "item_move"):
         page = client.post(consultation_url(row, route, 1), follow=True)
-        assert "what was asked once is never changed" in page.content.decode()
+        assert "and can never be changed" in page.content.decode()
     item.refresh_from_db()
     assert item.text == "un"
 

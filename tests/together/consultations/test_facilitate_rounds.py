@@ -45,7 +45,7 @@ def title(row: Consultation) -> str:
 
 def test_the_dashboard_leads_from_the_first_draft_to_the_decision(row: Consultation) -> None:
     client = client_for(consultations_factories.facilitator(row))
-    assert title(row) == "Write what is asked"
+    assert title(row) == "Write the questions"
     item = consultations_factories.item(row)
     assert title(row) == "Invite people"
     consultations_factories.invited(row, 2)

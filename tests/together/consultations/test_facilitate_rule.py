@@ -80,19 +80,24 @@ def test_what_has_no_field_is_not_lost(row: Consultation) -> None:
     [
         (Method.DELPHI, DELPHI | {"high": "1"}, "high", "The end of the scale must be higher than its start."),
         (Method.DELPHI, DELPHI | {"agreement": "7"}, "agreement", "This value is outside the scale."),
-        (Method.DELPHI, DELPHI | {"disagreement": "4"}, "disagreement", "“Against” lies under “for”."),
+        (
+            Method.DELPHI,
+            DELPHI | {"disagreement": "4"},
+            "disagreement",
+            "The rejection threshold must be below the agreement threshold.",
+        ),
         (
             Method.BUDGET,
             {"ballot": "dots", "allocation": "most-votes", "points": "2"},
             "winners",
-            "Say how many are kept.",
+            "Enter the number of options selected.",
         ),
-        (Method.BUDGET, {"ballot": "dots", "allocation": "greedy", "points": "2"}, "budget", "Write the budget."),
+        (Method.BUDGET, {"ballot": "dots", "allocation": "greedy", "points": "2"}, "budget", "Enter the budget."),
         (
             Method.BUDGET,
             {"ballot": "dots", "allocation": "most-votes", "winners": "2"},
             "points",
-            "Say how many each person has.",
+            "Enter the number each person has.",
         ),
         (
             Method.VOTE,

@@ -102,7 +102,7 @@ def test_a_new_link_finds_the_answers_of_its_device_or_of_an_entered_code() -> N
     consultations_factories.open_round(row, [first.asked.get().item])
     fresh = latest(one.panellist)
     page = elsewhere.get(f"/take-part/{fresh}/")  # a scanner of mails, or another telephone
-    assert "You answered an earlier round?" in page.content.decode()
+    assert "Did you answer an earlier round?" in page.content.decode()
     assert answers.get_or_create_participant(code=fresh) != answers.get_or_create_participant(code=one.code)
     assert elsewhere.post(f"/take-part/{fresh}/former/", {"code": other.code}).status_code == 422
     client.get(f"/take-part/{fresh}/")
@@ -150,12 +150,12 @@ def test_an_open_vote_takes_one_answer_per_device_and_shows_what_was_checked() -
     client, join = client_for(), f"/c/{row.contribution.reference}/join/"
     client.post(join)
     for _again in range(2):
-        assert "This device already takes part" in client.post(join).content.decode()
+        assert "This device is already taking part" in client.post(join).content.decode()
     assert Participant.objects.count() == 1
     client_for().post(join)
     assert Participant.objects.count() == 2
     consultations_factories.close(row)
-    for page, expected in (("", "one answer for each device"), ("report/", "One answer for each device")):
+    for page, expected in (("", "one answer per device"), ("report/", "One answer for each device")):
         assert expected in client.get(f"/c/{row.contribution.reference}/results/{page}").content.decode()
 
 

@@ -70,7 +70,7 @@ def test_a_name_given_on_the_page_is_on_the_map_its_table_and_its_file() -> None
     form = client.get(consultation_url(row, "groups")).context["groups"][1].form
     sent = {"letter": "B", "seen": form["seen"].value(), "name": NAME, "sentence": SENTENCE}
     page = client.post(consultation_url(row, "groups"), sent, follow=True)
-    assert "The group has its name." in page.content.decode()
+    assert "The group is named. It keeps the name as long as it stays similar." in page.content.decode()
     public = shown(row).replace("\u00a0", " ")
     assert public.count(f"Groupe B : {NAME}") == 4  # legend, description, table, heading
     assert SENTENCE in public
@@ -141,7 +141,7 @@ def test_a_name_is_removed() -> None:
     page = client_for(consultations_factories.facilitator(row)).post(
         consultation_url(row, "group_take_back", given.pk), follow=True
     )
-    assert "The name is taken back." in page.content.decode()
+    assert "The name is removed." in page.content.decode()
     assert GroupName.objects.count() == 0
 
 

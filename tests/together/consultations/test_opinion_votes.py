@@ -130,7 +130,7 @@ def test_after_the_close_votes_are_not_taken_and_stay(client: Client) -> None:
     opinions_actions.cast_vote(participant=participant, item=items[0], value=1)
     consultations_factories.close(row)
     assert "closed" in post(client, f"{page}vote/", {"item": items[1].number, "value": "1"}, 422)
-    assert "Votes are not taken now" in get(client, f"{page}vote/")
+    assert "Voting is closed for now" in get(client, f"{page}vote/")
     assert "I agree" in get(client, f"{page}votes/")
     assert Vote.objects.count() == 1
 
@@ -236,7 +236,7 @@ def test_a_rejection_is_returned_with_its_reason(client: Client) -> None:
     follow = f"/statement/follow/{submit_statement(client, page)}"
     decide("reject", reason=Reason.DUPLICATE, note="C’est déjà demandé.")
     html = get(client, follow)
-    assert "It was not kept." in html
+    assert "It was not accepted." in html
     assert "C’est déjà demandé." in html
     assert Item.objects.count() == 1
 
@@ -253,7 +253,7 @@ def test_the_same_form_of_a_statement_sent_twice_makes_one(client: Client) -> No
 def test_a_statement_too_short_or_too_long_preserves_the_input(client: Client, text: str) -> None:
     _row, _items, _participant, page = opinions(1, is_open_to_statements=True)
     html = post(client, f"{page}statement/", {"text": text}, 422)
-    assert "one sentence of 120 characters at most" in html
+    assert "one sentence of up to 120 characters" in html
     assert text in html
     assert Statement.objects.count() == 0
 
@@ -261,7 +261,7 @@ def test_a_statement_too_short_or_too_long_preserves_the_input(client: Client, t
 def test_where_no_statements_are_taken_none_is(client: Client) -> None:
     _row, _items, _participant, page = opinions(1)
     assert "Propose a statement" not in get(client, f"{page}vote/")
-    assert "takes no new statements" in post(client, f"{page}statement/", {"text": "Une idée."}, 422)
+    assert "is not accepting new statements" in post(client, f"{page}statement/", {"text": "Une idée."}, 422)
 
 
 def test_a_ballot_option_is_submitted_the_same_way(client: Client) -> None:

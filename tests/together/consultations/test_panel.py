@@ -132,7 +132,7 @@ def test_a_file_of_windows_is_read_like_what_is_pasted() -> None:
         ("juste une ligne", "The first row must name at least two columns, such as name and email."),
         ("couleur;taille\nbleu;3", "The first line names the columns: name, email, group."),
         ("nom;mail\n", "The list contains only the header row."),
-        ("nom;mail\n" + "a;b\n" * 2001, "This list has more than 2000 rows: cut it in two."),
+        ("nom;mail\n" + "a;b\n" * 2001, "This list has more than 2000 rows: split it."),
     ],
 )
 def test_an_invalid_list_is_rejected_and_the_input_preserved(text: str, sentence: str) -> None:
@@ -210,7 +210,7 @@ def test_whoever_stops_is_shown_and_can_be_replaced() -> None:
     gone = panel_of(row)[0]
     client = client_for(consultations_factories.facilitator(row))
     page = client.post(consultation_url(row, "panel_leave", gone.panellist.pk), follow=True)
-    assert "stopped on" in page.content.decode() and "Replace" in page.content.decode()
+    assert "dropped out on" in page.content.decode() and "Replace" in page.content.decode()
     assert page.context["people"].total.left == 1
     with pytest.raises(NotAllowedError, match=r"ended|terminée"):
         answers.get_or_create_participant(code=gone.code)

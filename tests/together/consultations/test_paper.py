@@ -69,7 +69,7 @@ def test_a_second_ballot_for_a_code_is_rejected_unless_it_replaces() -> None:
     form_data = {"code": invited.code, f"item_{item.number}": "9"}
     refused = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "paper"), form_data)
     assert refused.status_code == 422
-    assert "This code already answered." in refused.content.decode()
+    assert "This code has already been used." in refused.content.decode()
     assert 'value="9"' in refused.content.decode()
     assert list(Answer.objects.values_list("value", flat=True)) == [2, 2]
     enter_ballot(row, replaces="on", **form_data)
@@ -100,7 +100,7 @@ def test_dots_on_paper_are_checked_like_the_others() -> None:
         (Access.PUBLIC, {"item": "12"}, "Choose a whole number from 1 to 9."),
         (Access.PUBLIC, {"item": "beaucoup"}, "“beaucoup” is not a number."),
         (Access.PUBLIC, {"item": "5", "code": "trop court"}, "A code has twelve letters and digits"),
-        (Access.PUBLIC, {"item": "5", "code": "7K4P-92QX-M3TD"}, "This code opens nothing"),
+        (Access.PUBLIC, {"item": "5", "code": "7K4P-92QX-M3TD"}, "Unknown code"),
         (Access.PANEL, {"item": "5"}, "Enter the code on your invitation."),
     ],
 )
@@ -127,7 +127,7 @@ def test_a_code_of_another_consultation_is_refused(in_english: None) -> None:
 
 def test_a_panel_accepts_no_nameless_ballot(in_english: None) -> None:
     row, round_, item = asked(Access.PANEL)
-    with pytest.raises(NotAllowedError, match="type the code that is on the letter"):
+    with pytest.raises(NotAllowedError, match="enter the code on your invitation"):
         paper.record_paper_ballot(round=round_, user=consultations_factories.facilitator(row), answers={item: 5})
 
 
@@ -140,7 +140,7 @@ def test_nothing_is_entered_after_the_close_nor_by_a_stranger() -> None:
         consultation_url(row, "paper"), {f"item_{item.number}": "5"}
     )
     assert page.status_code == 409
-    assert "paper ballots are taken while a round is open" in page.content.decode()
+    assert "paper ballots are only accepted during a round" in page.content.decode()
 
 
 @pytest.mark.parametrize(

@@ -49,7 +49,7 @@ def test_before_the_opening_a_code_leads_to_no_missing_page() -> None:
     consultations_factories.open_round(row, [consultations_factories.item(row), consultations_factories.item(row)])
     page = read(f"/take-part/{one.code}/")
     assert f'href="{consultation_url(row, "consultation")}"' in page
-    assert page.index("Nothing is answered yet") < page.index('id="questions"')  # on a telephone the button comes first
+    assert page.index("No answers yet") < page.index('id="questions"')  # on a telephone the button comes first
 
 
 def test_without_invitees_the_dashboard_offers_no_reminder_and_promises_none() -> None:
@@ -72,7 +72,7 @@ def test_an_expired_vote_is_shown_as_ended_before_the_worker_closes_it() -> None
     assert "Take part now" in read(consultation_url(row, "consultation"))
     with clock.freeze(clock.now() + timedelta(days=2)):
         page = read(f"/take-part/{code}/")
-        assert "The vote has ended" in page and "prepare the next round" not in page and ">Begin<" not in page
+        assert "The vote has ended" in page and "preparing the next round" not in page and ">Begin<" not in page
         page = read(consultation_url(row, "consultation"))
         assert "Ended, result to come" in page and "Take part now" not in page
 
@@ -111,7 +111,7 @@ def test_one_person_is_heard_once_of_a_proposal_by_whichever_code() -> None:
     first, other = newest(row), panel_actions.issue_extra_code(panellist=row.panel.earliest("pk"), user=user).code
     opened_before = answers.get_or_create_participant(code=other)
     consent_actions.declare_no_objection(participant=answers.get_or_create_participant(code=first), code=first)
-    with pytest.raises(NotAllowedError, match="by another link"):
+    with pytest.raises(NotAllowedError, match="using another link"):
         consent_actions.declare_no_objection(participant=opened_before, code=other)
     third = panel_actions.issue_extra_code(panellist=row.panel.earliest("pk"), user=user).code
     assert "Your answer is counted" in read(f"/take-part/{third}/consent/")
@@ -140,7 +140,7 @@ def test_a_group_goes_on_despite_silence_only_where_that_is_ticked() -> None:
         reached.append(row.step)
     assert reached == [ConsentStep.OBJECT, ConsentStep.DECIDE]
     consultations_factories.close(row)
-    assert "silence is no consent" in read(consultation_url(row, "report"))
+    assert "silence is not consent" in read(consultation_url(row, "report"))
 
 
 def test_where_people_are_silent_the_page_of_the_proposal_leads_to_their_reminder() -> None:
@@ -164,9 +164,7 @@ def test_an_old_email_of_a_consent_process_leads_to_its_outcome() -> None:
     consent_factory.decided_by(row, 1, 1)
     page = read(f"/take-part/{code}/consent/")
     assert (
-        "It is closed" in page
-        and f'href="{consultation_url(row, "consent")}"' in page
-        and "Keep this address" not in page
+        "It is closed" in page and f'href="{consultation_url(row, "consent")}"' in page and "Keep this link" not in page
     )
 
 

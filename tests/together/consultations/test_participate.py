@@ -124,7 +124,7 @@ def test_a_network_that_joins_too_often_is_throttled(client: Client, monkeypatch
 )
 def test_a_strangers_code_opens_no_page(client: Client, step: str) -> None:
     delphi()
-    assert "opens nothing" in get(client, f"/take-part/7K4P-92QX-M3TD/{step}", 404)
+    assert "is not valid" in get(client, f"/take-part/7K4P-92QX-M3TD/{step}", 404)
 
 
 def test_pages_of_a_code_are_never_cached(client: Client) -> None:
@@ -136,7 +136,7 @@ def test_pages_of_a_code_are_never_cached(client: Client) -> None:
 
 def test_a_page_explains_what_forwarding_does(client: Client) -> None:
     _row, _items, page = delphi()
-    assert "If you forward it, you give your vote away." in get(client, page)
+    assert "If you forward it, you give away your vote." in get(client, page)
 
 
 def test_the_code_of_a_dropout_shows_a_notice_and_links_to_public_pages(client: Client) -> None:
@@ -144,10 +144,10 @@ def test_the_code_of_a_dropout_shows_a_notice_and_links_to_public_pages(client: 
     invitation, _other = consultations_factories.invited(row)
     consultations_factories.open_round(row)
     page = f"/take-part/{invitation.code}/"
-    assert "Stop here?" in get(client, f"{page}leave/")
+    assert "Leave the consultation?" in get(client, f"{page}leave/")
     post(client, f"{page}leave/")
     html = get(client, page, 410)
-    assert "This invitation has ended." in html
+    assert "This invitation has expired." in html
     assert f"/c/{row.contribution.reference}/" in html
 
 
@@ -228,7 +228,7 @@ WRONG: list[tuple[ItemType, dict[str, Any], dict[str, Any], str]] = [
     (ItemType.OPEN, {}, {"value": "Oui", "no_opinion": "on"}, "keep one of the two"),
     (ItemType.SCALE, {}, {"value": "12"}, "Choose a whole number from 1 to 9."),
     (ItemType.SCALE, {}, {}, "Answer, or choose “No opinion”."),
-    (ItemType.ESTIMATE, {}, {"low": "3"}, "Give three numbers"),
+    (ItemType.ESTIMATE, {}, {"low": "3"}, "Enter three numbers"),
     (ItemType.CHOICE, {"options": ["a", "b"]}, {"value": "7"}, "Select from the answers listed."),
     (ItemType.CHOICE, {"options": ["a", "b", "c"], "most": 2}, {"value": ["0", "1", "2"]}, "Choose 2 answers at most."),
     (ItemType.RANKING, {"options": ["a", "b"]}, {"rank_0": "1", "rank_1": "1"}, "Give each line a different rank."),
@@ -262,7 +262,7 @@ def test_an_answer_after_the_close_is_rejected_with_a_message(client: Client) ->
     row, items, page = delphi()
     consultations_factories.close(row)
     html = post(client, f"{page}{items[0].number}/", {"value": "7"}, 409)
-    assert "answers are no longer taken" in html
+    assert "answers are no longer accepted" in html
     assert Answer.objects.count() == 0
 
 
@@ -296,10 +296,10 @@ def second_round(**fields: Any) -> tuple[Item, str]:
 def test_from_round_two_one_sees_the_group_and_ones_own_former_answer(client: Client) -> None:
     item, address = second_round()
     html = get(client, address)
-    assert "(your former answer)" in html
+    assert "(your previous answer)" in html
     assert "Qui paie ?" in html
     assert "<svg" in html
-    assert "What you saw here is noted with your answer." in html
+    assert "The results shown here are recorded with your answer." in html
     shown = ShownFeedback.objects.get()
     assert shown.item == item
     assert shown.feedback["median"] == 7
@@ -320,7 +320,7 @@ def test_in_round_one_nobody_sees_the_answers_of_others(client: Client) -> None:
 def test_sending_counts_gives_a_receipt_and_explains_how_to_check_it(client: Client) -> None:
     _row, items, page = delphi(ItemType.SCALE, ItemType.OPEN)
     post(client, f"{page}{items[0].number}/", {"value": "7"})
-    assert "One question is still without an answer" in get(client, page)
+    assert "One question is still unanswered" in get(client, page)
     post(client, f"{page}send/")
     ballot = Ballot.objects.get()
     html = get(client, page)
@@ -375,7 +375,7 @@ def test_after_the_close_the_page_leads_to_the_results(client: Client) -> None:
     consultations_factories.close(row)
     html = get(client, page)
     assert "See the results" in html
-    assert "no longer taken" in html
+    assert "no longer accepted" in html
 
 
 def test_a_vote_on_one_thing_is_one_page_and_one_press(client: Client) -> None:

@@ -76,9 +76,9 @@ def test_a_draft_is_stored_and_shown_again_with_what_is_left(
     [
         (DOTS, ("2", "1", ""), "You placed 3 and have 2", "1 too many"),
         (DOTS, ("deux", "", ""), "“deux” is not a number.", 'value="deux"'),
-        (DOTS, ("-1", "", ""), "Give a whole number of dots", 'value="-1"'),
+        (DOTS, ("-1", "", ""), "Enter a whole number of dots", 'value="-1"'),
         (APPROVAL, ("on", "on", "on"), "You placed 3 and have 2", "1 too many"),
-        (BASKET, ("on", "", "on"), "Your basket costs 1000 too much.", "1,000 € too much"),
+        (BASKET, ("on", "", "on"), "Your basket is 1000 over budget.", "1,000 € too much"),
         (RANKS, ("1", "1", ""), "Two lines have the same rank", "selected"),
     ],
 )
@@ -120,7 +120,7 @@ def test_an_empty_ballot_is_not_sent(client: Client) -> None:
 def test_a_ballot_after_the_close_is_refused(client: Client) -> None:
     items, address = ballot(DOTS)
     consultations_factories.close(items[0].consultation)
-    assert "no longer taken" in post(client, address, build_form_data(items, ("1", "", "")) | {"send": "1"}, 409)
+    assert "no longer accepted" in post(client, address, build_form_data(items, ("1", "", "")) | {"send": "1"}, 409)
     assert get_stored_answers() == {}
 
 

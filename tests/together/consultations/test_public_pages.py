@@ -149,7 +149,7 @@ def test_a_closed_one_leads_to_its_results() -> None:
     row = opened(Method.VOTE)
     consultations_factories.close(row)
     html = shown(row)
-    assert "Answers are no longer taken since" in html
+    assert "Responses have been closed since" in html
     assert reverse("consultations:results", args=[row.contribution.reference]) in html
 
 

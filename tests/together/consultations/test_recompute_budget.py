@@ -105,7 +105,7 @@ def test_a_missing_file_is_reported_and_a_windows_one_is_read(tmp_path: Path) ->
 def test_invalid_options_are_reported(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = example(tmp_path)
     assert get_error(path, "--incompatible", "bench", "moon") == "No project is called “moon”."
-    assert get_error(path, "--rule", "equal-shares", "--step", "0") == "--step is at least 1."
+    assert get_error(path, "--rule", "equal-shares", "--step", "0") == "--step must be at least 1."
     with pytest.raises(SystemExit):
         recompute(path, "--threshold", "-3x")
     with pytest.raises(SystemExit):

@@ -123,13 +123,13 @@ def test_other_usual_files_are_read_too(recompute: Recompute, mark: str) -> None
         ("a,1,x,7,,", "line 3: 6 cells, where the header has 5."),
         (",1,x,7,", "line 3, column “participant”: this is empty."),
         ("b,1,,7,", "line 3, column “item”: this is empty."),
-        ("b,0,x,7,", "line 3, column “round”: “0” is no whole number from 1."),
-        ("b,one,x,7,", "line 3, column “round”: “one” is no whole number from 1."),
-        ("b,,x,7,", "line 3, column “round”: “” is no whole number from 1."),
-        ("b,1.5,x,7,", "line 3, column “round”: “1.5” is no whole number from 1."),
-        ("b,1,x,seven,", "line 3, column “value”: “seven” is no number; leave the cell empty for “no opinion”."),
-        ("b,1,x,nan,", "line 3, column “value”: “nan” is no number"),
-        ("b,1,x,1_0,", "line 3, column “value”: “1_0” is no number"),
+        ("b,0,x,7,", "line 3, column “round”: “0” is not a whole number of 1 or more."),
+        ("b,one,x,7,", "line 3, column “round”: “one” is not a whole number of 1 or more."),
+        ("b,,x,7,", "line 3, column “round”: “” is not a whole number of 1 or more."),
+        ("b,1.5,x,7,", "line 3, column “round”: “1.5” is not a whole number of 1 or more."),
+        ("b,1,x,seven,", "line 3, column “value”: “seven” is not a number; leave the cell empty for “no opinion”."),
+        ("b,1,x,nan,", "line 3, column “value”: “nan” is not a number"),
+        ("b,1,x,1_0,", "line 3, column “value”: “1_0” is not a number"),
         ("b,1,x,10,", "line 3, column “value”: 10 is not on the scale from 1 to 9."),
         ("b,1,x,1e999,", "line 3, column “value”: 1e999 is not on the scale from 1 to 9."),
         ("a,01, x ,8,", "line 3, column “participant”: this participant has answered this item in this round"),
@@ -230,7 +230,7 @@ def test_the_page_names_every_column_key_and_method(recompute: Recompute) -> Non
     names = {*delphi.COLUMNS, *full, *item, *item["stability"], *item["dropout"], *item["interval"], *full["panel"]}
     from boucle.together.consultations.engine import delphi_rule
 
-    with pytest.raises(ValueError, match="no key of the rule") as caught:
+    with pytest.raises(ValueError, match="not a key of the rule") as caught:
         delphi_rule.parse({**USUAL, "unknown": 1})
     names |= set(caught.value.values["known"].split(", "))
     page = PAGE.read_text(encoding="utf-8")

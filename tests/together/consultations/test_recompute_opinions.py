@@ -113,21 +113,24 @@ def test_ids_may_be_text_and_timestamps_fractional(tmp_path: Path) -> None:
     [
         ("", "{file} is empty."),
         (" \n\n", "{file} is empty."),
-        (HEADER + "1,1,1,2\n", "{file}, line 2, column “vote”: “2” is no vote: 1 agree, 0 pass, -1 disagree."),
-        (HEADER + "1,1,1,1\n1,1,2,\n", "{file}, line 3, column “vote”: “” is no vote: 1 agree, 0 pass, -1 disagree."),
+        (HEADER + "1,1,1,2\n", "{file}, line 2, column “vote”: “2” is not a vote: 1 agree, 0 pass, -1 disagree."),
+        (
+            HEADER + "1,1,1,1\n1,1,2,\n",
+            "{file}, line 3, column “vote”: “” is not a vote: 1 agree, 0 pass, -1 disagree.",
+        ),
         (HEADER + "1,1,1,1\n1,1\n", "{file}, line 3, column “voter-id”: this is empty."),
-        (HEADER + "1,1,1,1.0\n", "{file}, line 2, column “vote”: “1.0” is no vote: 1 agree, 0 pass, -1 disagree."),
-        (HEADER + "soon,1,1,1\n", "{file}, line 2, column “timestamp”: “soon” is no number."),
-        (HEADER + "nan,1,1,1\n", "{file}, line 2, column “timestamp”: “nan” is no number."),
+        (HEADER + "1,1,1,1.0\n", "{file}, line 2, column “vote”: “1.0” is not a vote: 1 agree, 0 pass, -1 disagree."),
+        (HEADER + "soon,1,1,1\n", "{file}, line 2, column “timestamp”: “soon” is not a number."),
+        (HEADER + "nan,1,1,1\n", "{file}, line 2, column “timestamp”: “nan” is not a number."),
         (
             "timestamp,comment-id,vote\n1,1,1\n",
-            "{file}: one column, and one only, is called “voter-id”. Columns: timestamp, comment-id, voter-id, vote.",
+            "{file}: exactly one column must be called “voter-id”. Columns: timestamp, comment-id, voter-id, vote.",
         ),
         (
             HEADER.replace("vote\n", "vote,vote\n") + "1,1,1,1,1\n",
-            "{file}: one column, and one only, is called “vote”. Columns: timestamp, comment-id, voter-id, vote.",
+            "{file}: exactly one column must be called “vote”. Columns: timestamp, comment-id, voter-id, vote.",
         ),
-        (HEADER + '1,1,"a,1\n', "{file}, line 2: this is no CSV, look at its quotation marks."),
+        (HEADER + '1,1,"a,1\n', "{file}, line 2: this is not CSV, check the quotation marks."),
     ],
 )
 def test_an_invalid_file_is_reported_in_one_message(tmp_path: Path, text: str | bytes, sentence: str) -> None:
@@ -159,7 +162,7 @@ def test_limits_are_applied_and_nobody_is_a_group_alone(tmp_path: Path) -> None:
     assert recompute(path, "--resamples", "0")["stability"] is None
     assert recompute(path, "--least-votes", "1")["group_count"] == 2
     assert get_error(path, "--smallest", "1") == "--smallest must be at least 2: one person is not a group."
-    assert get_error(path, "--least-votes", "0") == "--least-votes is at least 1."
+    assert get_error(path, "--least-votes", "0") == "--least-votes must be at least 1."
 
 
 def test_every_option_is_on_the_page() -> None:

@@ -279,12 +279,12 @@ ERROR_CASES: tuple[tuple[Callable[[Consultation], object], Access, str], ...] = 
         Access.PUBLIC,
         "This has already been asked and can never be changed. Add another question.",
     ),
-    (unwritten, Access.PUBLIC, "Write what is asked."),
-    (untitled, Access.PUBLIC, "Give the consultation a title."),
-    (nameless_group, Access.PUBLIC, "Give the group a name."),
+    (unwritten, Access.PUBLIC, "Enter the question text."),
+    (untitled, Access.PUBLIC, "Enter a title for the consultation."),
+    (nameless_group, Access.PUBLIC, "Enter the group name."),
     (item_after_the_close, Access.PUBLIC, "This consultation is closed."),
     (broken_rule, Access.PUBLIC, "The rule is a list of names and values."),
-    (no_lines, Access.PUBLIC, "Write one line for each item."),
+    (no_lines, Access.PUBLIC, "Enter one question per line."),
 )
 
 
@@ -301,15 +301,15 @@ def test_each_disallowed_action_raises_an_error_with_a_message(
 @pytest.mark.parametrize(
     ("method", "rule", "sentence"),
     [
-        (Method.VOTE, {"majority": "mine"}, "“majority” is one of: simple, absolute, two-thirds."),
-        (Method.VOTE, {"majority": "simple", "quorum": 3}, "The rule does not know “quorum”."),
-        (Method.CONSENT, {"review_months": 0}, "“review_months” is a whole number from 1 to 60."),
+        (Method.VOTE, {"majority": "mine"}, "“majority” must be one of: simple, absolute, two-thirds."),
+        (Method.VOTE, {"majority": "simple", "quorum": 3}, "Unknown name in the rule: “quorum”."),
+        (Method.CONSENT, {"review_months": 0}, "“review_months” must be a whole number from 1 to 60."),
         (
             Method.BUDGET,
             {"ballot": "dots", "allocation": "greedy"},
-            "“budget” is a whole number from 1 to 1000000000000.",
+            "“budget” must be a whole number from 1 to 1000000000000.",
         ),
-        (Method.OPINIONS, {"minimum_group": 1}, "“minimum_group” is a whole number from 2 to 1000."),
+        (Method.OPINIONS, {"minimum_group": 1}, "“minimum_group” must be a whole number from 2 to 1000."),
     ],
 )
 def test_an_unparsable_rule_is_rejected(method: Method, rule: dict[str, Any], sentence: str, in_english: None) -> None:

@@ -26,7 +26,7 @@ def test_losses_converge_over_time() -> None:
 
 
 def test_divergent_losses_and_mismatched_shapes_are_rejected() -> None:
-    with pytest.raises(errors.TranslatableError, match="no loss is the last"):
+    with pytest.raises(errors.TranslatableError, match="the losses never converge"):
         inoperability.at_rest(np.array([[0, 1.5], [1, 0]]), np.array([0, 0.1]))
     with pytest.raises(errors.TranslatableError, match="3 sectors have a matrix of 3 by 3"):
         inoperability.at_rest(TWO, np.array([0, 0.1, 0.2]))

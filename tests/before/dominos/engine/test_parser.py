@@ -71,11 +71,11 @@ def test_an_invalid_service_is_skipped_with_its_reason() -> None:
     assert found.services.people.tolist() == [1, 0]
     assert sorted(list_problems(found.problems["services"])) == [
         (3, "The service has no id."),
-        (4, "“a” is there twice: the first row counts."),
-        (5, "“-1” is no number of people, 0 or more."),
-        (6, "“many” is no number of people, 0 or more."),
-        (7, "“inf” is no number of people, 0 or more."),
-        (8, "“-2” is no time to restart, in hours, 0 or more."),
+        (4, "“a” is a duplicate: the first row is used."),
+        (5, "“-1” is not a number of people, 0 or more."),
+        (6, "“many” is not a number of people, 0 or more."),
+        (7, "“inf” is not a number of people, 0 or more."),
+        (8, "“-2” is not a restart time in hours, 0 or more."),
         (9, "More cells than columns."),
         (11, "“g” serves nobody and feeds nothing: its losses cost nothing."),
     ]
@@ -89,20 +89,20 @@ def test_an_invalid_service_is_skipped_with_its_reason() -> None:
         ("b,z,all,,,,,,,", "No service has the id “z”."),
         ("z,a,all,,,,,,,", "No service has the id “z”."),
         (",a,all,,,,,,,", "No service has the id “”."),
-        ("b,a,most,,,,,,,", "“most” is no gate: all, any, some or network."),
-        ("b,a,all,,,-1,,,,", "“-1” is no number of hours, 0 or more, in the column “autonomy”."),
-        ("b,a,all,,,inf,,,,", "“inf” is no number of hours, 0 or more, in the column “autonomy”."),
-        ("b,a,all,,,long,,,,", "“long” is no number of hours, 0 or more, in the column “autonomy”."),
-        ("b,a,all,,,1,-1,,,", "“-1” is no number of hours, 0 or more, in the column “autonomy_min”."),
-        ("b,a,all,,,1,2,3,,", "The likely autonomy lies between the least and the most: 1 does not."),
-        ("b,a,all,,,4,2,3,,", "The likely autonomy lies between the least and the most: 4 does not."),
+        ("b,a,most,,,,,,,", "“most” is not a gate: all, any, some or network."),
+        ("b,a,all,,,-1,,,,", "“-1” is not a number of hours, 0 or more, in the column “autonomy”."),
+        ("b,a,all,,,inf,,,,", "“inf” is not a number of hours, 0 or more, in the column “autonomy”."),
+        ("b,a,all,,,long,,,,", "“long” is not a number of hours, 0 or more, in the column “autonomy”."),
+        ("b,a,all,,,1,-1,,,", "“-1” is not a number of hours, 0 or more, in the column “autonomy_min”."),
+        ("b,a,all,,,1,2,3,,", "The likely autonomy must be between the minimum and maximum: 1 is not."),
+        ("b,a,all,,,4,2,3,,", "The likely autonomy must be between the minimum and maximum: 4 is not."),
         ("b,a,all,,,,2,3,,", "A minimum or maximum autonomy needs a likely value in the column “autonomy”."),
-        ("b,a,all,,,,,,2,", "“2” is no probability, from 0 to 1."),
-        ("b,a,all,,,,,,often,", "“often” is no probability, from 0 to 1."),
-        ("b,a,all,,,1,,,,-3", "“-3” is no number of hours, 0 or more, in the column “refill”."),
+        ("b,a,all,,,,,,2,", "“2” is not a probability, from 0 to 1."),
+        ("b,a,all,,,,,,often,", "“often” is not a probability, from 0 to 1."),
+        ("b,a,all,,,1,,,,-3", "“-3” is not a number of hours, 0 or more, in the column “refill”."),
         ("b,a,some,,,,,,,", "“” is no number of suppliers, 1 or more, in the column “k”."),
-        ("b,a,some,1.5,,,,,,", "“1.5” is no number of suppliers, 1 or more, in the column “k”."),
-        ("b,a,some,2,,,,,,", "The gate needs 2 suppliers and has 1: its rows are set aside."),
+        ("b,a,some,1.5,,,,,,", "“1.5” is not a number of suppliers, 1 or more, in the column “k”."),
+        ("b,a,some,2,,,,,,", "The gate needs 2 suppliers and has 1: its rows are rejected."),
         ("c,a,all,,,,,,,", "This dependency is a duplicate: the first row is used."),
     ],
 )
@@ -188,9 +188,9 @@ def test_an_invalid_outage_is_skipped_with_its_reason() -> None:
         (4, "The row names neither a service nor a tranche."),
         (5, "The row names both a service and a tranche: keep only one."),
         (6, "“” is no hour, 0 or more, counted from the start."),
-        (7, "“-1” is no hour, 0 or more, counted from the start."),
-        (8, "“3” is no hour after the beginning of the outage."),
-        (9, "“soon” is no hour after the beginning of the outage."),
+        (7, "“-1” is not an hour, 0 or more, counted from the start."),
+        (8, "“3” is not a time after the start of the outage."),
+        (9, "“soon” is not a time after the start of the outage."),
         (13, "This outage begins before another one of the same service is over."),
         (15, "This outage begins before another one of the same service is over."),
     ]
@@ -202,8 +202,8 @@ def test_a_measure_may_have_a_start_time() -> None:
     found, problems = reading_plan.read_measures(io.BytesIO(text.encode()), services())
     assert found == [Measure("g", (Part(1, "autonomy", 480.0, start=1110),), None)]
     assert list_problems(problems) == [
-        (3, "“soon” is no hour, 0 or more, counted from the start."),
-        (4, "“-1” is no hour, 0 or more, counted from the start."),
+        (3, "“soon” is not an hour, 0 or more, counted from the start."),
+        (4, "“-1” is not an hour, 0 or more, counted from the start."),
     ]
 
 
@@ -222,10 +222,10 @@ def test_measures_are_joined_by_their_name() -> None:
         (5, "The measure has no name."),
         (6, "No service has the id “z”."),
         (7, "No service has the id “z”."),
-        (8, "“colour” is no change: autonomy, refill, failure, restart or sheltered."),
-        (9, "“2” is no value of this change."),
+        (8, "“colour” is not a change: autonomy, refill, failure, restart or sheltered."),
+        (9, "“2” is not a valid value for this change."),
         (10, "“” is no value of this change."),
-        (11, "“free” is no price, 0 or more."),
+        (11, "“free” is not a price, 0 or more."),
     ]
 
 

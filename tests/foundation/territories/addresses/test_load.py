@@ -138,7 +138,7 @@ def test_a_commune_that_merged_is_found_by_its_name(db: None, tmp_path: Path) ->
     assert run(addresses.ban_file(tmp_path / "old.csv", rows)) == [
         "Loaded: addresses 1, streets 1, communes 1.",
         "Arbignieu is now part of Arboys en Bugey: its addresses are there.",
-        "1 address was set aside: its commune is not known here (Atlantis).",
+        "1 address was skipped: its commune is unknown here (Atlantis).",
     ]
     answer = geocoder.geocode("1 rue du lac arbignieu").only
     assert answer is not None
@@ -165,10 +165,10 @@ def test_named_places_come_in_a_file_of_their_own_and_leave_the_streets(db: None
     [
         (None, "There is no file"),
         (b"", "is empty"),
-        (b"name;town\nAnn;Lyon\n", "is no list of addresses"),
+        (b"name;town\nAnn;Lyon\n", "is not an address list"),
         (b"\x1f\x8b\x08\x00cut", "is damaged"),
         (b"PK\x03\x04cut", "is damaged"),
-        (b"\x00\xff" * 9000, "is no list of addresses"),
+        (b"\x00\xff" * 9000, "is not an address list"),
     ],
 )
 def test_a_file_of_another_format_is_rejected_with_a_message(

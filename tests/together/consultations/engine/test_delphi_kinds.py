@@ -54,7 +54,7 @@ def test_no_rankings_give_an_empty_result() -> None:
 
 
 def test_rankings_of_different_things_are_refused() -> None:
-    with pytest.raises(ValueError, match="a place for each thing"):
+    with pytest.raises(ValueError, match="a position for every item"):
         delphi_kinds.ranking([[1, 2], [1, 2, 3]])
 
 

@@ -81,19 +81,19 @@ def test_the_first_of_a_ranking_is_worth_as_many_points_as_it_has_names() -> Non
         ("approval", "guess", "META, “vote_type”: “guess” is not a known way to vote. Known: approval, choose-1, "
          "cumulative, scoring, ordinal."),
         ("budget;100\n", "", "META has no line “budget”."),
-        ("budget;100", "budget;lots", "META, line 6: “lots” is not a number that can stand there."),
-        ("1;60;", "1;-60;", "PROJECTS, line 11: “-60” is not a number that can stand there."),
-        ("1;60;", "1;1e999;", "PROJECTS, line 11: “1e999” is not a number that can stand there."),
-        ("1;60;", "1;nan;", "PROJECTS, line 11: “nan” is not a number that can stand there."),
+        ("budget;100", "budget;lots", "META, line 6: “lots” is not a valid number here."),
+        ("1;60;", "1;-60;", "PROJECTS, line 11: “-60” is not a valid number here."),
+        ("1;60;", "1;1e999;", "PROJECTS, line 11: “1e999” is not a valid number here."),
+        ("1;60;", "1;nan;", "PROJECTS, line 11: “nan” is not a valid number here."),
         ("project_id;cost", "project_id;price", "PROJECTS, line 10: the column “cost” is missing from the first line "
          "of the section."),
         ("2;40.50;Bench", "2;40.50;Bench;x", "PROJECTS, line 12: more cells than columns, or a quotation mark that is "
          "not closed."),
-        ("2;40.50;Bench", "1;40.50;Bench", "PROJECTS, line 12: “1” is there twice."),
+        ("2;40.50;Bench", "1;40.50;Bench", "PROJECTS, line 12: “1” appears twice."),
         ("2;40.50;Bench", ";40.50;Bench", "PROJECTS, line 12: “project_id” is empty."),
         ("a;1,2", "a;1,3", "VOTES, line 15: no project is called “3”."),
-        ("b;\n", "a;\n", "VOTES, line 16: “a” is there twice."),
-        ("b;\n", "", "META, “num_votes” says 2, the file has 1: it was cut short, or changed."),
+        ("b;\n", "a;\n", "VOTES, line 16: “a” appears twice."),
+        ("b;\n", "", "META, “num_votes” declares 2, the file has 1: it was truncated or changed."),
         ("approval", "cumulative", "VOTES, line 15: 0 points for 2 projects."),
         ("vote_type;approval", "max_length;1\nvote_type;ordinal", "VOTES, line 16: 2 projects are ranked, “max_length” "
          "allows 1."),

@@ -56,7 +56,7 @@ def test_no_votes_give_an_empty_matrix() -> None:
     [
         (([1], [1], [2], [0]), "Vote 1 is “2”: a vote is 1, 0 or -1."),
         (([1, 1], [1, 2], [1, float("nan")], [0, 0]), "Vote 2 is “nan”: a vote is 1, 0 or -1."),
-        (([1], [1], [1], [float("inf")]), "The moment of vote 1 is no number."),
+        (([1], [1], [1], [float("inf")]), "The timestamp of vote 1 is not a number."),
         (([1, 2], [1], [1], [1]), "Every vote has a participant, a statement, a value and a timestamp."),
     ],
 )
