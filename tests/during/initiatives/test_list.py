@@ -54,6 +54,14 @@ def test_a_published_fiche_is_listed_with_what_matters_now(lyon: Territory, clie
     assert "Six multiprises sur groupe de secours." in html
 
 
+def test_a_cached_row_follows_its_fiche_and_the_language(lyon: Territory, client: Client) -> None:
+    row = initiatives_factories.published(lyon)
+    assert titles(page(client)) == [row.title]
+    type(row).objects.filter(pk=row.pk).update(text="Servie dans la cour.")
+    assert "Servie dans la cour." in page(client)
+    assert "Checked " in page(Client(headers={"accept-language": "en"})).partition('id="f1"')[2]
+
+
 def test_what_is_not_published_is_not_listed(lyon: Territory, client: Client) -> None:
     initiatives_factories.proposed(lyon)
     search.work()

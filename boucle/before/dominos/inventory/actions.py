@@ -180,7 +180,7 @@ def _save_dependency(
 
 def check_own_services(inventory: Inventory, *services: Service) -> None:
     if any(service.inventory_id != inventory.pk for service in services):
-        raise NotAllowedError(_("Both services belong to this inventory."))
+        raise NotAllowedError(_("Both services must belong to this inventory."))
 
 
 def _check_gates(service: Service) -> None:
