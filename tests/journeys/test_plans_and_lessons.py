@@ -90,13 +90,13 @@ def test_a_testimony_resurfaces_at_the_next_activation(place: Territory, plan: P
 
     # It becomes a lesson, decided, and given to a service that has no account.
     keeper.open(f"/t/{place.slug}/lessons/work/").go(_("read it")).go(_("Draw a lesson from it"))
-    keeper.press(_("Write it down"), title="Une heure d’eau").go(_("Analyse"))
-    keeper.press(_("Write it down"), happened="Le réservoir s’est vidé.").press(pgettext("lesson", "Publish it"))
+    keeper.press(_("Save"), title="Une heure d’eau").go(_("Analyse"))
+    keeper.press(_("Save"), happened="Le réservoir s’est vidé.").press(pgettext("lesson", "Publish it"))
     keeper.go(_("Submit for decision"))
     keeper.press(_("Write the decision"), verdict="accepted", body="Conseil", reason="Le groupe est à nous.")
     due = (clock.today() + timedelta(days=9)).isoformat()
     action = {"title": "Poser la prise", "role": "Service des eaux", "email": ROADS, "due": due}
-    keeper.go(_("Assign an action")).press(_("Give it"), **action)
+    keeper.go(_("Assign an action")).press(_("Assign"), **action)
     assert "Poser la prise" in service.open_letter(ROADS)
     service.press(pgettext("tick", "Done"), evidence="Posée, essayée dix minutes.")
     assert Task.objects.get().evidence == "Posée, essayée dix minutes."
@@ -105,7 +105,7 @@ def test_a_testimony_resurfaces_at_the_next_activation(place: Territory, plan: P
     lesson = Lesson.objects.get()
     keeper.open(f"/l/{lesson.contribution.reference}/").go(_("Record the change"))
     new = next(value for value in keeper.choices("section") if ":0:" in value)
-    keeper.press(_("Write it down"), target="section", section=new)
+    keeper.press(_("Save"), target="section", section=new)
     assert "Nouveau dans le plan" in keeper.text
     keeper.press(_("All done")).go(_("Check effectiveness"))
     keeper.press(_("Save verification"), method="retest", holds="yes", evidence="Trois heures d’eau.")

@@ -149,7 +149,7 @@ def test_a_coordinator_has_the_full_staff_menu(db: None) -> None:
         ("consultations:groups", "ABC", "Consultations"),
         ("consultations:reasons", "ABC", "Consultations"),
         ("lessons:analyse", "ABC", "Lessons"),
-        ("dominos:new", "bron", "Dominoes"),
+        ("dominos:new", "bron", "Domino effects"),
     ],
 )
 def test_an_entry_is_current_on_every_page_of_its_work(db: None, route: str, argument: str, label: str) -> None:

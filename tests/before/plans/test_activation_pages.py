@@ -96,7 +96,7 @@ def test_a_stale_scenario_form_shows_an_error_and_preserves_the_input(row: Scena
     page = client.post(scenario_url("scenario_change", row), {"name": "Autre", "measures": held, "seen": 1})
     assert (
         page.status_code,
-        "This scenario has changed since you opened this" in text(page),
+        "This scenario has changed since you opened" in text(page),
         'value="Autre"' in text(page),
     ) == (
         422,
@@ -351,7 +351,7 @@ def test_a_real_use_refuses_to_play_injects_with_a_reason(row: Scenario) -> None
     one = plan_active_factories.inject(scenario)
     row = plan_active_factories.activation(scenario, nature=Nature.REAL)
     page = manager_client(row).post(plan_url("play", row.pk, one.pk), follow=True)
-    assert ("played in an exercise" in text(page), row.played.count()) == (True, 0)
+    assert ("only played in an exercise" in text(page), row.played.count()) == (True, 0)
 
 
 def test_the_end_lets_one_choose_task_by_task() -> None:
@@ -438,7 +438,7 @@ def test_concurrent_debrief_edits_show_a_conflict_and_preserve_the_input() -> No
     page = post_debrief(client, row, happened="Trois heures.")
     assert (
         page.status_code,
-        "This debrief has changed since you opened this" in text(page),
+        "This debrief has changed since you opened" in text(page),
         "Trois heures." in text(page),
     ) == (
         422,

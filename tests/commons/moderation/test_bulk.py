@@ -57,14 +57,14 @@ def test_one_failure_is_reported_and_does_not_stop_the_others(signed_in: SignedI
     page = answer.content.decode()
     assert states(held, moved, fine) == [State.PROPOSED, State.PUBLISHED, State.PUBLISHED]
     assert "1 fiche done, 2 unchanged." in page
-    assert "Référente repas is on this fiche until" in page
+    assert "Référente repas is working on this fiche until" in page
     assert "This fiche has changed since you opened it." in page
 
 
 def test_items_that_cannot_be_archived_are_reported(row: Contribution, signed_in: SignedIn) -> None:
     client = signed_in(accounts.coordinator(row.territory))
     answer = client.post("/moderation/bulk/", {"verb": "archive", "item": ticked(row)})
-    assert "is not for a referent to do to a fiche that is: proposed." in answer.content.decode()
+    assert "is not available to a referent for a fiche with status: proposed." in answer.content.decode()
 
 
 @pytest.mark.parametrize(

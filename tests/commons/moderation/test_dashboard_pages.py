@@ -223,7 +223,7 @@ def test_having_nobody_to_remind_is_reported(place: Territory, signed_in: Signed
     row = late(place)
     client = signed_in(accounts.coordinator(place))
     answer = client.post(moderation_url(place, "dashboard_remind", row.reference), follow=True)
-    assert "No recipient" in answer.content.decode()
+    assert "No recipient: no address was left" in answer.content.decode()
 
 
 @pytest.mark.parametrize("name", ["dashboard_entrust", "dashboard_remind"])

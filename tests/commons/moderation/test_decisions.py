@@ -154,7 +154,7 @@ def test_an_item_claimed_by_a_colleague_is_refused_with_their_name(bron: Territo
         item_url(row), {"verb": "publish", "seen": get_last_transition_number(row)}
     )
     assert answer.status_code == 409
-    assert "Référente repas is on this fiche until" in answer.content.decode()
+    assert "Référente repas is working on this fiche until" in answer.content.decode()
 
 
 def test_a_decision_that_the_state_does_not_allow_is_rejected_with_a_message(signed_in: SignedIn) -> None:
@@ -162,7 +162,7 @@ def test_a_decision_that_the_state_does_not_allow_is_rejected_with_a_message(sig
     row = contributions.contribution(State.REJECTED, decider=coordinator)
     answer = signed_in(coordinator).post(item_url(row), {"verb": "publish", "seen": get_last_transition_number(row)})
     assert answer.status_code == 409
-    assert "cannot be done to a fiche that is: rejected" in answer.content.decode()
+    assert "is not possible for a fiche with status: rejected" in answer.content.decode()
 
 
 @pytest.mark.parametrize("form", [{}, {"verb": "erase"}, {"verb": "publish"}, {"verb": "publish", "seen": "x"}])

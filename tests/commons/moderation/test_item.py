@@ -36,7 +36,7 @@ def revised(**content: object) -> Contribution:
 def test_a_revision_shows_the_fields_that_change_and_only_those(signed_in: SignedIn) -> None:
     row = revised(text="Ouvert tous les soirs, soupe et fruits.", address="rue du Ruisseau")
     page = signed_in(accounts.coordinator(row.territory)).get(item_url(row)).content.decode()
-    assert "What changes: 2 fields of" in page
+    assert "Changes: 2 fields of" in page
     assert '<del><span class="unseen">removed: </span>pain.</del>' in page
     assert '<ins><span class="unseen">added: </span>fruits.</ins>' in page
     assert "Published, revision 1" in page
@@ -100,7 +100,7 @@ def test_private_contacts_are_shown_on_request_only_and_the_access_is_logged(sig
     client = signed_in(reader)
     page = client.get(item_url(row)).content.decode()
     assert DETAILS.email not in page
-    assert "a name, an e-mail, a telephone" in " ".join(page.split())
+    assert "a name, an email, a telephone" in " ".join(page.split())
     assert not ContactReading.objects.exists()
     page = client.post(item_url(row, "contacts/")).content.decode()
     assert DETAILS.email in page
@@ -149,14 +149,14 @@ def test_the_history_is_displayed_and_its_hash_chain_verified(signed_in: SignedI
     assert "<strong>Returned with a question</strong> by Coordination du bassin" in page
     assert "“À quelle heure ?”" in page
     last = row.transitions.order_by("-number").values_list("hash", flat=True)[0]
-    assert f"History verified: 2 lines, footprint {last[:4]}…{last[-4:]}." in page
+    assert f"History verified: 2 steps, hash {last[:4]}…{last[-4:]}." in page
 
 
 def test_a_tampered_history_is_reported(signed_in: SignedIn) -> None:
     row = contributions.contribution()
     Contribution.objects.filter(pk=row.pk).update(state=State.REJECTED)
     page = signed_in(accounts.coordinator(row.territory)).get(item_url(row)).content.decode()
-    assert "This history was tampered with: line 2" in page
+    assert "This history has been tampered with: step 2" in page
 
 
 def test_an_exercise_item_has_a_ribbon(bron: Territory, signed_in: SignedIn) -> None:

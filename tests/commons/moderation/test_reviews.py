@@ -164,7 +164,7 @@ def test_a_forged_or_broken_link_is_rejected_with_a_message(db: None) -> None:
     for forged in (path[:-3] + "/", "/still-true/nonsense/", f"/still-true/{signing.dumps('x', salt=SALT)}/"):
         answer = visitor().get(forged)
         assert answer.status_code == 404
-        assert "incomplete" in answer.content.decode()
+        assert "has expired or is incomplete" in answer.content.decode()
 
 
 def test_the_link_is_of_one_fiche_only(db: None) -> None:

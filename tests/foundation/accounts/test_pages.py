@@ -49,7 +49,7 @@ def test_a_stranger_has_a_space_with_nothing_in_it(db: None) -> None:
 
 def test_my_space_in_english(bron: Territory) -> None:
     page = signed_in(accounts.coordinator(bron)).get("/account/", headers={"accept-language": "en"}).content.decode()
-    assert "My permissions" in page and "Coordinator, Bron, every theme" in page
+    assert "My permissions" in page and "Coordinator, Bron, all themes" in page
 
 
 def test_an_absence_is_noted_and_ended(bron: Territory) -> None:

@@ -96,4 +96,4 @@ def test_the_command_reports_what_it_did() -> None:
     out = StringIO()
     with translation.override("en"):
         call_command("themes", "load", stdout=out)
-    assert f"Themes: {Theme.objects.count()} new, 0 brought up to date." in out.getvalue()
+    assert f"Themes: {Theme.objects.count()} new, 0 updated." in out.getvalue()

@@ -69,7 +69,7 @@ def test_a_task_shows_its_history_to_those_involved_only() -> None:
     task = tasks_factories.task(detail="Par la **rampe** nord.", origin=contributions.contribution())
     html = client_for(accounts.referent(task.territory)).get(task_url(task)).content.decode()
     assert "<strong>rampe</strong>" in html
-    assert "Given: Logistique" in html
+    assert "Assigned: Logistique" in html
     assert task.origin is not None
     assert task.origin.title in html
     assert client_for(accounts.stranger()).get(task_url(task)).status_code == 403

@@ -175,7 +175,7 @@ def test_the_facilitator_strikes_somebody_and_sees_it_but_not_who_stopped_alone(
     client = client_for(consultations_factories.facilitator(row))
     assert "retirée du panel" not in client.get(consultation_url(row, "panel")).content.decode()
     page = client.post(consultation_url(row, "panel_leave", people[1].panellist.pk), follow=True).content.decode()
-    assert page.count("struck") == 1
+    assert page.count("removed from the panel") == 1
     assert [one.is_struck for one in Panellist.objects.order_by("pk")] == [False, True, False]
 
 

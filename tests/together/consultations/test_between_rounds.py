@@ -37,8 +37,8 @@ def test_the_facilitator_alone_reads_results_between_rounds() -> None:
     row = marked(consultations_factories.consultation(), 7, 8, 8, 9, 7)
     client = client_for(consultations_factories.facilitator(row))
     page = client.get(consultation_url(row, "results"))
-    assert "What the group decided" in page.content.decode()
-    assert "public at the close" in page.content.decode()
+    assert "Group decision and level of certainty" in page.content.decode()
+    assert "Facilitators only until the close" in page.content.decode()
     assert "no-store" in page["Cache-Control"]
     assert client.get(consultation_url(row, "answers_csv")).status_code == 200
     assert "Read the results so far" in client.get(consultation_url(row, "rounds")).content.decode()
@@ -54,7 +54,7 @@ def test_results_between_rounds_are_not_labelled_as_still_changing(method: Metho
         consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.OPTION)])
     )
     page = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "results")).content.decode()
-    assert "public at the close" in page and "voting is still open" not in page
+    assert "Facilitators only until the close" in page and "voting is still open" not in page
     assert (
         "Facilitators see those of a finished round"
         in client_for().get(consultation_url(row, "results")).content.decode()

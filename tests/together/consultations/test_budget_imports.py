@@ -67,7 +67,7 @@ def test_a_cost_that_is_unclear_imports_nothing(row):
 
 def test_a_row_per_ballot_is_counted_once_and_whole(opened):
     ballots = "Bulletin;Verger;2;Projet 3\n1;x;X;\n2;;oui;1\n3;0;;x\n"
-    assert "Line 5: Your basket costs 5000 too much" in upload(opened, "paper_import", ballots + "4;x;x;x\n").text
+    assert "Line 5: Your basket is 5000 over budget" in upload(opened, "paper_import", ballots + "4;x;x;x\n").text
     assert not Ballot.objects.exists()
     upload(opened, "paper_import", ballots)
     assert "already counted" in upload(opened, "paper_import", ballots).text

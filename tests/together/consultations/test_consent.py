@@ -176,11 +176,11 @@ def test_a_new_text_may_harm_otherwise_and_is_heard_again() -> None:
 def test_the_same_text_is_no_new_version_and_a_new_one_says_what_changed() -> None:
     row, objection, _participant = consent_factory.advance_to_integration()
     user = consultations_factories.facilitator(row)
-    with pytest.raises(NotAllowedError, match="unchanged"):
+    with pytest.raises(NotAllowedError, match="The text is unchanged"):
         consent_actions.amend_proposal(
             consultation=row, user=user, text=consent_factory.TEXT, note="Rien", integrates={}
         )
-    with pytest.raises(NotAllowedError, match="what changed"):
+    with pytest.raises(NotAllowedError, match="Summarise the changes"):
         consent_actions.amend_proposal(consultation=row, user=user, text=consent_factory.MENDED, note="", integrates={})
     with pytest.raises(NotAllowedError, match="not relate to this proposal"):
         consent_actions.amend_proposal(

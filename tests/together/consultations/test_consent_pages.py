@@ -70,7 +70,7 @@ def test_a_submission_is_stored_and_confirmed() -> None:
     _participant, code = consultations_factories.participant(row)
     client = client_for()
     page = client.post(participant_url(code), {"step": "clarify", "text": "Qui ouvre la salle ?"}, follow=True)
-    assert "Saved." in page.content.decode()
+    assert "Saved. You can add more." in page.content.decode()
     consent_actions.answer_question(
         remark=Remark.objects.get(), user=consultations_factories.facilitator(row), text="La mairie."
     )
@@ -170,7 +170,7 @@ def test_the_facilitator_completes_every_step_by_page() -> None:
 @pytest.mark.parametrize(
     ("form_data", "expected"),
     [
-        ({"do": "dance"}, "Unknown command:"),
+        ({"do": "dance"}, "Unknown command: use one of the buttons"),
         ({"do": "answer", "key": "x", "text": "Oui."}, "not relate to this proposal"),
         ({"do": "settle", "key": "99", "fate": "lifted", "resolution": "Oui."}, "not relate to this proposal"),
         ({"do": "settle", "key": "99", "fate": "integrated", "resolution": "Oui."}, "integrated is not one of"),
@@ -213,7 +213,7 @@ def test_after_the_close_everybody_reads_the_full_history_and_three_verdicts() -
         "not everybody says yes",
     ):
         assert expected in html
-    assert html.count("It passes") == 2
+    assert html.count("Proposal adopted") == 2
     assert str(participant.pk) not in html
 
 

@@ -212,7 +212,7 @@ def test_whoever_stops_is_shown_and_can_be_replaced() -> None:
     page = client.post(consultation_url(row, "panel_leave", gone.panellist.pk), follow=True)
     assert "dropped out on" in page.content.decode() and "Replace" in page.content.decode()
     assert page.context["people"].total.left == 1
-    with pytest.raises(NotAllowedError, match=r"ended|terminée"):
+    with pytest.raises(NotAllowedError, match="This invitation has expired"):
         answers.get_or_create_participant(code=gone.code)
 
 

@@ -88,7 +88,7 @@ def test_dots_on_paper_are_checked_like_the_others() -> None:
     row, _round, item = asked(method=Method.BUDGET)
     page = enter_ballot(row, **{f"item_{item.number}": "3"})
     assert page.status_code == 422
-    assert "You placed 3 and have 2" in page.content.decode()
+    assert "You placed 3 but only have 2" in page.content.decode()
     assert not Participant.objects.exists()
     assert enter_ballot(row, **{f"item_{item.number}": "2"}).status_code == 200
 
@@ -100,7 +100,7 @@ def test_dots_on_paper_are_checked_like_the_others() -> None:
         (Access.PUBLIC, {"item": "12"}, "Choose a whole number from 1 to 9."),
         (Access.PUBLIC, {"item": "beaucoup"}, "“beaucoup” is not a number."),
         (Access.PUBLIC, {"item": "5", "code": "trop court"}, "A code has twelve letters and digits"),
-        (Access.PUBLIC, {"item": "5", "code": "7K4P-92QX-M3TD"}, "Unknown code"),
+        (Access.PUBLIC, {"item": "5", "code": "7K4P-92QX-M3TD"}, "Unknown code: check what you entered"),
         (Access.PANEL, {"item": "5"}, "Enter the code on your invitation."),
     ],
 )

@@ -124,7 +124,7 @@ def test_a_network_that_joins_too_often_is_throttled(client: Client, monkeypatch
 )
 def test_a_strangers_code_opens_no_page(client: Client, step: str) -> None:
     delphi()
-    assert "is not valid" in get(client, f"/take-part/7K4P-92QX-M3TD/{step}", 404)
+    assert "Unknown code: check what you entered" in get(client, f"/take-part/7K4P-92QX-M3TD/{step}", 404)
 
 
 def test_pages_of_a_code_are_never_cached(client: Client) -> None:
@@ -375,7 +375,7 @@ def test_after_the_close_the_page_leads_to_the_results(client: Client) -> None:
     consultations_factories.close(row)
     html = get(client, page)
     assert "See the results" in html
-    assert "no longer accepted" in html
+    assert "Responses are closed; those submitted are counted." in html
 
 
 def test_a_vote_on_one_thing_is_one_page_and_one_press(client: Client) -> None:

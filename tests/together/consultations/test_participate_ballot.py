@@ -74,10 +74,10 @@ def test_a_draft_is_stored_and_shown_again_with_what_is_left(
 @pytest.mark.parametrize(
     ("rule", "values", "sentence", "shown"),
     [
-        (DOTS, ("2", "1", ""), "You placed 3 and have 2", "1 too many"),
+        (DOTS, ("2", "1", ""), "You placed 3 but only have 2", "1 too many"),
         (DOTS, ("deux", "", ""), "“deux” is not a number.", 'value="deux"'),
         (DOTS, ("-1", "", ""), "Enter a whole number of dots", 'value="-1"'),
-        (APPROVAL, ("on", "on", "on"), "You placed 3 and have 2", "1 too many"),
+        (APPROVAL, ("on", "on", "on"), "You placed 3 but only have 2", "1 too many"),
         (BASKET, ("on", "", "on"), "Your basket is 1000 over budget.", "1,000 € too much"),
         (RANKS, ("1", "1", ""), "Two lines have the same rank", "selected"),
     ],

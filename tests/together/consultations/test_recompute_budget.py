@@ -81,7 +81,7 @@ def test_cents_are_converted_back_to_money_in_the_output(tmp_path: Path) -> None
     ("old", "new", "expected"),
     [
         ("rule;greedy", "rule;unknown", "The file declares the rule “unknown”: say which one to use with --rule."),
-        ("approval", "guess", "META, “vote_type”: “guess” is not a known way to vote. Known: approval, choose-1, "
+        ("approval", "guess", "META, “vote_type”: “guess” is not a known vote type. Known: approval, choose-1, "
          "cumulative, scoring, ordinal."),
         ("VOTES\n", "", "The section VOTES is missing: a line that holds this word alone."),
     ],

@@ -121,8 +121,8 @@ def test_other_usual_files_are_read_too(recompute: Recompute, mark: str) -> None
     [
         ("a,1,x,7", "line 3: 4 cells, where the header has 5."),
         ("a,1,x,7,,", "line 3: 6 cells, where the header has 5."),
-        (",1,x,7,", "line 3, column “participant”: this is empty."),
-        ("b,1,,7,", "line 3, column “item”: this is empty."),
+        (",1,x,7,", "line 3, column “participant”: the cell is empty."),
+        ("b,1,,7,", "line 3, column “item”: the cell is empty."),
         ("b,0,x,7,", "line 3, column “round”: “0” is not a whole number of 1 or more."),
         ("b,one,x,7,", "line 3, column “round”: “one” is not a whole number of 1 or more."),
         ("b,,x,7,", "line 3, column “round”: “” is not a whole number of 1 or more."),
@@ -133,7 +133,7 @@ def test_other_usual_files_are_read_too(recompute: Recompute, mark: str) -> None
         ("b,1,x,10,", "line 3, column “value”: 10 is not on the scale from 1 to 9."),
         ("b,1,x,1e999,", "line 3, column “value”: 1e999 is not on the scale from 1 to 9."),
         ("a,01, x ,8,", "line 3, column “participant”: this participant has answered this item in this round"),
-        ('b,1,"x,8,', "line 3: this is no CSV, look at its quotation marks."),
+        ('b,1,"x,8,', "line 3: this is not CSV, check the quotation marks."),
     ],
 )  # fmt: skip
 def test_a_bad_line_is_named_with_its_column(recompute: Recompute, line: str, sentence: str) -> None:
@@ -143,7 +143,7 @@ def test_a_bad_line_is_named_with_its_column(recompute: Recompute, line: str, se
 
 @pytest.mark.parametrize("header", ["participant,round,item", "participant,round,item,item,value", "value"])
 def test_a_missing_or_double_column_is_named(recompute: Recompute, header: str) -> None:
-    with pytest.raises(CommandError, match=r"one column, and one only, is called “(value|item|participant)”"):
+    with pytest.raises(CommandError, match=r"exactly one column must be called “(value|item|participant)”"):
         recompute([], header=header)
 
 
@@ -162,12 +162,12 @@ def test_an_unreadable_file_is_reported_in_one_message(recompute: Recompute, tmp
     ("rule", "sentence"),
     [
         (b"", "rule.json is empty."),
-        (b'{\n"scale": [1, 9],,}', "rule.json is no JSON: line 2, character "),
-        (b"\xff", "rule.json is no JSON: line 1, character "),
+        (b'{\n"scale": [1, 9],,}', "rule.json is not JSON: line 2, character "),
+        (b"\xff", "rule.json is not JSON: line 1, character "),
         ([], "rule.json: The rule is a JSON object: names and values between braces."),
         ({**USUAL, "quantile": "usual"}, "rule.json: “quantile”: no quantile method is called “usual”."),
         ({**USUAL, "scale": [9, 1]}, "rule.json: “scale” is reversed or empty"),
-        ({**USUAL, "iqr": 3}, "rule.json: “iqr” is no key of the rule."),
+        ({**USUAL, "iqr": 3}, "rule.json: “iqr” is not a key of the rule."),
     ],
 )
 def test_an_invalid_rule_is_reported_in_one_message(recompute: Recompute, rule: Any, sentence: str) -> None:

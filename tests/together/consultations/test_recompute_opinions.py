@@ -118,7 +118,7 @@ def test_ids_may_be_text_and_timestamps_fractional(tmp_path: Path) -> None:
             HEADER + "1,1,1,1\n1,1,2,\n",
             "{file}, line 3, column “vote”: “” is not a vote: 1 agree, 0 pass, -1 disagree.",
         ),
-        (HEADER + "1,1,1,1\n1,1\n", "{file}, line 3, column “voter-id”: this is empty."),
+        (HEADER + "1,1,1,1\n1,1\n", "{file}, line 3, column “voter-id”: the cell is empty."),
         (HEADER + "1,1,1,1.0\n", "{file}, line 2, column “vote”: “1.0” is not a vote: 1 agree, 0 pass, -1 disagree."),
         (HEADER + "soon,1,1,1\n", "{file}, line 2, column “timestamp”: “soon” is not a number."),
         (HEADER + "nan,1,1,1\n", "{file}, line 2, column “timestamp”: “nan” is not a number."),
@@ -145,7 +145,7 @@ def test_a_missing_file_is_reported(tmp_path: Path) -> None:
 
 def test_a_participant_in_two_groups_is_reported(tmp_path: Path) -> None:
     groups = write_file(tmp_path, "participant,group-id\n1,0\n1,1\n", "groups.csv")
-    sentence = f"{groups}, line 3, column “participant”: this participant stands on line 2 already."
+    sentence = f"{groups}, line 3, column “participant”: this participant already appears on line 2."
     assert get_error(write_file(tmp_path, example("csv")), "--groups", groups) == sentence
 
 

@@ -97,7 +97,7 @@ def test_files_that_cannot_be_read_are_named(tmp_path: Path) -> None:
         f"“{tmp_path / 'none.csv'}” cannot be read"
     )
     pool.write_text('id,age,gender\n"' + "x" * 200_000, encoding="utf-8")
-    assert get_error(pool, quotas, "--seed", "1").startswith(f"“{pool}”, line 2: a quotation mark is opened")
+    assert get_error(pool, quotas, "--seed", "1").startswith(f"“{pool}”, line 2: a quotation mark is never closed")
     pool.write_text("", encoding="utf-8")
     assert get_error(pool, quotas, "--seed", "1").startswith("The file is empty")
 

@@ -100,7 +100,7 @@ def test_an_invalid_service_is_skipped_with_its_reason() -> None:
         ("b,a,all,,,,,,2,", "“2” is not a probability, from 0 to 1."),
         ("b,a,all,,,,,,often,", "“often” is not a probability, from 0 to 1."),
         ("b,a,all,,,1,,,,-3", "“-3” is not a number of hours, 0 or more, in the column “refill”."),
-        ("b,a,some,,,,,,,", "“” is no number of suppliers, 1 or more, in the column “k”."),
+        ("b,a,some,,,,,,,", "“” is not a number of suppliers, 1 or more, in the column “k”."),
         ("b,a,some,1.5,,,,,,", "“1.5” is not a number of suppliers, 1 or more, in the column “k”."),
         ("b,a,some,2,,,,,,", "The gate needs 2 suppliers and has 1: its rows are rejected."),
         ("c,a,all,,,,,,,", "This dependency is a duplicate: the first row is used."),
@@ -187,7 +187,7 @@ def test_an_invalid_outage_is_skipped_with_its_reason() -> None:
         (3, "No service is in the tranche “Z”."),
         (4, "The row names neither a service nor a tranche."),
         (5, "The row names both a service and a tranche: keep only one."),
-        (6, "“” is no hour, 0 or more, counted from the start."),
+        (6, "“” is not an hour, 0 or more, counted from the start."),
         (7, "“-1” is not an hour, 0 or more, counted from the start."),
         (8, "“3” is not a time after the start of the outage."),
         (9, "“soon” is not a time after the start of the outage."),
@@ -224,7 +224,7 @@ def test_measures_are_joined_by_their_name() -> None:
         (7, "No service has the id “z”."),
         (8, "“colour” is not a change: autonomy, refill, failure, restart or sheltered."),
         (9, "“2” is not a valid value for this change."),
-        (10, "“” is no value of this change."),
+        (10, "“” is not a valid value for this change."),
         (11, "“free” is not a price, 0 or more."),
     ]
 

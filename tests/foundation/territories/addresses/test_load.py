@@ -166,8 +166,8 @@ def test_named_places_come_in_a_file_of_their_own_and_leave_the_streets(db: None
         (None, "There is no file"),
         (b"", "is empty"),
         (b"name;town\nAnn;Lyon\n", "is not an address list"),
-        (b"\x1f\x8b\x08\x00cut", "is damaged"),
-        (b"PK\x03\x04cut", "is damaged"),
+        (b"\x1f\x8b\x08\x00cut", "is corrupt or incomplete"),
+        (b"PK\x03\x04cut", "is corrupt or incomplete"),
         (b"\x00\xff" * 9000, "is not an address list"),
     ],
 )
@@ -190,7 +190,7 @@ def test_a_file_that_ends_too_early_changes_nothing(db: None, tmp_path: Path) ->
     plain = addresses.ban_file(tmp_path / "plain.csv", addresses.STREETS * 200)
     cut = tmp_path / "cut.csv.gz"
     cut.write_bytes(gzip.compress(plain.read_bytes())[:-60])
-    with pytest.raises(CommandError, match="is damaged"):
+    with pytest.raises(CommandError, match="is corrupt or incomplete"):
         run(cut)
     assert not Street.objects.exists()
 

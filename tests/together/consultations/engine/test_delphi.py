@@ -87,7 +87,7 @@ def test_a_coefficient_of_variation_needs_a_mean_above_zero() -> None:
 
 @pytest.mark.parametrize("answers", [[0, 5], [5, 10], [float("inf"), 5]])
 def test_an_answer_off_the_scale_is_refused(answers: list[float]) -> None:
-    with pytest.raises(ValueError, match=r"An answer (lies between 1 and 9|is a finite number)"):
+    with pytest.raises(ValueError, match=r"An answer must be (between 1 and 9|a finite number)"):
         summarize(answers, rule())
 
 

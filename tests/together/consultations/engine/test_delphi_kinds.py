@@ -32,7 +32,7 @@ def test_a_choice_that_nobody_made_is_too_few() -> None:
 
 
 def test_a_choice_of_what_was_not_offered_is_refused() -> None:
-    with pytest.raises(ValueError, match="“d” is no option"):
+    with pytest.raises(ValueError, match="“d” is not an option"):
         delphi_kinds.choice(["d"], ["a"], RULE)
 
 

@@ -78,7 +78,7 @@ def test_the_first_of_a_ranking_is_worth_as_many_points_as_it_has_names() -> Non
         ("META\n", "", "Line 1 comes before the first section: the file begins with a line “META”."),
         ("VOTES\nvoter_id;vote\na;1,2\nb;\n", "", "The section VOTES is missing: a line that holds this word alone."),
         ("VOTES\n", "META\n", "Line 13: the section META begins a second time."),
-        ("approval", "guess", "META, “vote_type”: “guess” is not a known way to vote. Known: approval, choose-1, "
+        ("approval", "guess", "META, “vote_type”: “guess” is not a known vote type. Known: approval, choose-1, "
          "cumulative, scoring, ordinal."),
         ("budget;100\n", "", "META has no line “budget”."),
         ("budget;100", "budget;lots", "META, line 6: “lots” is not a valid number here."),
