@@ -118,6 +118,7 @@ class MeansType(models.TextChoices):
     COMMUNICATION = "radio", _("communication")
     CARE = "care", _("first aid")
     PEOPLE = "people", _("people")
+    OTHER = "other", _("other")
 
 
 class Ownership(models.TextChoices):

@@ -120,15 +120,13 @@ class MappingForm(files_forms.ColumnMappingForm):
             self.fields["hours"].initial = run.followed.hours
         for name in ("source", "licence", "default_theme", "publishes"):
             self.fields[name].initial = getattr(run, name)
-        self.categories = list(run.themes)
+        self.categories = [category for category in run.themes if category]  # `default_theme` covers the other rows
         themes = _list_theme_choices(run.situation)
         guessed = imports.list_guessed_themes(run)
         for index, category in enumerate(self.categories):
             self.fields[f"theme_{index}"] = forms.ChoiceField(
-                label=category or _("Rows with no theme"),
-                help_text=_("guessed, to be checked")
-                if category in guessed or (run.themes[category] and not category)
-                else "",
+                label=category,
+                help_text=_("guessed, to be checked") if category in guessed else "",
                 choices=themes,
                 required=False,
                 initial=run.themes[category],
@@ -140,7 +138,7 @@ class MappingForm(files_forms.ColumnMappingForm):
             )
         default = self.fields["default_theme"]
         assert isinstance(default, forms.ChoiceField)
-        default.choices = [("", _("None: reject these rows")), *themes[1:]]
+        default.choices = [("", _("Guess it for each row, or else reject the row")), *themes[1:]]
 
     def theme_fields(self) -> list[forms.BoundField]:
         return [self[f"theme_{index}"] for index, _category in enumerate(self.categories)]

@@ -27,6 +27,7 @@ AREA_CODE = re.compile(r"0\d{1,3}|(?:\+|00)\d{2,6}")  # Belgians write a slash a
 EXTENSION = re.compile(r"(?:(?<![^\W\d])(?:poste|p|ext|extension|x)|#)[\s.:]*(\d{1,5})(?![ ./]?\d)", re.IGNORECASE)
 HOURS = re.compile(r"\b\d{1,2}[hj](?:\d\d|/\d+)?\b")
 COUNTRIES = ("FR", "BE")
+TWO_DIGIT_NUMBERS = ("15", "17", "18")
 MIN_DIGITS = 8  # a Belgian landline without its leading zero
 MAX_LENGTH = 40  # characters of one number
 MOBILE_TYPES = (PhoneNumberType.MOBILE, PhoneNumberType.FIXED_LINE_OR_MOBILE)
@@ -64,6 +65,16 @@ def split(text: str) -> list[str]:
     return [number for part in parts if part for number in _split_at_spaces(part)]
 
 
+def split_after_numbers(text: str) -> list[str]:
+    """Cut a text with several complete numbers after each one and its bracketed label. No character is lost."""
+    parts = []
+    for run in [run for run in _list_digit_runs(text) if _is_complete(run)][:-1]:
+        if found := re.search(rf"{re.escape(run)}(?:\s*(?:\(\D*?\)|{EXTENSION.pattern}))*", text, re.IGNORECASE):
+            parts.append(text[: found.end()])
+            text = text[found.end() :]
+    return [*parts, text]
+
+
 def is_same_number(written: str, e164: str, country: str) -> bool:
     """Return whether `written` is the number `e164`. The last digits are compared first, as parsing is slow."""
     return get_index_key(e164) in re.sub(r"\D", "", written) and to_e164(written, country) == e164
@@ -97,7 +108,7 @@ def to_dialable(text: str) -> str:
     """Format one number for a `tel:` link, or return "". A national number gets no calling code."""
     run = max(_list_digit_runs(text), key=lambda each: len(_keep_digits(each)), default="")
     digits = _keep_digits(run)
-    if len(digits) < 2:
+    if len(digits) <= 2 and digits not in TWO_DIGIT_NUMBERS:  # such as the second ending in “04 65 71 21 03 / 04”
         return ""
     if digits.startswith(("+", "00")):
         digits = to_e164(run) or _keep_digits(run.replace("(0)", ""))

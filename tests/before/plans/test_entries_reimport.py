@@ -37,3 +37,12 @@ def test_a_shop_sign_is_a_name_and_pupils_are_a_headcount():
         "name",
         "people",
     ]
+
+
+def test_a_corrected_amount_or_condition_is_applied(db):
+    section, header = plan_entries.section(Content.MEANS), "Désignation;Quantité;Unité;État\n"
+    run_import(section, f"{header}Sable;2,5;tonnes;\nTractopelle;1;;en panne\nPompe;1;;en panne")
+    for expected in (["revised", "revised", "known"], ["known"] * 3):
+        assert outcomes(run_import(section, f"{header}Sable;4;tonnes;\nTractopelle;1;;bon\nPompe;1;;")) == expected
+    stored = dict(Means.objects.values_list("name", "variety"))
+    assert stored == {"Sable · 4 tonnes": "other", "Tractopelle": "machine", "Pompe · en panne": "water"}

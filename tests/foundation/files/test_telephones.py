@@ -39,3 +39,9 @@ def test_user_input_is_escaped() -> None:
     assert telephones.link_phones("<b>18") == '<a href="tel:18">&lt;b&gt;18</a>'
     assert telephones.link_phones("<b>") == "&lt;b&gt;"
     assert telephones.link_phones("") == ""
+
+
+def test_each_labelled_number_is_linked_and_a_second_ending_is_not():
+    html = telephones.link_phones("04 65 71 21 03 / 04, 06 39 98 21 03 (astreinte) 06 39 98 21 13 (perso)")
+    assert re.findall(r'href="tel:(.*?)"', html) == ["0465712103", "0639982103", "0639982113"]
+    assert ">06 39 98 21 03 (astreinte)<" in html

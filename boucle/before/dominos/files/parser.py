@@ -48,6 +48,13 @@ INVALID_POINT = errors.gettext_noop("“%(value)s” is not a latitude and longi
 UNRESOLVED_ADDRESS = errors.gettext_noop(
     "“%(value)s” does not match one definite address: the service has no point on the map."
 )
+NO_ADDRESS_BASE = errors.gettext_noop(
+    "“%(value)s” cannot be located, because no addresses are loaded for this territory: the service has no point on "
+    "the map."
+)
+POINT_KEPT = errors.gettext_noop("The address “%(value)s” is not used: the service keeps its point on the map.")
+TRUNCATED = errors.gettext_noop("“%(value)s” is too long: only its first %(limit)s characters are kept.")
+MAX_LENGTHS = {"id": 40, "name": 120, "network": 40, "tranche": 40}
 FORCED_PRIVATE = errors.gettext_noop(
     "“%(id)s” is a home, a device or a few vulnerable people: it is imported as confidential and is never public."
 )
@@ -128,7 +135,7 @@ def _parse_service_row(
     file_contents: ParsedFiles,
     line: int,
 ) -> None:
-    code = arrays.ids[row][:40]
+    code = arrays.ids[row][: MAX_LENGTHS["id"]]
     service = services_by_code.get(code)
     former, before = (figures.serialize_figures(service), _get_comparable_values(service)) if service else (None, None)
     fields = _parse_service_fields(arrays, row, cell, places)
@@ -145,9 +152,9 @@ def _parse_service_row(
     else:
         for name, value in fields.items():
             setattr(service, name, value)
-    if cell.get("address") and service.lat is None and not _geocode_service(service, inventory.territory, cell):
-        problem = Problem(line, UNRESOLVED_ADDRESS, {"value": cell["address"]}, is_kept=True)
-        file_contents.problems.append(("services", problem))
+    if cell.get("address") and not cell.get("lat") and (warning := _locate_service(service, inventory.territory, cell)):
+        file_contents.problems.append(("services", Problem(line, warning, {"value": cell["address"]}, is_kept=True)))
+    file_contents.problems += [("services", problem) for problem in _list_truncations(cell, line)]
     _make_private_if_required(service, line, file_contents)
     if before is not None and before == _get_comparable_values(service):
         file_contents.unchanged += 1
@@ -175,17 +182,27 @@ def _find_private_mark(cells_by_column: dict[str, str]) -> str:
     return ""
 
 
-def _geocode_service(service: Service, territory: Territory, cell: dict[str, str]) -> bool:
-    if not geocoder.has_addresses(territory):
-        return True
+def _list_truncations(cell: dict[str, str], line: int) -> list[Problem]:
+    return [
+        Problem(line, TRUNCATED, {"value": cell[name], "limit": limit}, is_kept=True)
+        for name, limit in MAX_LENGTHS.items()
+        if len(cell.get(name, "")) > limit
+    ]
+
+
+def _locate_service(service: Service, territory: Territory, cell: dict[str, str]) -> str:
+    """Give a service without a point that of its address. Return a warning if the address is not used, or ""."""
+    has_addresses = geocoder.has_addresses(territory)
     commune = f"{cell.get('postcode', '')} {cell.get('place', '')}".strip()
-    found = geocoder.geocode(f"{cell['address']}, {commune}", inside=territory).only
+    found = geocoder.geocode(f"{cell['address']}, {commune}", inside=territory).only if has_addresses else None
+    if service.lat is not None:
+        return "" if found and (found.lat, found.lon) == (service.lat, service.lon) else POINT_KEPT
     if found is None:
-        return False
+        return UNRESOLVED_ADDRESS if has_addresses else NO_ADDRESS_BASE
     service.lat, service.lon, service.tile = found.lat, found.lon, tiles.encode(found.lat, found.lon)
     if service.place_id is None:
         service.place_id = found.territory_id
-    return True
+    return ""
 
 
 def _get_comparable_values(service: Service) -> tuple[Any, ...]:
@@ -200,9 +217,9 @@ def _parse_service_fields(arrays: Services, row: int, cell: dict[str, str], plac
         return _get_label(arrays, name, row)
 
     values = {
-        "name": arrays.names[row][:120],
-        "network": word("network")[:40],
-        "tranche": word("tranche")[:40],
+        "name": arrays.names[row][: MAX_LENGTHS["name"]],
+        "network": word("network")[: MAX_LENGTHS["network"]],
+        "tranche": word("tranche")[: MAX_LENGTHS["tranche"]],
         "people": int(arrays.people[row]),
         "restart": int(arrays.restart[row]),
         "is_vital": bool(arrays.is_vital[row]),

@@ -47,8 +47,8 @@ def _add_change(inventory: Inventory, user: User, form: MeasureForm) -> None:
         user=user,
         name=cleaned["name"],
         changes=changes,
-        cost=cleaned["cost"],
-        delay=cleaned["delay"],
+        cost=former.cost if former and cleaned["cost"] is None else cleaned["cost"],
+        delay=cleaned["delay"] or (former.delay if former else ""),
     )
 
 

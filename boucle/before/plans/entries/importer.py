@@ -14,7 +14,7 @@ from django.utils.translation import override
 from boucle.before.plans import rules
 from boucle.before.plans.entries import corrections, directory_import, engine, namesakes, publication, types
 from boucle.before.plans.entries.actions import contacts, editing, locking
-from boucle.before.plans.entries.row_parser import PHONE_FIELDS, REMARK_SEPARATOR, ParsedRow, RowParser
+from boucle.before.plans.entries.row_parser import PHONE_FIELDS, REMARK_SEPARATOR, ParsedRow, RowParser, revise_name
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.models import Entry, Means, Person, Section
 from boucle.commons.opendata.actions import rows as opendata_rows
@@ -244,6 +244,9 @@ class RowImporter:
         """Add the row's changes to `self.corrections`, and return (outcome, note). Guessed values are ignored."""
         mapped = set(self.cells.columns.values()) - set(self.type.key) - ({"variety"} if parsed.notes else set())
         given = {name: parsed.data.get(name, "") for name in mapped}
+        if isinstance(entry, Means) and (revised := revise_name(entry.name, parsed)) != entry.name:
+            form = self.build_form({**parsed.data, "name": revised}, [])
+            given |= {"name": revised, "quantity": parsed.amount or given.get("quantity", "")}
         correction = corrections.find_correction(entry, form, given, is_staff=self.is_staff)
         is_public = entry.is_open and self.type.is_public_by_default
         if is_public and (refusal := self.check.find_file_refusal(row)):

@@ -31,7 +31,7 @@ MEANS: Mapping[str, str] = {
     "energy": "groupe electrogene|generateur|batterie|onduleur|chauffage|poele|radiateur|projecteur|eclairage|lampe"
     "|electricite|electrique|carburant|jerrican|rallonge|enrouleur|pile"
     "|cuve a fioul|cuve a gasoil|generator|heater",
-    "water": "pompe|motopompe|tonne a eau|citerne|eau|vide cave|water|pump",
+    "water": "pompe|motopompe|tonne a eau|citerne|eau|vide cave|water|pump|eau en bouteille|eau potable|eau minerale",
     "machine": "tracteur|pelle|pelleteuse|tractopelle|tronconneuse|chargeur|engin|outil|outillage|elevateur|nacelle"
     "|saleuse|lame|sel|debroussailleuse|echelle|brouette|balai|raclette|nettoyeur|machine|tractor|chainsaw",
     "transport": "camion|camionnette|vehicule|minibus|bus|autocar|car|remorque|voiture|fourgon|bateau|barque|4x4"

@@ -15,6 +15,7 @@ from boucle.foundation.core import text
 from boucle.foundation.files.cells import scalars
 from boucle.foundation.files.engine.headers import ROLE_WORDS, is_private_header
 
+# In a shelter's access field, the mere word is enough.
 PRIVATE_ACCESS = re.compile(r"\b(cl[ée]f?s?|code|digicode|badge)\b", re.IGNORECASE)
 HOME = re.compile(
     r"^(familles?|epoux|consorts|domicile)\b|\b(chez|particuliers?|habitant|chambres? d.amis?|nounou)\b"

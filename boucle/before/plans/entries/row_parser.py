@@ -10,7 +10,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import engine, keywords, on_call
-from boucle.before.plans.enums import Content
+from boucle.before.plans.enums import Content, MeansType
 from boucle.commons.opendata.engine import privacy
 from boucle.foundation import files
 from boucle.foundation.core import phones, text
@@ -30,6 +30,7 @@ AMOUNT_WITH_UNIT = re.compile(
 )
 COUNT_UNITS = frozenset("u unite unites piece pieces pce pces pc pcs nb nombre ex".split())
 PARTIAL_STATE = re.compile(r"\b(\d+) (?:sont |est )?(\D+)")
+WORKING_STATE = re.compile(r"(en )?(tres )?bon(ne)?( etat)?|ok|neu(f|ve)|reparee?|en service|operationnel(le)?")
 AREA = re.compile(r"(?<![^\W\d])m[2²]")
 DURATION_UNITS = {"minutes": "min", "hours_without_power": "h"}
 HEADER_UNIT = re.compile(r"\b(heures?|h|jours?|j|minutes?|min)\b")
@@ -49,6 +50,8 @@ class ParsedRow:
     deputy_of: str = ""
     deputy: str = ""  # the name and phone number of the person who replaces this row
     remark: str = ""
+    amount: str = ""  # a quantity with its unit, which is stored in the name
+    condition: str | None = None  # stored in the name; "" if in working order, None if the row does not say
     closure: str = ""  # the words that say it is closed or unusable
 
 
@@ -78,7 +81,7 @@ class RowParser:
         self.has_mixed_phones = content == Content.DIRECTORY and any(
             name == "contact_phone" and engine.is_plain_phone_header(column) for column, name in columns.items()
         )
-        self.variety = variety or self.guess_default_type(rows)
+        self.variety = variety or (MeansType.OTHER.value if content == Content.MEANS else self.guess_default_type(rows))
 
     def guess_default_type(self, rows: Sequence[files.Row]) -> str:
         column = next((column for column, name in self.columns.items() if name == "name"), "")
@@ -210,6 +213,7 @@ def _append_to_name(parsed: ParsedRow) -> None:
     amount = parsed.data.pop("quantity") if any(map(str.isalpha, parsed.data.get("quantity", ""))) else ""
     remark, name = parsed.data.pop("remark", ""), parsed.data.get("name", "")
     state = _find_condition(remark)
+    parsed.amount, parsed.condition = amount, state or ("" if WORKING_STATE.fullmatch(text.fold(remark)) else None)
     if name and (added := ", ".join(filter(None, [amount, state]))):
         parsed.data["name"] = f"{name}{REMARK_SEPARATOR}{added}"[:MAX_NAME_LENGTH]
         parsed.notes.append(_("“%(words)s” is added to the name.") % {"words": added})
@@ -220,6 +224,21 @@ def _append_to_name(parsed: ParsedRow) -> None:
             _("The row says “%(words)s”: check that it belongs in the plan.") % {"words": parsed.closure}
         )
     parsed.remark = ", ".join(filter(None, [amount, remark]))
+
+
+def revise_name(stored: str, parsed: ParsedRow) -> str:
+    """Return a resource's stored name with the row's amount and condition. What the row does not state is kept."""
+    name, _separator, suffix = stored.partition(REMARK_SEPARATOR)
+    parts = list(filter(None, suffix.split(", ")))
+    conditions = [part for part in parts if _find_condition(part)]
+    amounts = [part for part in parts if part[0].isdigit() and part not in conditions]
+    others = [part for part in parts if part not in (*conditions, *amounts)]
+    amounts = [parsed.amount] if parsed.amount or parsed.data.get("quantity") else amounts
+    conditions = conditions if parsed.condition is None else [parsed.condition]
+    revised = list(filter(None, [*amounts, *conditions, *others]))
+    if set(revised) == set(parts):
+        return stored
+    return REMARK_SEPARATOR.join(filter(None, [name, ", ".join(revised)]))[:MAX_NAME_LENGTH]
 
 
 def _normalize_contact(data: dict[str, Any]) -> None:

@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.opendata.actions.communes import CommuneResolver
 from boucle.commons.opendata.actions.fiches import FicheWriter, RowResult
-from boucle.commons.opendata.engine import cells, drafts, mapping, privacy
+from boucle.commons.opendata.engine import cells, drafts, mapping, privacy, schedules
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports
@@ -52,7 +52,7 @@ class RowImporter:
         self.status_columns = cells.list_status_columns(run.columns)
         self.remark_columns = cells.list_remark_columns(run.columns, run.mapping)
         self.flag_columns = cells.list_flag_columns(run.columns)
-        self.has_joined_hours = list(columns.values()).count("hours") > 1
+        self.hours_columns = [column for column, target in columns.items() if target == "hours"]
         keys = {draft.key for draft in self.drafts.values()}
         self.writer = FicheWriter(run, self.drafts.values())
         self.first: dict[str, ImportRow] = {}
@@ -77,8 +77,9 @@ class RowImporter:
             return RowResult(Outcome.SKIPPED, error, draft.data["title"])
         notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.parser_notes)]
         notes += _list_contact_warnings(draft.contact)
-        if self.has_joined_hours and not draft.data.get("hours", '"').startswith('"'):
-            notes.append(_format_hours_note(draft.data["hours"]))
+        notes += _list_hours_notes(
+            draft.data.get("hours", ""), [row.cells.get(each, "") for each in self.hours_columns]
+        )
         data = self.build_form_data(draft, notes)
         self.form.data = data
         self.form.full_clean()
@@ -188,8 +189,12 @@ class RowImporter:
     def choose_theme(self, draft: drafts.Draft, notes: list[str]) -> str:
         """Return the row's theme. If the user chose none, guess one and add a warning to `notes`."""
         decided = self.run.themes.get(draft.category) if draft.category else ""
-        if decided or self.run.default_theme:
-            return decided or self.run.default_theme
+        if decided:
+            return decided
+        if default := self.run.default_theme:
+            name = next((theme.names[0] for theme in self.theme_names if theme.slug == default), default)
+            notes.append(_("Theme: “%(theme)s”, the default for this list.") % {"theme": name})
+            return default
         hints = (draft.keywords, draft.data["title"], draft.data["text"][:THEME_HINT_LENGTH])
         own = (mapping.guess_theme(raw, self.theme_names) for raw in hints)
         guessed, usual = next(filter(None, own), ""), self.run.themes.get("", "")
@@ -238,6 +243,15 @@ def _list_contact_warnings(contact: dict[str, str]) -> list[str]:
     if "email" in contact and not EMAILS.fullmatch(contact["email"][:200]):
         warnings.append(_("Check the private email address: it is not a valid address."))
     return warnings
+
+
+def _list_hours_notes(expression: str, written: Sequence[str]) -> list[str]:
+    """Say how free-text hours were read. Hours that are stored as written, or as a remark, need no note here."""
+    if not expression or expression.startswith('"') or expression in written:
+        return []
+    warning = _("“%(days)s” is read as a range of days. If it means these two days only, write “and”.")
+    ambiguous = filter(None, map(schedules.find_ambiguous_days, written))
+    return [_format_hours_note(expression), *(warning % {"days": days} for days in ambiguous)]
 
 
 def _format_hours_note(expression: str) -> str:

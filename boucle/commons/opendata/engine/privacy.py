@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 
-from boucle.commons.opendata.engine import synonyms
+from boucle.commons.opendata.engine import home_security, synonyms
 from boucle.foundation import files
 
 # In a list of people, maps each public field to the private field that replaces it. "" drops the column.
@@ -55,9 +55,6 @@ HOST = re.compile(
 SHOP_TITLE = re.compile(
     r"((bar|bistrot?|boucherie|boulangerie|brasserie|cafe|epicerie|friterie|garage|pizzeria|restaurant|snack) )?"
     r"chez \w+"
-)
-DOOR_CODE = re.compile(
-    r"\b(?:digicode|code(?! (?:postal|insee|ape|naf)))\b[^\d\n.]{0,25}[A-Z]?\d{3,}\w*", re.IGNORECASE
 )
 GIVEN_NAMES = frozenset(
     """
@@ -154,10 +151,11 @@ def protect_columns(mapping: Mapping[str, str], columns: Sequence[str]) -> dict[
 
 
 def find_personal_text(values: Iterable[str], country: str) -> list[str]:
-    """Return the mobile numbers, webmail addresses, names and door codes that are written in these values."""
+    """Return the mobile numbers, webmail addresses, names, keys, codes and absences written in these values."""
     joined = "\n|\n".join(values)
     mobile = BELGIAN_MOBILE if country.upper() == "BE" else FRENCH_MOBILE
-    found = [match for pattern in (mobile, NAMED_PERSON, DOOR_CODE) for match in pattern.findall(joined)]
+    found = [match for pattern in (mobile, NAMED_PERSON) for match in pattern.findall(joined)]
+    found += home_security.find_disclosures(joined)
     found += [each[0].lstrip("(") for each in INTRODUCED_PERSON.finditer(joined) if _is_given_name(each[1])]
     if "@" in joined:
         found += [

@@ -24,6 +24,7 @@ LONE_TIME = re.compile(r"\d{1,2} ?[h:] ?(\d\d)?(:00)?", re.IGNORECASE)
 HOURS_OR_CLOSED = re.compile(r"\d|ferm|closed|gesloten", re.IGNORECASE)
 CLOSED = re.compile(r"(ferm[ée]e?|fermeture|closed|gesloten)\W*", re.IGNORECASE)
 DASH = re.compile(r"[\s/_.–—-]+")
+DASHED_DAYS = re.compile(r"(?<![\w-])([a-z]+)\.? ?[-–—] ?([a-z]+)\b(?! ?[-–—] ?[a-z])")
 OSM_COLUMNS = frozenset({"hours", "opening_hours"})  # in OpenStreetMap syntax, hours without days mean every day
 
 
@@ -58,6 +59,15 @@ def parse_hours(cells: Mapping[str, str], columns: Sequence[str], *, is_one_day:
     if parsed.value and not parsed.note and (missing := _list_days_without_column(tuple(columns))):
         return replace(parsed, value=f"{','.join(missing)} unknown; {parsed.value}")
     return parsed
+
+
+def find_ambiguous_days(cell: str) -> str:
+    """Return days such as “mardi - jeudi”, which may be a range or a pair, or "". “Lundi-vendredi” is a range."""
+    for found in DASHED_DAYS.finditer(text.fold(cell)):
+        first, last = (opening_hours.DAY_NUMBERS.get(name) for name in found.groups())
+        if first is not None and last is not None and 1 < (last - first) % 7 < 4:
+            return found[0]
+    return ""
 
 
 def _is_part_of_day(column: str) -> bool:

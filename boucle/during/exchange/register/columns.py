@@ -14,6 +14,7 @@ THIRD_PARTY = re.compile(
     r"|curat(eur|rice)|pharmaci|\bkine|docteur|\bfils\b|(?<!jeune )\bfille\b"
 )
 EMERGENCY_CONTACT = re.compile(r"prevenir|urgence|emergency|^contact")
+NAMES_CONTACT = re.compile(r"prevenir|urgence|emergency|personne a contacter")  # the header needs no prefix
 # The first pattern that matches a folded header gives the role of its column.
 COLUMN_ROLES = {
     "other": r"prevenir|urgence|referent|medecin|tut(eur|rice|elle)|voisin|aidant|proche|infirmi|confiance|\bfille\b"

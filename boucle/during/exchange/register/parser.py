@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
+from datetime import timedelta
 from itertools import chain, islice, takewhile
 from typing import BinaryIO
 
@@ -11,7 +12,7 @@ from django.utils.translation import gettext as _
 from boucle.during.exchange.register import columns, labels, names
 from boucle.foundation import files
 from boucle.foundation.core import phones, text
-from boucle.foundation.files.cells import scalars
+from boucle.foundation.files.cells import dates, scalars
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_PEOPLE = 5000
@@ -35,6 +36,10 @@ STREET_HEADING = re.compile(
     r"|lieu.dit) \w"
 )
 ISO_DATE = re.compile(r"(\d{4})-(\d\d)-(\d\d)")
+BIRTH_DATE_COLUMN = re.compile(
+    r"^(date (de )?)?naissance|^ne(e| e)? le\b|^ddn$|date of birth|birth ?date|geboortedatum"
+)
+BIRTH_SERIAL = re.compile(r"(?!19\d\d$|20\d\d$)[1-4]?\d{4}")  # a spreadsheet's day count, but not a year
 SECTION_HEADING = re.compile(r"(quartier|secteur|hameau|zone|tournee|village|residence|commune|section)\b")
 FORMER_HEADING = re.compile(
     r"(personnes )?(decedee?s|radiee?s|sortie?s (du registre|de la liste))\b|(archives|radiations|anciens inscrits)\b"
@@ -232,8 +237,10 @@ def _add_street(person: ListedPerson, street: str) -> ListedPerson:
     return replace(person, address=f"{number} {street}{comma}{rest}"[:200]) if is_lone else person
 
 
-def _format_cell(cell: str) -> str:
-    """Format a boolean as yes or no and an ISO date as dd/mm/yyyy. Other cells are only cleaned."""
+def _format_cell(column: str, cell: str) -> str:
+    """Format a boolean as yes or no, and an ISO date or a numeric date of birth as dd/mm/yyyy."""
+    if BIRTH_SERIAL.fullmatch(cell) and BIRTH_DATE_COLUMN.search(" ".join(text.tokenize(column))):
+        return f"{dates.EPOCH + timedelta(days=int(cell)):%d/%m/%Y} ({cell})"
     if cell in ("true", "false"):
         return _("yes") if cell == "true" else _("no")
     return "/".join(found.groups()[::-1]) if (found := ISO_DATE.fullmatch(cell)) else text.clean_line(cell)
@@ -272,7 +279,7 @@ def _group_cells_by_role(cells: dict[str, str], roles: dict[str, str], country: 
 
 def _label_third_party(column: str, headers: list[str]) -> str:
     owner = columns.find_third_party(column, headers) or _("Emergency contact")
-    return column if owner == column else f"{owner}, {column}"
+    return column if owner == column or columns.NAMES_CONTACT.search(text.fold(column)) else f"{owner}, {column}"
 
 
 def _has_unread_digits(cell: str, numbers: list[str]) -> bool:
@@ -288,7 +295,7 @@ def _guess_unlabelled_name(cells: dict[str, str]) -> str:
 
 def _parse_row(raw: dict[str, str], roles: dict[str, str], source: str, country: str) -> ListedPerson:
     cells = {
-        column: PRIVATE_NUMBER.sub("[…]", _format_cell(cell))
+        column: PRIVATE_NUMBER.sub("[…]", _format_cell(column, cell))
         for column, cell in raw.items()
         if not PRIVATE_COLUMN.search(text.fold(column)) and roles.get(column) != "ignored"
     }

@@ -12,7 +12,8 @@ register = template.Library()
 @register.filter
 def link_phones(text: str | None, css: str = "") -> SafeString:
     """Render each phone number in the text as a `tel:` link. Text without a number is left plain."""
-    return format_html_join(", ", "{}", ((_link_phone(part, css),) for part in phones.split(text or "")))
+    parts = (each.strip() for part in phones.split(text or "") for each in phones.split_after_numbers(part))
+    return format_html_join(", ", "{}", ((_link_phone(part, css),) for part in parts))
 
 
 def _link_phone(text: str, css: str) -> str:

@@ -186,11 +186,13 @@ def add_group(request: HttpRequest, reference: str) -> HttpResponseBase:
     return _render_panel(request, consultation, user, group_form=form)
 
 
-@require_POST
+@require_http_methods(["GET", "HEAD", "POST"])
 @layout.private_login_required
 def import_people(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Invite a pasted or uploaded list of people. Each row is reported as invited, duplicate or invalid."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
+    if request.method != "POST":
+        return layout.redirect_to_route("panel", consultation)
     form = ImportPeopleForm(request.POST, request.FILES)
     results: list[imports.InvitedRow] = []
     notes: list[str] = []
