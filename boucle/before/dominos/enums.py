@@ -48,7 +48,7 @@ VITAL_KINDS = (
 
 
 class Vulnerability(models.TextChoices):
-    EVERYBODY = "everybody", _("the audience")
+    EVERYBODY = "everybody", _("the general public")
     ELDERLY = "elderly", _("elderly people")
     CHILDREN = "children", _("children")
     PATIENTS = "patients", _("patients")

@@ -41,7 +41,7 @@ LABELS = {
     "lat": _("Latitude"),
     "lon": _("Longitude"),
     "language": _("Language"),
-    "variety": _("Article type"),
+    "variety": _("Type of fiche"),
     "side": _("Intended for"),
     "audiences": _("Audience"),
     "starts_on": _("First day"),

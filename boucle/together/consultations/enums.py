@@ -26,7 +26,7 @@ class Stage(models.TextChoices):
 class Access(models.TextChoices):
     PANEL = "panel", _("by invitation")
     MAIL = "mail", _("anyone with an email address")
-    PUBLIC = "public", _("the audience")
+    PUBLIC = "public", _("the general public")
 
 
 class ItemType(models.TextChoices):

@@ -38,7 +38,7 @@ def _build_theme_slugs_sql(side: str) -> str:
 LOOKUPS = {f"{side}_themes": _build_theme_slugs_sql(side) for side in ("knows", "seeks", "offers")}
 LABELS = {
     "title": _("Name shown"),
-    "text": _("Population type"),
+    "text": _("About this actor"),
     "theme": _("Theme"),
     "territory": _("Territory"),
     "language": _("Language"),

@@ -59,7 +59,7 @@ def test_a_cached_row_follows_its_fiche_and_the_language(lyon: Territory, client
     assert titles(page(client)) == [row.title]
     type(row).objects.filter(pk=row.pk).update(text="Servie dans la cour.")
     assert "Servie dans la cour." in page(client)
-    assert "Checked " in page(Client(headers={"accept-language": "en"})).partition('id="f1"')[2]
+    assert "Checked " in client.get(LIST, headers={"accept-language": "en"}).text.partition('id="f1"')[2]
 
 
 def test_what_is_not_published_is_not_listed(lyon: Territory, client: Client) -> None:

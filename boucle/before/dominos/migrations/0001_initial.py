@@ -128,7 +128,7 @@ class Migration(migrations.Migration):
                 ('lon', models.FloatField(blank=True, null=True)),
                 ('tile', models.BigIntegerField(blank=True, null=True)),
                 ('people', models.PositiveIntegerField(default=0)),
-                ('vulnerability', models.CharField(choices=[('everybody', "the audience"), ('elderly', 'elderly people'), ('children', 'children'), ('patients', 'patients'), ('disabled', 'people with a disability'), ('devices', 'people who depend on a device'), ('isolated', "people living alone or remotely")], default='everybody', max_length=20)),
+                ('vulnerability', models.CharField(choices=[('everybody', "the general public"), ('elderly', 'elderly people'), ('children', 'children'), ('patients', 'patients'), ('disabled', 'people with a disability'), ('devices', 'people who depend on a device'), ('isolated', "people living alone or remotely")], default='everybody', max_length=20)),
                 ('tranche', models.CharField(blank=True, max_length=40)),
                 ('restart', models.PositiveIntegerField(default=0)),
                 ('is_vital', models.BooleanField(default=False)),

@@ -54,7 +54,7 @@ class InitiativeForm(PlaceForm, HoursForm):
     )
     theme = ThemeField(label=gettext_lazy("Theme"))
     variety = forms.ChoiceField(
-        label=gettext_lazy("Article type"),
+        label=gettext_lazy("Type of fiche"),
         choices=enums.InitiativeType.choices,
         required=False,
         widget=forms.RadioSelect,

@@ -21,7 +21,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('contribution', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, primary_key=True, related_name='consultation', serialize=False, to='lifecycle.contribution')),
                 ('method', models.CharField(choices=[('delphi', 'Delphi'), ('opinions', 'opinion map'), ('budget', 'dots and budget'), ('consent', 'consent'), ('vote', 'vote')], max_length=8)),
-                ('access', models.CharField(choices=[('panel', "by invitation"), ('public', "the audience")], default='panel', max_length=6)),
+                ('access', models.CharField(choices=[('panel', "by invitation"), ('public', "the general public")], default='panel', max_length=6)),
                 ('stage', models.CharField(choices=[('draft', 'in preparation'), ('open', 'open'), ('between', 'between two rounds'), ('closed', 'closed'), ('decided', 'decided')], default='draft', max_length=7)),
                 ('step', models.CharField(blank=True, choices=[('clarify', 'clarification'), ('react', 'reactions'), ('object', 'objections'), ('integrate', 'integration'), ('decide', 'decision')], max_length=9)),
                 ('rule', models.JSONField(default=dict)),

@@ -105,7 +105,7 @@ class Migration(migrations.Migration):
                 choices=[
                     ("panel", "by invitation"),
                     ("mail", "anyone with an email address"),
-                    ("public", "the audience"),
+                    ("public", "the general public"),
                 ],
                 default="panel",
                 max_length=6,
