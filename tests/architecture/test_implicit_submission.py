@@ -16,7 +16,8 @@ DECISION = re.compile(
     r"|Close|Count this|Set it aside"
     r"|Decide|Delete|Done|Draw|Drop|End|Go on to|Hand over|I agree|Invite them|It is (done|handed|met|true|false)|Leave"
     r"|Merge|Move it|My objection|Nothing is left|Open round|Publish|Refuse|Reject|Remove|Replace|Send my vote"
-    r"|Sign the|Stop|Strike|Suspend|[Tt]ake (out|it back)|Throw|Withdraw)\b"
+    r"|Sign the|Stop|Strike|Suspend|[Tt]ake (out|it back)|Throw|Withdraw"
+    r"|Dismiss|Finished|Handed over|Lift my objection|Make (the plan )?private|Met|Reverse the decision|Unsubscribe)\b"
 )
 # Exceptions may only shrink.
 EXCEPTIONS = {

@@ -245,4 +245,4 @@ def test_the_table_reads_in_english_too(client: Client) -> None:
         reverse("consultations:results", args=[row.contribution.reference]), headers={"accept-language": "en"}
     )
 
-    assert "What the group decided" in response.content.decode()
+    assert "Group decision and level of certainty" in response.content.decode()
