@@ -130,7 +130,7 @@ def test_reports_and_requests_are_not_counted_as_fiches(crew):
     report(situation.territory.slug)
     exchange.need(situation.territory)
     contributions.proposed(situation.territory, situation=situation)
-    assert situation_facts.count_situation(situation).proposed == 1
+    assert situation_facts.compute_situation_counts(situation).proposed == 1
 
 
 def test_a_report_reaches_the_signal_that_it_repeats_in_an_older_crisis(crew):
