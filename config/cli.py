@@ -25,12 +25,12 @@ from django.utils.translation import gettext as _
 
 from config.environment import LANGUAGE, ROOT, InvalidNumberError
 
-TRACEBACK_FLAG = "--traceback"  # makes Django re-raise CommandError, which it would print with its class name
+TRACEBACK_FLAG = "--traceback"  # makes Django re-raise CommandError instead of printing it with its class name
 
 
 class BoucleUtility(ManagementUtility):
     def fetch_command(self, subcommand: str) -> Any:
-        gc.enable()  # Django is loaded
+        gc.enable()  # Django has finished loading, so garbage collection can resume
         if subcommand in get_commands():
             if str(get_commands()[subcommand]).startswith("boucle."):
                 _apply_stored_settings()
@@ -80,8 +80,8 @@ def main() -> None:
 
 
 def run_command(arguments: list[str]) -> None:
-    # Skip the system checks, which import every view and take half of the run time; `make check` runs them. One fast
-    # group of checks is kept, because Django offers --skip-checks only if there is one.
+    # Skip the system checks, which import every view and take half of the run time. `make check` runs them. Keep one
+    # fast group, because Django offers --skip-checks only if a command has checks.
     BaseCommand.requires_system_checks = [checks.Tags.files]
     if arguments in ([], ["help"], ["--help"], ["-h"]):
         _print_help()

@@ -40,7 +40,7 @@ PROCONNECT_SETTINGS = {
     "scope": ["openid", "email", "given_name", "usual_name", "uid", "siret"],
     "oauth_pkce_enabled": False,  # ProConnect rejects parameters that it does not list
     "token_auth_method": "client_secret_post",
-    "verified_email": True,  # it sends no `email_verified`: the agent's employer vouches for the address
+    "verified_email": True,  # ProConnect sends no `email_verified`; the user's employer vouches for the address
 }
 
 
@@ -96,7 +96,7 @@ def prepare_data_dir() -> Path:
 
 
 def _get_default_data_dir() -> Path:
-    """Return the default data directory, which is `var/` in a source checkout and the system's otherwise.
+    """Return the default data directory: `var/` in a source checkout, and otherwise the system's data directory.
 
     `var/` is also used if an older version left a database there. `boucle doctor` advises moving it.
     """

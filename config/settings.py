@@ -88,7 +88,7 @@ MIDDLEWARE = [
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
-    # Before the outbox middleware, because handing the site back must wait for the outbox's transaction to end.
+    # This comes before the outbox middleware, so that a hand-back waits for the outbox's transaction to end.
     "boucle.standby.middleware.standby_laptop",
     "boucle.foundation.offline.middleware.outbox",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
@@ -298,7 +298,7 @@ BOUCLE = {
     "SMS_RATE": max(0, environment.get_int("BOUCLE_SMS_RATE", 0)),  # SMS per minute; 0: the backend's default
     "SMS_DAILY_LIMIT": max(0, environment.get_int("BOUCLE_SMS_DAILY_LIMIT", 0)),
     "SMS_DAILY_BUDGET": environment.get_euros("BOUCLE_SMS_DAILY_BUDGET"),
-    # Without a price, a budget would silently cap nothing.
+    # A budget has no effect without a price.
     "SMS_PRICE": environment.get_euros(
         "BOUCLE_SMS_PRICE", is_required=bool(environment.get_euros("BOUCLE_SMS_DAILY_BUDGET"))
     ),

@@ -8,7 +8,7 @@ import tempfile
 # file. Subprocesses get their directory from the test.
 if "pytest" in sys.modules:
     os.environ["BOUCLE_DATA"] = tempfile.mkdtemp(prefix="boucle-test-")
-    # Fixed, because the cached demo that test runs share contains signed links.
+    # A fixed key, because test runs share a cached demo that contains signed links.
     os.environ.setdefault("BOUCLE_SECRET_KEY", "a key for tests only")
 
 from config.settings import *  # noqa: F403  # a settings module extends another by taking all its names

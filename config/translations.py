@@ -32,7 +32,7 @@ def list_catalogues(language: str = "*") -> list[Path]:
 
 
 def compile_all() -> int:
-    """Rebuild each .mo that is older than its .po or this file; return the number of catalogues."""
+    """Rebuild each .mo file that is older than its .po file or this module. Return the number of catalogues."""
     paths = list_catalogues()
     for path in paths:
         compiled = path.with_suffix(".mo")

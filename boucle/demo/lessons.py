@@ -1,7 +1,7 @@
-"""Seed the demo's testimonies and lessons, each lesson at a different stage.
+"""Seed the demo's testimonies and lessons.
 
-One is verified and changes a plan section, one is rejected with a reason, and one is an error published by the service
-that made it.
+Each lesson is at a different stage. One is verified and changes a plan section. Another is refused with a reason. A
+third is an error that a service chose to publish.
 """
 
 import json

@@ -1,4 +1,4 @@
-"""The roles that a visitor of the demo can try, their landing pages, and links to the demo's plan and lesson."""
+"""The roles that a visitor can try in the demo, and the pages to which they lead."""
 
 from dataclasses import dataclass
 from typing import Any

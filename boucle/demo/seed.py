@@ -37,7 +37,7 @@ PASSWORD = "boucle-demo"  # the demo's accounts are public
 COMMUNES = ("69266", "69123", "69029", "69256", "69149", "69259", "69034", "69199", "69275")
 DAYS = 11
 CYCLE_LENGTH = 18
-PENDING_STEPS = {3, 7, 17}  # positions in each cycle of the fiches left proposed, returned or revised
+PENDING_STEPS = {3, 7, 17}  # within each cycle, the fiches at these positions stay proposed, returned or revised
 ALL_RIGHTS = frozenset(Right)
 
 

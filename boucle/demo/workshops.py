@@ -42,7 +42,7 @@ class DemoWorkshop:
         return step
 
     def add_cards(self, step: Step, lines: list[list[Any]], subjects: Sequence[Card] = ()) -> None:
-        """Create a card from each line: [column, text] or, in a grid, [column, text, index in `subjects`]."""
+        """Create a card from each line. A line is [column, text]. In a grid, it also has an index into `subjects`."""
         for lane, text, *subject in lines:
             cards.create_card(step=step, text=text, place=cards.Place(lane, subjects[subject[0]] if subject else None))
 

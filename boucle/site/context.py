@@ -49,7 +49,7 @@ def layout(request: HttpRequest) -> dict[str, Any]:
 
 
 def _guess_country(request: HttpRequest) -> str:
-    """Return the country whose emergency numbers to show on a page that has no territory. "" shows only 112."""
+    """Return the country whose emergency numbers a page without a territory shows. With "", it shows only 112."""
     configured = str(settings.BOUCLE["EMERGENCY"]).lower()
     countries = queries.list_open_countries()
     if not countries or configured not in ("fr", "be"):

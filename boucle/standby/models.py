@@ -16,7 +16,7 @@ class Laptop(models.Model):
     key = models.CharField(max_length=64, blank=True)  # not hashed, because it also signs the journals
     created_at = models.DateTimeField()
     paired_at = models.DateTimeField(null=True, blank=True)
-    copied_at = models.DateTimeField(null=True, blank=True)  # as last confirmed by the laptop
+    copied_at = models.DateTimeField(null=True, blank=True)  # when the laptop last confirmed that it had stored a copy
     revoked_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
@@ -50,7 +50,7 @@ class Conflict(models.Model):
     receipt = models.ForeignKey(Receipt, models.PROTECT, related_name="conflicts")
     territory = models.ForeignKey(Territory, models.PROTECT, null=True, blank=True, related_name="+")
     situation = models.ForeignKey(Situation, models.SET_NULL, null=True, blank=True, related_name="+")
-    changes = models.JSONField()  # the change, then those that depend on it
+    changes = models.JSONField()  # the refused change, followed by the changes that depend on it
     settled_at = models.DateTimeField(null=True, blank=True)
     settled_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
     is_laptop_chosen = models.BooleanField(default=False)

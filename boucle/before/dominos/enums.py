@@ -57,7 +57,7 @@ class Vulnerability(models.TextChoices):
     ISOLATED = "isolated", _("people living alone or remotely")
 
 
-# Always private: homes, life-support devices, and small groups identified by health or age.
+# These kinds are always private: homes, life-support devices, and small groups identified by health or age.
 HOME_KINDS = (Kind.HOMES, Kind.DEVICES)
 HOME_VULNERABILITIES = (Vulnerability.DEVICES, Vulnerability.ISOLATED)  # for services of kind "other"
 FRAIL_VULNERABILITIES = (

@@ -102,8 +102,8 @@ class StakeType(models.TextChoices):
     VULNERABLE = "vulnerable", _("vulnerable people at home")
 
 
-# The list of priority sites is not publishable (order of 5 July 1990), nor is the register of vulnerable people
-# (Code de l'action sociale et des familles, L121-6-1): no export, page or index may hold them.
+# No export, page or index may hold priority sites (order of 5 July 1990) or the register of vulnerable people (Code de
+# l'action sociale et des familles, L121-6-1).
 NEVER_OPEN_STAKES = (StakeType.PRIORITY, StakeType.VULNERABLE)
 
 

@@ -2,8 +2,8 @@
 
 from django.dispatch import Signal
 
-# Sent inside the transaction, the first time that an exercise plays an inject, with `played`.
+# Sent with `played` when an exercise first plays an inject, inside the transaction.
 inject_played = Signal()
 
-# Sent inside the transaction when a note is answered, accepted or declined, with `note`.
+# Sent with `note` when a note is answered, accepted or declined, inside the transaction.
 note_answered = Signal()

@@ -9,7 +9,7 @@ from boucle.before.plans.models import Note, Section
 from boucle.foundation.lifecycle.registry import Panel
 
 PANELS: list[Callable[[Section], Panel | None]] = []
-NOTE_PANELS: list[Callable[[Sequence[Note]], Panel | None]] = []  # about the notes that the page has loaded
+NOTE_PANELS: list[Callable[[Sequence[Note]], Panel | None]] = []  # each panel is built from the notes shown on the page
 
 
 def list_panels(section: Section, notes: Sequence[Note] = ()) -> list[Panel]:
@@ -27,7 +27,7 @@ class PastLesson:
     event: str  # name of the situation; may be empty
     on: date  # when it was observed
     stage: Any  # lazy label
-    is_open: bool  # False: closed with evidence
+    is_open: bool  # False once the lesson is closed with evidence
     contribution: int = 0  # the lesson's own contribution id
     happened: str = ""  # the observation behind it
 

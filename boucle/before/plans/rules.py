@@ -43,7 +43,7 @@ def is_staff(plan: Plan, user: accounts_queries.AnyUser) -> bool:
     if not (user.is_authenticated and user.is_active):
         return False
     if accounts_rules.can(user, Right.SEE, territory_id=plan.territory_id, theme_id=None):
-        return True  # the usual case, which saves the query on shared territories
+        return True  # the usual case; returning here avoids querying the shared territories
     seeing = (accounts_rules.can(user, Right.SEE, territory_id=place, theme_id=None) for place in plan.place_ids[1:])
     return any(seeing) or plan.sections.filter(keeper=user.pk).exists()
 

@@ -21,7 +21,7 @@ REFERENCE_PLACEHOLDER = "ROW"
 
 
 class MapRoutes(NamedTuple):
-    """The names of the routes that serve one kind's map clusters, detail page and pop-up card."""
+    """The route names of one kind's map: its clusters, its detail page and its pop-up card."""
 
     clusters: str
     page: str
@@ -51,7 +51,7 @@ def build_clusters_response(
     # Reverse each URL once with a placeholder, not once per marker: this view runs whenever the map moves.
     page, card = (reverse(name, args=[REFERENCE_PLACEHOLDER]) for name in (routes.page, routes.card))
     markers = [_serialize_cluster(cluster, page, card) for cluster in found]
-    if by_commune and (box := search_filter.box or clusters.find_territory_box(search_filter.narrowest)):
+    if by_commune and (box := search_filter.box or clusters.find_territory_box(search_filter.search_territory)):
         markers += [
             _serialize_commune_cluster(_serialize_cluster(cluster, page, card), cluster, search_filter)
             for cluster in clusters.list_commune_clusters(search_filter, box)

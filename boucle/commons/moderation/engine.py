@@ -56,7 +56,7 @@ def _iter_chunks(matcher: "SequenceMatcher[str]", old: Sequence[str], new: Seque
 
 
 def exclude_chunks(chunks: Sequence[DiffChunk], without: str) -> list[DiffChunk]:
-    """Return one side of a diff. Leaving out `new` chunks gives the old text; leaving out `gone` gives the new."""
+    """Return one side of a diff. Leave out `new` chunks to get the old text, and `gone` chunks for the new text."""
     return [chunk for chunk in chunks if chunk.kind != without]
 
 

@@ -20,7 +20,7 @@ class FollowedFile(models.Model):
 
     url = models.URLField(max_length=1000)
     sheet = models.CharField(max_length=100, blank=True)
-    hours = models.PositiveSmallIntegerField(default=0)  # between downloads; 0: not followed
+    hours = models.PositiveSmallIntegerField(default=0)  # hours between downloads; 0 turns them off
     # the last completed import
     last_run = models.ForeignKey("ImportRun", models.SET_NULL, null=True, blank=True, related_name="+")
     etag = models.CharField(max_length=300, blank=True)
@@ -82,12 +82,13 @@ class ImportRun(models.Model):
 
     @property
     def ordered_mapping(self) -> dict[str, str]:
-        """The mapping in the order of the file's columns, which PostgreSQL does not keep in a JSON object."""
+        """The mapping, in the order of the file's columns. PostgreSQL does not keep the order of JSON keys."""
         return {column: self.mapping[column] for column in self.columns if self.mapping.get(column)}
 
 
 class ImportRow(models.Model):
-    WITHDRAWN = "withdrawn"  # a `problem`: the row is hidden or struck through. It is imported but never published.
+    # A value of `problem`, for a hidden or struck-through row; it is imported but never published.
+    WITHDRAWN = "withdrawn"
     READABLE = ("", WITHDRAWN)
 
     run = models.ForeignKey(ImportRun, models.CASCADE, related_name="rows")
@@ -98,7 +99,7 @@ class ImportRow(models.Model):
     digest = models.CharField(max_length=64, blank=True)  # hash of the imported content, to detect changes
     outcome = models.CharField(max_length=7, choices=Outcome.choices, blank=True)  # empty: not processed yet
     sentence = models.CharField(max_length=500, blank=True)  # why it was skipped, or what was fixed
-    has_personal_data = models.BooleanField(default=False)  # in its public fields
+    has_personal_data = models.BooleanField(default=False)  # True if the row's public fields hold personal data
     title = models.CharField(max_length=120, blank=True)
     contribution = models.ForeignKey(Contribution, models.SET_NULL, null=True, blank=True, related_name="+")
 

@@ -176,7 +176,7 @@ class AlertKey(models.Model):
 class AlertHit(models.Model):
     alert = models.ForeignKey(Alert, models.CASCADE, related_name="hits")
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="alert_hits")
-    told_at = models.DateTimeField(null=True, blank=True)  # null: to be sent in the next digest
+    told_at = models.DateTimeField(null=True, blank=True)  # null until the hit is sent in a digest
 
     class Meta:
         ordering = ["alert", "contribution"]

@@ -16,7 +16,8 @@ from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.opinions import maps
 
-SEED_MODULES = (dots, delphi, consent, short_rounds, opinions)  # the last one seeded is listed first
+# The consultation that is seeded last appears first in the list.
+SEED_MODULES = (dots, delphi, consent, short_rounds, opinions)
 
 __all__ = [
     "seed_demo",

@@ -1,4 +1,4 @@
-"""Seed two consent processes: one adopted after two objections, and one awaiting the visitor's objections."""
+"""Seed two consent processes. One was adopted after two objections, and the other awaits the visitor's answer."""
 
 from typing import Any
 

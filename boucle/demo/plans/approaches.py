@@ -1,4 +1,4 @@
-"""Seed the plan's planning approach, and eleven fictional people's placements of the possible approaches."""
+"""Seed the plan's planning approach. Eleven fictional people also place the possible approaches on the chart."""
 
 from collections.abc import Iterator
 from functools import partial

@@ -152,7 +152,7 @@ def reset_unanswered(need: Need) -> None:
 
 
 def select_requester_calls(need: Need) -> QuerySet[Notification]:
-    """Return the notifications that staff must still phone to the requester, for all of the requester's needs."""
+    """Return the notifications that staff must still deliver to the requester by phone, across all their needs."""
     needs = identity.list_ids_by_same_author(need.contribution)
     return Notification.objects.filter(need__in=needs, is_for_helper=False, called_at=None)
 

@@ -45,7 +45,7 @@ class Sensitivity(models.TextChoices):
     MEDICINE = "medicine", _("it involves medicines")
 
 
-NOT_SENSITIVE = "none"  # explicitly none, as opposed to unanswered
+NOT_SENSITIVE = "none"  # the requester answered "none", as opposed to not answering
 REQUIRED_TRUST = {
     Sensitivity.HOME: TrustLevel.REACHED,
     Sensitivity.CHILDREN: TrustLevel.CHECKED,

@@ -5,5 +5,5 @@ from django.dispatch import Signal
 # Sent inside the transaction with `territory`, `situation` (may be None) and `summary` (free of personal data).
 danger_reported = Signal()
 
-# Sent inside the transaction with `campaign`, when every callee has been called at least once, even without an answer.
+# Sent with `campaign` once every callee has been tried, whether or not they answered. Sent inside the transaction.
 everybody_called = Signal()

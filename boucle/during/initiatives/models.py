@@ -90,7 +90,7 @@ class Report(models.Model):
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="reports")
     text = models.CharField(max_length=2000)
     is_urgent = models.BooleanField(default=False)  # somebody may be in danger
-    # The fiche then shows an unverified "closed" notice on the day of `at`.
+    # If set, the fiche shows an unverified "closed" notice on the day of the report.
     is_closed_today = models.BooleanField(default=False)
     sender = models.ForeignKey("lifecycle.Contact", models.SET_NULL, null=True, blank=True, related_name="+")
     at = models.DateTimeField()

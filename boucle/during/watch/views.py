@@ -35,7 +35,7 @@ class RoomContext:
     room: Room
     user: User
     seat: Seat | None
-    last_event_id: int  # read first, so that anything written meanwhile arrives as an event
+    last_event_id: int  # read before the page's data, so that later changes arrive as events
 
     @property
     def role(self) -> str:

@@ -100,7 +100,7 @@ def invite(*, by: User, email: str, offer: rules.ScopeOffer, phone: str = "", na
     transaction.on_commit(partial(_send_invitation, invitation, secret))
     for previous in replaced:
         previous.delete()
-        # Cancel the previous email only after queuing the new one. `is_mail_server_down` relies on the previous email's
+        # Cancel the previous email only after queuing the new one. `is_mail_server_down` needs the previous email's
         # error.
         transaction.on_commit(partial(events.invitation_closed.send, sender=None, invitation=previous))
     return invitation

@@ -2,6 +2,6 @@
 
 from django.dispatch import Signal
 
-invitation_created = Signal()  # invitation
-invitation_closed = Signal()  # invitation: accepted, withdrawn or replaced
-member_joined = Signal()  # scope
+invitation_created = Signal()  # sent with `invitation`
+invitation_closed = Signal()  # sent with `invitation` when it is accepted, withdrawn or replaced
+member_joined = Signal()  # sent with `scope`

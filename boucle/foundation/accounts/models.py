@@ -50,7 +50,7 @@ class Rights(models.Model):
     post = models.CharField(max_length=12, choices=Post.choices, default=Post.REFERENT)
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     theme = models.ForeignKey(Theme, models.PROTECT, null=True, blank=True, related_name="+")  # null: every theme
-    is_deputy = models.BooleanField(default=False)  # assigned when the others are absent
+    is_deputy = models.BooleanField(default=False)  # a deputy gets items only when the regular holders are absent
     can_see = models.BooleanField(default=True)  # reads what is not public, contacts included
     can_decide = models.BooleanField(default=True)  # publishes, returns, rejects, archives, merges
     can_edit = models.BooleanField(default=False)  # corrects a fiche on its author's behalf
@@ -62,7 +62,8 @@ class Rights(models.Model):
 
 class Scope(Rights):
     user = models.ForeignKey(User, models.CASCADE, related_name="scopes")
-    absent_until = models.DateField(null=True, blank=True)  # until then, items go to deputies or to the level above
+    # Until this date, the member's items go to deputies or to the level above.
+    absent_until = models.DateField(null=True, blank=True)
 
     class Meta:
         ordering = ["user", "id"]

@@ -233,7 +233,7 @@ def list_pending_invitations(user: AnyUser, place: Territory | None = None) -> Q
 
 
 def list_uninvited(territory: Territory, reader: User) -> list[registry.Candidate]:
-    """Return the people named in the territory's plans who have neither an account nor a pending invitation."""
+    """Return the people whom the territory's plans name, except those who have an account or a pending invitation."""
     people = registry.list_candidates(territory, reader)
     if not people:
         return []

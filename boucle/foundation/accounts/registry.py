@@ -12,7 +12,7 @@ from boucle.foundation.territories.models import Territory
 class Candidate:
     identity: Identity
     function: str = ""
-    is_leader: bool = False  # must be able to activate the plan
+    is_leader: bool = False  # True if this person needs the right to activate the plan
 
 
 CANDIDATE_PROVIDERS: list[Callable[[Territory, User | None], list[Candidate]]] = []

@@ -1,4 +1,4 @@
-"""Insert or update many rows without the ORM's compiler, which takes several times longer than the database."""
+"""Insert or update many rows quickly. The ORM takes several times longer to build the SQL than to run it."""
 
 from collections.abc import Sequence
 from operator import attrgetter
@@ -8,7 +8,7 @@ from django.db import DEFAULT_DB_ALIAS, connections, models
 from django.db.backends.base.base import BaseDatabaseWrapper
 
 MAX_PARAMETERS = 30_000  # under the limits of SQLite and PostgreSQL
-# Python type → the field types for which the database drivers need no conversion.
+# Maps a Python type to the field types that accept it without conversion.
 PLAIN_TYPES: dict[type, type | tuple[type, ...]] = {
     str: (models.CharField, models.TextField),
     int: (models.IntegerField, models.ForeignKey),

@@ -1,4 +1,4 @@
-"""Count or test several querysets in one SQL statement, for the menus and open items that staff pages show."""
+"""Count or test several querysets in one SQL statement. Staff pages use this for their menus and open items."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any

@@ -12,7 +12,7 @@ import orjson
 CONTENT_TYPE = "text/csv; charset=utf-8"
 CHUNK_CHARACTERS = 64 * 1024
 FORMULA_PREFIXES = frozenset("=@\t\r+-")
-# Phone numbers (+33 4 72…) and negative numbers call no function, and must stay readable by programs.
+# Phone numbers (+33 4 72…) and negative numbers are not escaped. They are harmless, and programs must read them.
 FORMULA = re.compile(r"[=@\t\r]|[+-](?![\d .()/-]*$|[\d.]+e[+-]\d+$)")
 
 Rows = Iterable[Iterable[Any]]

@@ -80,8 +80,8 @@ def _convert_uuid(value: str | None) -> UUID | None:
     return None if value is None else UUID(int=int(value, 16))
 
 
-# One-step equivalents of Django's SQLite converters: exporting a million rows converts eight million values. The driver
-# already returns dates, naive datetimes and booleans.
+# Faster equivalents of Django's SQLite converters. They matter because exporting a million rows converts eight million
+# values. The driver already returns dates, naive datetimes and booleans.
 SQLITE_CONVERTERS: dict[type, Converter | None] = {
     DateTimeField: _convert_datetime,
     DateField: None,

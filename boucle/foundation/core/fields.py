@@ -20,7 +20,7 @@ class DateField(forms.DateField):
 
 
 class DateTimeField(forms.DateTimeField):
-    """A datetime field that accepts the hour that occurs twice when summer time ends. Django's field rejects it.
+    """A datetime field that accepts the repeated hour at the end of summer time. Django's field rejects that hour.
 
     An ambiguous time is read as its next occurrence or, with `is_past`, as its most recent occurrence.
     """

@@ -1,4 +1,4 @@
-"""A per-process cache of the HTML fragments that many open pages reload after the same event."""
+"""A per-process cache of HTML fragments. After an event, many open pages reload the same fragment."""
 
 import threading
 from collections import OrderedDict
@@ -11,7 +11,7 @@ MAX_AGE_SECONDS = 5  # some changes publish no event
 # Minimum time between two event-driven renderings, so that a burst of events cannot use all the CPU.
 MIN_INTERVAL_SECONDS = 1
 MAX_FRAGMENTS = 16
-LOCK = threading.Lock()  # else every thread would render the same fragment
+LOCK = threading.Lock()  # without the lock, every thread would render the same fragment
 
 
 @dataclass(frozen=True)
@@ -32,7 +32,7 @@ fragments: OrderedDict[Hashable, Fragment] = OrderedDict()
 
 
 def get_or_render(key: Hashable, event: int, render: Callable[[], str]) -> str:
-    """Return the cached HTML for `key`, or call `render` if it has expired or predates the event number `event`.
+    """Return the cached HTML for `key`. Call `render` if that HTML has expired or is older than event number `event`.
 
     During a burst of events, the HTML may be up to a second out of date.
     """

@@ -175,7 +175,7 @@ class _Fetcher:
         if manager.proxy:
             hosts, port = [str(manager.proxy.host).strip("[]")], manager.proxy.port or DEFAULT_PROXY_PORT
         pool = manager.connection_from_url(url)
-        # `_new_conn` is also what urllib3's own SOCKS support overrides.
+        # `_new_conn` is private, but urllib3's own SOCKS support overrides it too.
         overrides = {"_new_conn": lambda _connection: self.connect(hosts, port)}
         pool.ConnectionCls = type("GuardedConnection", (pool.ConnectionCls,), overrides)
         return manager

@@ -39,7 +39,7 @@ class Identity:
 
     @cached_property
     def keys(self) -> set[str]:
-        """Return cheap index keys. Two identities can only match if they share one."""
+        """Return keys for finding candidates quickly. Two identities can match only if they have a key in common."""
         letters = "".join(sorted("".join(self.words)))
         return {letters, self.email.casefold(), *phones.list_index_keys([self.phone])} - {""}
 
@@ -94,7 +94,7 @@ def _is_same_name(one: list[str], other: list[str]) -> bool:
 
 
 def _are_names_compatible(one: Identity, other: Identity) -> bool:
-    """Return whether the names are equal, one is empty, or one abbreviates the other, as “H. Le Goff” does."""
+    """Return whether two names may belong to one person. Either may be empty or abbreviated, as in “H. Le Goff”."""
     titles = {word for each in (one, other) for word in tokenize(each.name)[:1]}
     if titles & MALE_TITLES and titles & FEMALE_TITLES:
         return False

@@ -11,4 +11,4 @@ class NavLink:
     url: str
     is_current: bool = False
     count: int = 0  # number of items waiting, shown as a badge
-    children: Sequence["NavLink"] = ()  # the second level, shown while this link is current
+    children: Sequence["NavLink"] = ()  # submenu, shown while this link is the current one

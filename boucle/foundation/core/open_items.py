@@ -44,10 +44,10 @@ class ItemSource:
     territory_field: str
     situation_field: str
     urgent: Q | None = None  # the rows whose item is urgent
-    # Rows that match `shared` or `urgent` are also listed in overlapping crises. A resident's report may concern any of
+    # Rows that match `shared` or `urgent` are also listed in overlapping crises, since a report may concern any of
     # them.
     shared: Q | None = None
-    # Must match every row whose `unattended_since` has passed, and may match more. None: staff are never notified.
+    # Must match at least every row whose `unattended_since` has passed. If it is None, staff are never notified.
     unattended: Q | None = None
 
 

@@ -19,5 +19,5 @@ def get_post_int(request: HttpRequest, name: str, default: int = 0) -> int:
 
 
 def get_seen(request: HttpRequest, name: str = "seen") -> int | None:
-    """Return the version that the submitting page showed, to detect a stale form."""
+    """Return the version that the user saw when they opened the form. It is used to detect a stale form."""
     return parse_int(request.POST.get(name), None)

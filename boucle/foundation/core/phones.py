@@ -94,7 +94,7 @@ def get_index_key(number: str) -> str:
 
 
 def is_acceptable(text: str, country: str = "", *, allows_short: bool = False) -> bool:
-    """Return whether `text` has at least one number and all are complete. The default countries are FR and BE."""
+    """Return whether `text` holds one or more phone numbers, all complete. The default countries are FR and BE."""
     countries = (country,) if country else COUNTRIES
     runs = [run for part in split(text) for run in _list_digit_runs(part)]
     complete = {
@@ -136,7 +136,7 @@ def is_mobile(text: str, country: str = "FR") -> bool:
         return False
     if (kind := phonenumbers.number_type(number)) != PhoneNumberType.UNKNOWN:
         return kind in MOBILE_TYPES
-    # The library does not know ranges opened since its last update. All French mobiles start with 6 or 7.
+    # All French mobiles start with 6 or 7. Check that too, because the library may not know the newest ranges.
     return number.country_code in (33, 262, 590, 594, 596) and str(number.national_number)[0] in "67"
 
 
@@ -210,7 +210,7 @@ def _parse_complete(text: str, country: str) -> PhoneNumber | None:
         return None
     national = str(number.national_number)
     if number.country_code == 32 and re.fullmatch(r"4[5-9]\d{6}", national):
-        return None  # a mobile number with a digit missing has the length of a landline, but is not one
+        return None  # a mobile number with a digit missing could otherwise pass for a landline
     if number.country_code == 33 and not national.startswith(FICTIONAL_PREFIX):
         for region, prefixes in OVERSEAS_PREFIXES.items():
             if national.startswith(prefixes):

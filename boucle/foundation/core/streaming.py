@@ -14,7 +14,7 @@ from django.utils.cache import patch_vary_headers
 
 from boucle.foundation.core.page_cache import cache_control
 
-COMPRESSION_LEVEL = 3  # a third of the time of the default 6, for 10% more bytes
+COMPRESSION_LEVEL = 3  # three times faster than the default level 6, for 10% more bytes
 GZIP_WBITS = 16 + zlib.MAX_WBITS
 TRUNCATION_NOTICE = (  # in both languages, because the file may be passed on
     "Fichier interrompu : il manque des lignes, téléchargez-le de nouveau."
@@ -39,11 +39,12 @@ def middleware(get_response: Handler) -> Handler:
 
 def _wrap_stream(request: HttpRequest, response: StreamingHttpResponse) -> None:
     chunks: Iterable[bytes] = response.streaming_content  # type: ignore[assignment]  # we never stream asynchronously
-    is_cacheable = response.has_header(cache_control.CACHE_HEADER)  # the page cache compresses it later, per client
+    # The page cache will compress it for the clients that accept gzip.
+    is_cacheable = response.has_header(cache_control.CACHE_HEADER)
     if "gzip" in request.headers.get("Accept-Encoding", "") and not is_cacheable:
         response.streaming_content = _gzip_chunks(chunks)
         response["Content-Encoding"] = "gzip"
-        del response["Content-Length"]  # a file's length, before compression
+        del response["Content-Length"]  # this was the length before compression
     else:
         response.streaming_content = _append_trailer_on_error(chunks, _build_error_trailer(response["Content-Type"]))
     patch_vary_headers(response, ("Accept-Encoding",))

@@ -15,13 +15,13 @@ from django.db.backends.signals import connection_created
 MAX_BURST_SECONDS = 0.2
 PAUSE_SECONDS = 0.12  # long enough for every blocked writer to retry once
 ATTEMPT_MILLISECONDS = 3
-DEFAULT_TIMEOUT_SECONDS = 5  # that of the sqlite3 module
+DEFAULT_TIMEOUT_SECONDS = 5  # the default of the sqlite3 module
 
 
 def retry_begin_immediate(
     execute: Callable[..., Any], sql: str, params: Any, many: bool, context: dict[str, Any]
 ) -> Any:
-    """Database execute wrapper that retries `BEGIN IMMEDIATE` every few milliseconds until the connection's timeout."""
+    """Retry `BEGIN IMMEDIATE` every few milliseconds until the connection times out. This is an execute wrapper."""
     if sql != "BEGIN IMMEDIATE":
         return execute(sql, params, many, context)
     connection = context["connection"]

@@ -15,7 +15,7 @@ BORDERLINE_SCORE = -1.0
 
 class Grade(Enum):
     CALM = auto()
-    BORDERLINE = auto()  # not flagged, but listed before calm messages, because most missed emergencies score here
+    BORDERLINE = auto()  # not flagged, but listed before calm messages; most missed emergencies fall in this range
     DANGER = auto()
 
 

@@ -38,7 +38,7 @@ def _compile(
         result = typst.compile(
             f"{folder}/{template.name}", root=folder, font_paths=_load_fonts(), sys_inputs=inputs, format=output
         )
-        assert isinstance(result, bytes)  # a list only for an image of several pages
+        assert isinstance(result, bytes)  # Typst returns a list only if there are several pages
         return result
 
 

@@ -1,4 +1,4 @@
-"""Hourly request counters per hashed network, and the check that a proof of work is used only once."""
+"""Count each network's requests per hour, and check that a proof of work is used only once."""
 
 from django.core.cache import cache
 from django.http import HttpRequest

@@ -40,8 +40,8 @@ class GuardedForm(forms.Form):
         widget=forms.TextInput(attrs={"autocomplete": "off", "tabindex": "-1"}),
     )
 
-    needs_proof = True  # only asked of networks that submit many forms
-    has_valid_proof = True  # False: must be confirmed by email
+    needs_proof = True  # a proof is required only from networks that submit many forms
+    has_valid_proof = True  # if False, the submission must be confirmed by email
     needs_review = False  # True for a request for help that looks like spam but was accepted
 
     def __init__(self, *args: Any, visitor: rules.Visitor, **options: Any) -> None:

@@ -60,7 +60,7 @@ def get_client_ip(request: HttpRequest) -> str:
             _record_undeclared_proxy()
         return nearest
     proxies: Any = settings.BOUCLE["TRUSTED_PROXIES"]
-    if not proxies:  # no proxy is listed: assume a single one, through which every request passes
+    if not proxies:  # no proxy is listed, so assume that every request passes through exactly one
         return addresses[-1] if addresses else nearest
     while addresses and _is_in_networks(nearest, proxies):
         nearest = addresses.pop()
@@ -104,7 +104,7 @@ def hash_network(ip: str) -> str:
 
 
 def build_throttle_key(network: str, scope: str = "sent") -> str:
-    """Return the cache key of a network's counter. It changes every hour, so new attempts cannot prolong a block."""
+    """Return the cache key of a network's counter. The key changes every hour, so a block cannot be prolonged."""
     return f"guard:{scope}:{network}:{int(clock.now().timestamp()) // 3600}"
 
 

@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 DEFAULT_DECISION_HOURS = 48  # outside a situation
 
-# Closing a situation neither archives nor freezes these: requests for help, residents' reports and notices.
+# Requests for help, residents' reports and notices are neither archived nor frozen when a situation closes.
 KINDS_SURVIVING_CLOSURE = ("need", "observation", "notice")
 
 

@@ -16,7 +16,7 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.territories.models import Territory
 
-MANAGED_PREFIX = "managed:"  # starts the `source_key` of a fiche that mirrors another record
+MANAGED_PREFIX = "managed:"  # prefix of `source_key` for a fiche that mirrors another record
 USER = settings.AUTH_USER_MODEL
 
 KindRow = TypeVar("KindRow", bound=models.Model)
@@ -48,7 +48,8 @@ class Contribution(models.Model):
     created_at = models.DateTimeField()
     published_at = models.DateTimeField(null=True, blank=True)
     verified_at = models.DateTimeField(null=True, blank=True)  # when somebody last confirmed it
-    review_on = models.DateField(null=True, blank=True)  # on this date it must be confirmed again, or it is archived
+    # The contribution must be confirmed again by this date, or it is archived.
+    review_on = models.DateField(null=True, blank=True)
     number = models.PositiveIntegerField(default=1)  # number of the current revision
     has_waiting_revision = models.BooleanField(default=False)
     merged_into = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="merged")
@@ -136,7 +137,7 @@ class Contribution(models.Model):
             models.Index(fields=["held_until"], condition=models.Q(held_until__isnull=False), name="contribution_held"),
             models.Index(fields=["review_on"], condition=models.Q(state=State.PUBLISHED), name="contribution_review"),
             models.Index(fields=["secret_hash"], condition=~models.Q(secret_hash=""), name="contribution_secret"),
-            # Re-imports match rows by title when their place has changed.
+            # Used by re-imports, which match a row by its title if its place has changed.
             models.Index(fields=["source", "title"], condition=~models.Q(source=""), name="contribution_source_title"),
         ]
 

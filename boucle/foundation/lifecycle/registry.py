@@ -20,7 +20,7 @@ class Column:
     name: str
     meaning: Any  # lazy translation
     read: Callable[[Any], Any]
-    added_on: str = ""  # ISO date; set it on a new column, so that it goes after the released CSV columns
+    added_on: str = ""  # ISO date; required for a new column, which then comes after the existing CSV columns
     type: str = "string"  # in Table Schema's terms; lists and objects count as strings, as in CSV
 
 
@@ -44,7 +44,7 @@ class Kind:
     content: Callable[[Contribution], dict[str, Any]]  # the kind's own public fields, as JSON values
     # `apply` saves the kind's own fields, creating its row if needed.
     apply: Callable[[Contribution, dict[str, Any]], None]
-    # `build` returns a new contribution's kind-specific rows, unsaved and parents first. Imports insert them in bulk.
+    # `build` returns the unsaved rows that the kind adds to a new contribution, parents first. Imports use it.
     build: Callable[[Contribution, dict[str, Any]], list[models.Model]] | None = None
     labels: dict[str, Any] = field(default_factory=dict)  # field name → lazy label, for diffs
     search_text: Callable[[Contribution], str] = lambda contribution: ""  # extra text for the search index
@@ -52,7 +52,8 @@ class Kind:
     render_markdown: Callable[[Contribution], str] = lambda contribution: contribution.text
     # `filters` maps a URL parameter to a queryset filter.
     filters: dict[str, Callable[[models.QuerySet[Any], str], models.QuerySet[Any]]] = field(default_factory=dict)
-    # The key in `filters` that selects the open data rows when its value is "1". Empty: all public rows are open data.
+    # The key in `filters` that selects the open data rows, given the value "1". If empty, all public rows are open
+    # data.
     open_data_filter: str = ""
     columns: Sequence[Column] = ()  # after the shared columns
     phase: str = ""  # a situations.Phase; empty if the kind applies to every phase or has a `phase` filter
@@ -105,7 +106,8 @@ class PeriodicTask:
     run: Callable[[], object]
     threads: int = 0  # dedicated threads, so that network waits block nothing else
     next_in: Callable[[], float] = lambda: inf  # seconds until it has work, for dedicated threads
-    is_irreversible: bool = False  # it deletes, archives or closes by date, so it is skipped after a clock jump
+    # True if it deletes, archives or closes by date; it is then skipped after a clock jump.
+    is_irreversible: bool = False
 
 
 @dataclass(frozen=True)

@@ -27,7 +27,7 @@ class Principal:
     user: User | None = None
     secret: str = ""
     is_system: bool = False
-    author_of: UUID | None = None  # uid of the contribution whose author followed a signed email link
+    author_of: UUID | None = None  # set for an author who followed a signed link: the uid of their contribution
 
 
 SYSTEM = Principal(is_system=True)

@@ -35,7 +35,7 @@ class LiveMiddleware:
 
 
 def build_poll_body(ticket: queries.Ticket, last: str, query: str) -> bytes:
-    """Return the events that follow the Last-Event-ID header (`last`), or the `after` parameter if it is empty."""
+    """Return the events after the one in the Last-Event-ID header (`last`). Without that header, use `after`."""
     if ticket.expires_at < clock.now().timestamp():
         return queries.EXPIRED_EVENT
     seen = last or query.removeprefix("after=")

@@ -1,4 +1,4 @@
-"""Email backends: SMTP for the worker, the queue for views, and the demo mailbox (for SMS too)."""
+"""Email backends. The worker uses SMTP, views use the queue, and the demo uses its mailbox, also for SMS."""
 
 import smtplib
 from collections.abc import Sequence

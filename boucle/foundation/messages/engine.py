@@ -19,7 +19,7 @@ SERVICE_CLOSING = 421  # at any step: the server closes the connection
 BAD_SENDER_DETAILS = {7, 8}  # X.1.7, X.1.8: our own address is rejected
 BAD_RECIPIENT_DETAILS = {0, 1, 2, 3, 4, 5, 6, 9, 10}  # X.1.z: bad, ambiguous, moved, null MX (RFC 7505)
 MAILBOX_DISABLED, TOO_LONG_FOR_MAILBOX, TOO_BIG = 1, 3, 4  # X.2.1, X.2.3, X.3.4
-# In a reply without an enhanced status, these words mean a sender or quota problem, not a bad mailbox.
+# If a reply has no enhanced status, these words show that the problem is our sender or quota, not the mailbox.
 SERVER_POLICY_PATTERN = re.compile(
     r"\b(relay|quota|storage|space|sender|spam|polic|block|black|reput|rate|limit|authen|helo|dns|spf|dkim|dmarc)"
 )
@@ -27,7 +27,7 @@ SERVER_POLICY_PATTERN = re.compile(
 
 class ErrorClassification(NamedTuple):
     error_type: ErrorType
-    is_permanent: bool  # with ErrorType.CONNECTION: every email would fail
+    is_permanent: bool  # for ErrorType.CONNECTION, True means that every email would fail
 
 
 def split_subject(text: str) -> tuple[str, str]:

@@ -92,7 +92,8 @@ class Subscription(models.Model):
     rhythm = models.CharField(max_length=6, choices=Frequency.choices, default=Frequency.DAILY)
     created_at = models.DateTimeField()
     confirmed_at = models.DateTimeField(null=True, blank=True)
-    told_until = models.DateTimeField(null=True, blank=True)  # publications up to this time were notified
+    # The subscriber has been told about all publications up to this time.
+    told_until = models.DateTimeField(null=True, blank=True)
     next_at = models.DateTimeField(null=True, blank=True)  # next check; null: not confirmed
 
     class Meta:

@@ -23,7 +23,7 @@ from boucle.foundation.territories import queries as territories_queries
 UNSUBSCRIBE_SIGNER = tokens.TokenSigner("boucle.messages.leave")
 CONFIRM_SIGNER = tokens.TokenSigner("boucle.messages.confirm", timedelta(days=7))
 MAX_DIGEST_ITEMS = 200
-CLOCK_SKEW_THRESHOLD = timedelta(days=2)  # longer than any retry delay, so only a wrong clock schedules further ahead
+CLOCK_SKEW_THRESHOLD = timedelta(days=2)  # longer than any retry delay, so only a wrong clock can exceed it
 
 
 def list_due_emails() -> QuerySet[OutgoingEmail]:

@@ -38,7 +38,7 @@ def outbox(get_response: GetResponse) -> GetResponse:
 def _handle_submission(request: HttpRequest, get_response: GetResponse) -> HttpResponseBase:
     try:
         key = UUID(request.headers["Outbox-Key"])
-        # An age rather than a time, because a phone's clock may be wrong.
+        # The browser sends an age rather than a time, because a phone's clock may be wrong.
         age = min(timedelta(milliseconds=int(request.headers.get("Outbox-Age", "0"))), actions.RETENTION)
     except (ValueError, OverflowError):
         return HttpResponseBadRequest()

@@ -1,4 +1,4 @@
-"""Per-user identifier and encryption key for items queued on a shared device."""
+"""Each user's identifier and encryption key, for the forms that they queue on a shared device."""
 
 import base64
 

@@ -19,7 +19,8 @@ class Theme(models.Model):
     icon = models.CharField(max_length=20, default="liens")  # a symbol of site/icons
     parent = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="children")
     rank = models.PositiveSmallIntegerField(default=0)
-    inclusion = models.CharField(max_length=120, blank=True)  # the closest "thématique" of data·inclusion, for exports
+    # The closest "thématique" in the data·inclusion schema, for exports.
+    inclusion = models.CharField(max_length=120, blank=True)
 
     class Meta:
         ordering = ["rank", "slug"]

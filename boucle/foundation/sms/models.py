@@ -16,7 +16,7 @@ MAX_PENDING = timedelta(minutes=2)
 class OutgoingSms(models.Model):
     batch = models.CharField(max_length=60)  # groups the messages of one sending, such as "alert:12"
     number = models.CharField(max_length=16, db_index=True)
-    text = models.TextField(blank=True)  # cleared once it has left, since it may hold a private link
+    text = models.TextField(blank=True)  # cleared after sending, because it may hold a private link
     segments = models.PositiveSmallIntegerField()  # what the gateway bills
     priority = models.PositiveSmallIntegerField(choices=Priority.choices)
     territory = models.ForeignKey(Territory, models.CASCADE, null=True, blank=True, related_name="+", db_index=False)
@@ -56,7 +56,8 @@ class IncomingSms(models.Model):
     text = models.TextField()
     gateway_id = models.CharField(max_length=64, blank=True)
     received_at = models.DateTimeField()
-    next_at = models.DateTimeField(null=True, blank=True, db_index=True)  # null: passed on
+    # Null once the message has been passed to the receivers.
+    next_at = models.DateTimeField(null=True, blank=True, db_index=True)
 
     class Meta:
         ordering = ["id"]

@@ -22,7 +22,7 @@ class Usage:
     """Today's billed SMS; a long message counts as several."""
 
     used: int
-    limit: int  # 0: none, or lifted for today
+    limit: int  # 0 if there is no limit, or if it is lifted for today
 
     @property
     def remaining(self) -> float:
@@ -46,7 +46,7 @@ def has_gateway() -> bool:
 
 
 def can_receive_replies() -> bool:
-    """Return whether people can reply to this site's SMS. A phone cannot reply to a sender that is a name."""
+    """Return whether people can reply to this site's SMS. They cannot if the sender is a name instead of a number."""
     return not any(map(str.isalpha, str(settings.BOUCLE["SMS_SENDER"])))
 
 
@@ -74,7 +74,7 @@ def compute_cost(segments: int) -> Decimal:
 
 
 def get_blocking_error() -> ErrorType | None:
-    """Return the error that keeps queued messages from being sent, for the pages that show them."""
+    """Return the error that is blocking the SMS queue, for display to staff."""
     state = get_gateway_state()
     if state.error:
         return ErrorType(state.error)
@@ -104,7 +104,7 @@ def seconds_until_next_send() -> float:
 
 
 def count_by_status(batch: str = "") -> dict[Status, int]:
-    """Count messages by status, in one batch or in all those still stored. Those withheld after STOP are left out."""
+    """Count the messages of one batch, or of all batches, by status. Messages withheld after a STOP are left out."""
     messages = OutgoingSms.objects.filter(batch=batch) if batch else OutgoingSms.objects.all()
     counts = dict(messages.exclude(error=ErrorType.OPTED_OUT).order_by().values_list("status").annotate(Count("pk")))
     return {status: counts.get(status, 0) for status in Status}

@@ -143,8 +143,8 @@ def finish_task(*, task: Task, by: User, evidence: str = "") -> Task:
 def _amend_evidence(task: Task, by: User, evidence: str) -> Task:
     """Add evidence to a finished task.
 
-    The member who finished the task replaces its evidence, and other members append to it. A note that was queued
-    offline and is older than the latest note goes into the history only.
+    The member who finished the task replaces its evidence, and other members append to it. If a note was queued offline
+    and a newer one exists, it goes into the history only.
     """
     is_outdated = task.evidence and task.steps.filter(at__gt=_get_action_time(task)).exclude(note="").exists()
     if not is_outdated:

@@ -2,15 +2,15 @@
 
 from django.dispatch import Signal
 
-# Sent inside the transaction, when a task is done or dropped, with `task` and `user` (None: through a private link).
+# Sent with `task` and `user` when a task is done or dropped, inside the transaction. `user` is None for a private link.
 task_ended = Signal()
 
-# Sent inside the transaction, when somebody else gives a task to its owner, with `task` and `step` (its number).
+# Sent with `task` and the `step` number when a user assigns a task to somebody else, inside the transaction.
 task_assigned = Signal()
 
-# Sent when a note about the task of a situation may mean that a life is in danger, with `task` and `note`.
+# Sent with `task` and `note` when a note on a situation's task may mean that a life is in danger.
 danger_noted = Signal()
 
-# Sent inside the transaction of every step after a task's creation, with `task`, `source` (its former status), `user`
-# and `note`.
+# Sent for every step after a task's creation, inside the transaction. The arguments are `task`, `source` (its former
+# status), `user` and `note`.
 task_changed = Signal()

@@ -1,4 +1,4 @@
-"""Registry of the checks that higher-level packages provide to decide who may fill a task's role."""
+"""Registry of the checks that decide who may fill a task's role. Higher-level packages provide them."""
 
 from collections.abc import Callable
 

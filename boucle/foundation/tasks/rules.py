@@ -60,7 +60,7 @@ def check_drop(task: Task, user: AnyUser) -> None:
 
 
 def check_assign(task: Task, user: User, to: User | None) -> None:
-    """Require the user to own or manage the task, or to hold its role and be assigning it to themselves."""
+    """Require the user to own or manage the task. A holder of the task's role may also assign it to themselves."""
     if is_owner(task, user) or (to == user and can_act_for_role(task, user)) or can_manage(task, user):
         return
     raise ForbiddenError(_("Only the task’s owner or the territory’s coordinator can assign it."))

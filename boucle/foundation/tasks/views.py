@@ -88,8 +88,7 @@ def update_task(request: HttpRequest, uid: UUID) -> HttpResponseBase:
     user = current_user.get_member(request)
     try:
         with transaction.atomic():
-            # Skip the version check on an ended task, except to reopen it. Other actions either fail or keep its
-            # status.
+            # On an ended task, check the version only to reopen it. Other actions cannot change its status.
             if "seen" in request.POST and (task.is_open or wanted == "reopen"):
                 actions.check_unchanged(task=task, by=user, seen=request.POST["seen"])
             TASK_ACTIONS[wanted](task, user, form.cleaned_data if form else {})

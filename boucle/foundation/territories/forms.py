@@ -69,7 +69,7 @@ class PlaceForm(GeocodingMixin, forms.Form):
     lat = forms.FloatField(required=False, min_value=-90, max_value=90, widget=forms.HiddenInput)
     lon = forms.FloatField(required=False, min_value=-180, max_value=180, widget=forms.HiddenInput)
 
-    home: Territory  # the territory whose site shows the form
+    home: Territory  # the territory on whose site the form is shown
     place: Territory  # the resolved territory
     candidates: tuple[queries.Candidate, ...] = ()  # when the commune's name is ambiguous
 

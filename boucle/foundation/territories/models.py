@@ -67,7 +67,7 @@ class Territory(models.Model):
 class Within(models.Model):
     inside = models.ForeignKey(Territory, models.CASCADE, related_name="outward")
     outside = models.ForeignKey(Territory, models.CASCADE, related_name="inward")
-    # Levels between the two territories, 0 for the territory itself; sets the order of escalation.
+    # The number of levels between the two territories, or 0 if they are the same. Items escalate in this order.
     distance = models.PositiveSmallIntegerField()
 
     class Meta:
@@ -158,7 +158,7 @@ class Street(models.Model):
 
 class StreetWord(models.Model):
     word = models.CharField(max_length=60, unique=True)
-    backwards = models.CharField(max_length=60)  # for suffix search, when the typo is near the start
+    backwards = models.CharField(max_length=60)  # the word spelt backwards, to find it when the typo is near the start
 
     class Meta:
         indexes = [models.Index(fields=["backwards"], name="street_word_end", opclasses=["text_pattern_ops"])]

@@ -55,8 +55,8 @@ class StaffMenuItem:
     is_allowed: Callable[[Scopes], bool]
     is_for_administrators: bool = False
     in_territory: bool = False  # the route takes the coordinated territory's slug
-    is_public: bool = False  # the route is a public page, so it takes the enclosing open territory
-    pages: str = ""  # dotted path of a list of URL patterns; the item is highlighted on their pages
+    is_public: bool = False  # True for a public page, whose route takes the slug of the enclosing open territory
+    pages: str = ""  # dotted path of a list of URL patterns; the item is highlighted on those pages
 
 
 def _build_coordinator_item(label: Any, route: str, pages: str = "", *, is_public: bool = False) -> StaffMenuItem:

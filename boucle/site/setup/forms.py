@@ -1,4 +1,7 @@
-"""Forms for site-wide settings. A field has the name of its environment variable, without `BOUCLE_`, in lower case."""
+"""Forms for site-wide settings.
+
+Each field is named after its environment variable, in lower case and without `BOUCLE_`.
+"""
 
 import os
 import re
@@ -97,7 +100,7 @@ class SettingsForm(forms.Form):
         return values
 
     def replace_variables_with_labels(self, text: str) -> str:
-        """Replace the environment variables that a message names with this form's labels."""
+        """Replace the names of environment variables in a message with this form's labels."""
 
         def replace(match: re.Match[str]) -> str:
             field = self.fields.get(match[1].lower())

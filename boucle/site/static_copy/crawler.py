@@ -24,7 +24,7 @@ DOWNLOAD = re.compile(r"/t/[^/]+/(s/[^/]+/archive\.\w+|data/\w+\.(csv|geojson))$
 IMAGE = re.compile(r".*\.(svg|webp)$")
 # Form pages of fiches and plan sections. They are skipped without a request, which halves the crawl time.
 FORM = re.compile(r"/[fs]/[^/]+/(report|message|claim|propose|annotate)/$")
-# Public pages that lack `Cache-Control: public`, because their content varies for participants with a cookie.
+# These public pages lack `Cache-Control: public`, because participants with a cookie see different content.
 UNCACHED = re.compile(r"/(c/[^/]+/(projects/|results/(\d+/|report/)?)?|workshops/[^/]+/)$")
 CSS_URL = re.compile(r"""url\(["']?([^"')]+)""")
 

@@ -9,7 +9,8 @@ from urllib.parse import parse_qsl, unquote, urlencode, urljoin, urlsplit
 from lxml import html
 
 SEARCH_PAGE, CALL_PAGE = "/saved-search/", "/saved-call/"
-KEPT_PARAMETERS = ("apres", "page", "situation", "theme")  # other filters would multiply the pages without end
+# Keeping the other filters would give an endless number of pages.
+KEPT_PARAMETERS = ("apres", "page", "situation", "theme")
 URL_ATTRIBUTES = ("href", "src", "data-script", "data-styles", "data-tiles")
 # Controls and links that need a script or a server.
 DEAD_ELEMENTS = (

@@ -1,4 +1,4 @@
-"""List the dataset rows and street tiles that a static copy needs, which crawling alone would miss."""
+"""List the dataset rows and street tiles that a static copy needs. Crawling alone would miss them."""
 
 from collections.abc import Iterator
 from itertools import product
@@ -25,7 +25,7 @@ def list_rows(territory: Territory) -> Iterator[dict[str, Any]]:
 
 
 def list_archive_rows(situation: Situation) -> Iterator[dict[str, Any]]:
-    """Yield the URL of each contribution of a closed situation that was ever published.
+    """Yield the URLs of a closed situation's contributions, if they were ever published.
 
     The crawler skips the pages that are no longer public.
     """

@@ -1,4 +1,4 @@
-"""Privacy notice and accessibility statement, with figures and names read from the code and settings."""
+"""The privacy notice and the accessibility statement. Their figures and names come from the code and settings."""
 
 from datetime import date
 

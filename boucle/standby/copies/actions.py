@@ -64,7 +64,7 @@ def _replace_part(copy: sqlite3.Connection, name: str, rows: list[list[Any]]) ->
     copy.execute(f'DELETE FROM "{table}" WHERE {inside}')
     copy.execute("DELETE FROM copy_part WHERE name = ?", [name])
     columns = [f'"{field.column}"' for field in model._meta.concrete_fields]
-    # REPLACE, because a unique value may have moved here from a part that comes later.
+    # Use REPLACE, because a unique value may have moved here from a row that has not been updated yet.
     statement = f'INSERT OR REPLACE INTO "{table}" ({", ".join(columns)}) VALUES ({", ".join("?" * len(columns))})'
     copy.executemany(
         statement, rows if size == tables.PART_SIZE else [list(map(tables.decode_bytes, row)) for row in rows]

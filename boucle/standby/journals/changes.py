@@ -78,7 +78,7 @@ def _select_unmatched(live: sqlite3.Connection, model: tables.Model, here: str, 
 
 def parse_change(stored: list[Any]) -> Change:
     """Convert a line of a journal. Raise LookupError if this version lacks its table or one of its columns."""
-    label, old, new = stored[:3]  # a settled conflict adds the site's row
+    label, old, new = stored[:3]  # a settled conflict also stores the site's row, as a fourth item
     model = apps.get_model(label)
     return Change(model, old and _parse_row(model, old), new and _parse_row(model, new))
 
@@ -116,7 +116,7 @@ def load_row(model: Any, pk: Any, *, lock: bool = False) -> Row | None:
 
 
 def is_draft_published_on_site(change: Change) -> bool:
-    """Return whether the laptop changed a draft, such as an alert, that the site has published since the copy."""
+    """Return whether the laptop changed a draft that the site has since published, such as an alert."""
     column = change.policy.published_in
     if not column or change.old is None or change.old[column] is not None:
         return False
@@ -124,7 +124,7 @@ def is_draft_published_on_site(change: Change) -> bool:
 
 
 def find_duplicate(change: Change) -> Any:
-    """Return the site's row that has one of the unique keys of a new row, or None."""
+    """Return the site's row that has the same unique key as this new row, or None."""
     options = change.model._meta
     keys = [
         *(([field.name], None) for field in options.concrete_fields if field.unique and not field.primary_key),

@@ -97,7 +97,7 @@ def _find_name(change: Change) -> str:
 
 
 def list_lines(stored: list[Any]) -> list[Line]:
-    """Return the columns of a conflict's row that differ, or that differed when it was settled."""
+    """Return the columns in which the two versions differ. A settled conflict shows its differences at that time."""
     change = changes.parse_change(stored)
     site = (changes.parse_change(stored[3]).new if stored[3:] else load_site_row(change)) or {}
     laptop = change.new or {}
@@ -115,7 +115,7 @@ def list_lines(stored: list[Any]) -> list[Line]:
 
 
 def load_site_row(change: Change) -> Row | None:
-    """Return the site's version of the row or, for a new row, of its duplicate."""
+    """Return the site's version of the row. For a new row, return its duplicate on the site."""
     if change.old is not None or not change.model._meta.auto_field:
         return changes.load_row(change.model, change.pk)
     duplicate = changes.find_duplicate(change)

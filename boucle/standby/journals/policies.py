@@ -44,9 +44,9 @@ class Policy:
 
     # Columns that never cause a conflict, with how to combine two different changes.
     combined: Mapping[str, Combine] = field(default_factory=dict)
-    is_bookkeeping: bool = False  # never a conflict: the site's edit or duplicate wins
-    is_duplicate_same: bool = False  # a row with the same unique key is the same thing, entered on both sides
-    # The foreign key within which `number` is gapless. The laptop's rows are renumbered to follow the site's.
+    is_bookkeeping: bool = False  # if True, the site's version always wins and there is no conflict
+    is_duplicate_same: bool = False  # if True, two rows with the same unique key are treated as one
+    # The foreign key whose rows share one gapless `number` sequence. The laptop's rows are numbered after the site's.
     numbered_within: str = ""
     forced: Mapping[str, Any] = field(default_factory=dict)  # set on every row that is written
     is_deletion_final: bool = False  # personal data: a deletion on either side wins over a change

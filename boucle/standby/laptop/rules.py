@@ -35,7 +35,8 @@ def can_submit(path: str) -> bool:
     module, name = getattr(match.func, "view_class", match.func).__module__, match.url_name or ""
     if match.namespace in REFUSED_NAMESPACES or (match.namespace == "plans" and name not in PLAN_VIEWS):
         return False
-    if module.startswith(REFUSED_MODULES) or name.startswith("erase"):  # an erasure must reach the site's data
+    # An erasure must be done on the site, which holds the real data.
+    if module.startswith(REFUSED_MODULES) or name.startswith("erase"):
         return False
     return match.view_name in WRITABLE_VIEWS or module.startswith(WRITABLE_MODULES)
 

@@ -29,13 +29,14 @@ class State:
     site: str = ""  # its URL
     laptop: int = 0
     key: str = ""
-    copy: dict[str, Any] = field(default_factory=dict)  # the site's description in the last copy; empty if unusable
+    # Describes the site as of the last copy; empty if that copy is unusable.
+    copy: dict[str, Any] = field(default_factory=dict)
     copy_version: str = ""
     basemap: str = ""
     takeover: str = ""
     base: dict[str, Any] = field(default_factory=dict)  # `copy` and `key`, as they were at the takeover
     number: int = 0  # of the current journal
-    acknowledged: int = 0  # the last journal that the site has
+    acknowledged: int = 0  # number of the last journal that the site has received
     outcome: str = ""  # of the last hand-back
     error: str = ""  # of the last exchange with the site
     host: str = ""  # where the server listens

@@ -133,7 +133,7 @@ def _list_members() -> Any:
 
 
 def _build_signer(user: User) -> tokens.TokenSigner:
-    """Return the signer of a member's sign-in link. Its salt includes `last_login`, so each link works only once."""
+    """Return the signer of a member's sign-in link. The salt includes `last_login`, so each link works only once."""
     return tokens.TokenSigner(f"boucle.standby {state.load().takeover} {user.last_login}", LINK_LIFETIME)
 
 
@@ -146,7 +146,7 @@ def sign_in(request: HttpRequest, secret: str) -> HttpResponse:
     if member is None or not _build_signer(member).unsign(secret):
         context = {"reason": "sign_in", "is_expired": True, "is_own_screen": rules.is_own_screen(request)}
         return render(request, "standby/unavailable.html", context, status=410)
-    if request.method == "POST":  # not on GET, because a scanner's preview would use the link up
+    if request.method == "POST":  # not on GET, because a QR scanner's preview would use up the link
         return _sign_in(request, member)
     return render(request, "standby/sign_in.html", {"member": member})
 

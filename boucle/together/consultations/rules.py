@@ -53,7 +53,7 @@ def check_can_name_groups(consultation: Consultation) -> None:
 
 
 def check_accepts_votes(consultation: Consultation) -> None:
-    """Raise NotAllowedError unless the opinion map is open, without querying its rounds."""
+    """Raise NotAllowedError unless the opinion map is open. This check does not query the rounds."""
     check_not_closed(consultation)
     if consultation.stage != Stage.OPEN or consultation.has_ended:
         raise NotAllowedError(_("This consultation is not accepting votes at the moment."))

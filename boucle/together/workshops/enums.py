@@ -31,7 +31,8 @@ class StepType(models.TextChoices):
 
 WRITING_TYPES = (StepType.CARDS, StepType.REWRITE, StepType.GRID, StepType.TURNS, StepType.ROTATION)
 TYPES_WITH_OWN_CARDS = (*WRITING_TYPES, StepType.PROJECT, StepType.MODELS)
-TYPES_WITH_THEMES = (*WRITING_TYPES, StepType.PROJECT, StepType.TALK)  # can import a consultation's themes
+# These step types can import a consultation's themes.
+TYPES_WITH_THEMES = (*WRITING_TYPES, StepType.PROJECT, StepType.TALK)
 VOTING_TYPES = (StepType.DOTS, StepType.CONSENT, StepType.PLANE)
 TYPES_WITH_INPUTS = (
     *VOTING_TYPES,
@@ -44,7 +45,7 @@ TYPES_WITH_INPUTS = (
 
 
 class ConsentAnswer(models.IntegerChoices):
-    """Answer to a proposal. Consensus means that everybody says yes; consent, that nobody objects."""
+    """An answer to a proposal. Consensus means that everybody says yes. Consent means that nobody objects."""
 
     YES = 1, _("yes")
     NO_OBJECTION = 0, _("no objection")

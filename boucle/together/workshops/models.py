@@ -77,7 +77,7 @@ class Step(models.Model):
     starts_at = models.DateTimeField(null=True, blank=True)  # planned; None: when the previous step ends
     lanes = models.JSONField(default=list)  # names of the columns, criteria or roles; empty: a single unnamed column
     settings = models.JSONField(default=dict)  # options of its type, such as the dots per person
-    progress = models.JSONField(default=dict)  # speakers so far, who holds which worksheet, the tie-break
+    progress = models.JSONField(default=dict)  # who has spoken, who holds each worksheet, and how a tie was settled
     source = models.ForeignKey(
         "self", models.SET_NULL, null=True, blank=True, related_name="uses"
     )  # the step that provides its input cards
@@ -175,7 +175,10 @@ class Participant(models.Model):
 
     @property
     def is_on_paper(self) -> bool:
-        """Whether this is a paper voter. They are created as having left, so they get no seat or speaking turn."""
+        """Whether this person voted on paper.
+
+        Such a person is marked as having left, and gets no seat or speaking turn.
+        """
         return self.left_at == self.joined_at
 
 
@@ -298,7 +301,7 @@ class Card(models.Model):
 
     @property
     def cell(self) -> str:
-        """The key of the board cell that holds this card: its subject or worksheet, then its column."""
+        """The key of the board cell that holds this card. It combines the subject or worksheet with the column."""
         return f"{self.subject_id or self.worksheet or 0}-{self.lane}"
 
     @property
@@ -316,7 +319,8 @@ class Mark(models.Model):
     x = models.PositiveSmallIntegerField(null=True, blank=True)
     y = models.PositiveSmallIntegerField(null=True, blank=True)
     reason = models.CharField(max_length=500, blank=True)  # the reason for an objection
-    cast_at = models.DateTimeField(null=True, blank=True)  # on the participant's device, which may have been offline
+    # Time on the participant's device, which may have been offline.
+    cast_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
         ordering = ["id"]

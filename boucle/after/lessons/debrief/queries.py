@@ -16,7 +16,7 @@ BULLETS = " -–•*"
 @dataclass(frozen=True)
 class Proposal:
     text: str
-    key: UUID  # the form key of its lesson
+    key: UUID  # idempotency key of the lesson created from this proposal
 
 
 def find_debrief(situation: Situation) -> Debrief | None:

@@ -107,7 +107,7 @@ def _build_figures(situation: Situation) -> Section:
 
 
 def _find_end(situation: Situation) -> datetime | None:
-    """Return when the crisis ended. Tasks are judged late or on time as of that time."""
+    """Return when the crisis ended. The report uses this time to decide which tasks were late."""
     ended_at = Activation.objects.filter(situation=situation).values_list("ended_at", flat=True).first()
     return ended_at or situation.closed_at
 

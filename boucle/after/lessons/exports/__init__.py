@@ -1,4 +1,4 @@
-"""The open data columns and field labels of testimonies and lessons."""
+"""Open data columns and field labels for testimonies and lessons."""
 
 from collections.abc import Callable
 from operator import attrgetter

@@ -30,7 +30,7 @@ MAX_DAYS_IN_STAGE = {Stage.OBSERVED: 30, Stage.ANALYSED: 60, Stage.DECIDED: 30, 
 class StalledLesson:
     """A lesson that has been stuck in one stage for `days` days.
 
-    `escalation_level` counts how many times the stage's time limit has elapsed.
+    `escalation_level` goes up by one each time the stage's time limit elapses.
     """
 
     lesson: Lesson

@@ -10,7 +10,7 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 MAX_RESULTS, MAX_CANDIDATES = 3, 40
-MIN_SIMILARITY = 0.22  # share of the shorter lesson's stems that the longer lesson also has
+MIN_SIMILARITY = 0.22  # share of the shorter lesson's stems that must be in both lessons
 TAG_BONUS = 0.1  # added once if the themes match, and once if the `Loop` values match
 
 

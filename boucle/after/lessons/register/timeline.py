@@ -39,8 +39,8 @@ class ChangeDisplay:
 @dataclass(frozen=True)
 class LessonTimeline:
     testimonies: list[Testimony]
-    earlier: list[Lesson]  # lessons it was learnt from
-    later: list[Lesson]  # lessons learnt from it
+    earlier: list[Lesson]  # lessons from which this lesson was learnt
+    later: list[Lesson]  # lessons learnt from this lesson
     recommendations: list[Recommendation]
     decisions: list[Decision]
     tasks: list[Task]

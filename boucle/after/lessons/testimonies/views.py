@@ -68,7 +68,7 @@ class TestimonyPages(ContributionPages):
         actions.correct_testimony(testimony=own, by=by, **form.get_correction_fields())
 
     def get_revised_message(self, contribution: Contribution) -> str:
-        """Return the same confirmation every time, since a correction may have changed only the private text."""
+        """Return the same confirmation for every correction, because the public text may not have changed."""
         return _("We have received your correction.")
 
 
@@ -89,7 +89,7 @@ def _build_follow_context(testimony: Testimony) -> dict[str, Any]:
 @require_safe
 @never_cache
 def testimony_outcome(request: HttpRequest, token: str) -> HttpResponseBase:
-    """Show a testimony and the lessons drawn from it, read-only, from the signed link in an email."""
+    """Show a read-only page with a testimony and its lessons. Witnesses reach it through a signed link."""
     testimony = emails.find_by_token(token)
     if testimony is None:
         return PAGES.render_invalid_link(request)

@@ -55,7 +55,7 @@ def _parse_block(result: ParseResult, block: model.Block, lines: list[str]) -> N
 
 
 def _get_raw_entry(lines: list[str], line: int) -> str:
-    """Return a broken entry's source up to the next entry, since the parser stops at the error."""
+    """Return the source text of a broken entry, up to the next entry. The parser itself stops at the error."""
     rest = lines[line:]
     end = next((index for index, each in enumerate(rest) if each.lstrip().startswith("@")), len(rest))
     return "\n".join([lines[line - 1], *rest[:end]])
@@ -165,7 +165,7 @@ def _build_date_fields(item: Item) -> dict[str, str]:
 
 
 def _format_name(name: Item) -> str:
-    """Format as `von Family, Jr, Given`, bracing organisations and family names that BibTeX would split."""
+    """Format a name as `von Family, Jr, Given`. Braces protect the names that BibTeX would split wrongly."""
     if name == names.ET_AL:
         return OTHERS
     if name.get("literal"):

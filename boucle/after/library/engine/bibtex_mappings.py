@@ -58,7 +58,7 @@ BIBTEX_FIELDS = {
     "event-title": "eventtitle",
     "abstract": "abstract",
 }
-# If an entry has several fields for one CSL variable, the first one listed here is used.
+# If several BibTeX fields map to one CSL variable, the first one listed here is used.
 CSL_FIELDS = {bibtex: csl for csl, bibtex in BIBTEX_FIELDS.items()} | {
     **dict.fromkeys(("journal", "journaltitle", "booktitle"), "container-title"),
     **dict.fromkeys(("institution", "school", "organization"), "publisher"),

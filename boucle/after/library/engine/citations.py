@@ -19,7 +19,7 @@ from boucle.after.library.engine.items import Item
 STYLE = Path(__file__).parents[1] / "data" / "iso690-author-date-fr-no-abstract.csl"
 ALLOWED_TAGS = {"i", "b", "sup", "sub"}
 URL_PATTERN = re.compile(r"https?://[^\s<]+[^\s<.,;)]")
-# Stray punctuation that the style leaves for empty fields.
+# The citation style leaves stray punctuation where a field is empty. These patterns remove it.
 PUNCTUATION_FIXES = (
     (re.compile(r"\. \.(?= )"), "."),
     (re.compile(r"\s+([.,])(?= |$)"), r"\1"),

@@ -125,7 +125,7 @@ def format_iso_date(parts: list[int], separator: str = "-") -> str:
 
 
 def parse_date(value: str) -> list[int]:
-    """Parse `2020-05-12`, `2020/05` or `12 mai 2020` into a year, a month and a day, as far as they are given."""
+    """Parse a date such as `2020-05-12`, `2020/05` or `12 mai 2020`. The month and the day are optional."""
     if numeric := re.fullmatch(r"(\d{4}(?:[-/]\d{1,2}){0,2})(?:/+\D*|[T ]\d\d:.*)?", value.strip()):
         year, *rest = map(int, re.findall(r"\d+", numeric[1]))
         month = rest[:1] if rest and 1 <= rest[0] <= 12 else []

@@ -122,7 +122,7 @@ class ReportParser:
             self.add_body_line(number, line)
 
     def apply_date_heading(self, line: str) -> None:
-        """Apply a date heading to the session just opened, or else to the sessions that follow.
+        """Apply a date heading to the session that has just started, or else to the following sessions.
 
         A date that comes before the first session is also copied to the preface.
         """

@@ -1,4 +1,4 @@
-"""Find the speakers that a report line introduces, and mask people's names in text."""
+"""Find the speakers named in a line of a report, and mask people's names in a text."""
 
 import re
 from collections.abc import Iterable

@@ -1,4 +1,4 @@
-"""Parse one part of a session into pieces, each of which becomes a lead, fieldwork or reference article."""
+"""Split one part of a session into pieces. Each piece becomes an article: a lead, fieldwork or a reference."""
 
 import re
 from collections.abc import Sequence

@@ -58,7 +58,7 @@ MIN_ISBN_DIGITS = 10  # an ISSN has eight
 
 
 class Writer(rispy.RisWriter):  # type: ignore[misc]  # rispy carries no types
-    """A RIS writer that omits the counter that rispy puts above each record."""
+    """A RIS writer that does not number its records, unlike rispy's default writer."""
 
     def set_header(self, count: int) -> str:
         return ""

@@ -34,7 +34,7 @@ class Article(models.Model):
     item = models.JSONField(default=dict, blank=True)  # CSL-JSON, for a reference article
     # `Picture` keys; the text refers to the first image as `image:1`.
     pictures = models.JSONField(default=list, blank=True)
-    # For a session: each speaker's role, and name if they consented.
+    # Sessions only. Each speaker has a role, and also a name if the speaker agreed to be named.
     speakers = models.JSONField(default=list, blank=True)
     session = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="parts")
     part = models.CharField(max_length=160, blank=True)  # sub-theme within the session

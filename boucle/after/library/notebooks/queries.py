@@ -1,4 +1,4 @@
-"""Query notebooks by chapter, showing only what is still public, and assemble them as publications."""
+"""Query notebooks and assemble them as publications. Entries that are no longer public are left out."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass

@@ -23,7 +23,7 @@ from boucle.foundation.territories.models import Territory
 
 CHECK_INTERVAL = timedelta(days=30)
 RETRY_INTERVAL = timedelta(days=2)  # after a failure
-FAILURES_BEFORE_DEAD = 3  # consecutive
+FAILURES_BEFORE_DEAD = 3  # in a row
 
 MAX_TITLE_LENGTH = 120
 SOURCE = "references"

@@ -28,11 +28,11 @@ class DraftWarning:
 
 
 def list_drafts(place: Territory) -> QuerySet[Draft]:
-    return _select_drafts_without_text().filter(territory=place).order_by("-id")
+    return _select_drafts_deferring_large_fields().filter(territory=place).order_by("-id")
 
 
-def _select_drafts_without_text() -> QuerySet[Draft]:
-    """Select drafts without `text` and `found`, which can be hundreds of kilobytes."""
+def _select_drafts_deferring_large_fields() -> QuerySet[Draft]:
+    """Select drafts, deferring `text` and `found` because these fields can hold hundreds of kilobytes."""
     return Draft.objects.defer("text", "found")
 
 
@@ -42,7 +42,7 @@ def list_queued_draft_ids() -> list[int]:
 
 def find_draft(key: str) -> Draft | None:
     return (
-        _select_drafts_without_text().select_related("territory", "report").filter(key=key.upper()).first()
+        _select_drafts_deferring_large_fields().select_related("territory", "report").filter(key=key.upper()).first()
         if key.isalnum()
         else None
     )

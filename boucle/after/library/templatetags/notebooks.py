@@ -1,4 +1,4 @@
-"""Template tag that finds notebooks for the search page, since the search index holds only contributions."""
+"""Template tag that finds notebooks for the search page. Notebooks are not in the search index."""
 
 from django import template
 

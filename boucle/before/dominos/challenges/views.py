@@ -117,7 +117,7 @@ class AnswerForm(forms.Form):
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def create_challenge(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
-    """Challenge a public figure, named by `?figure=` and, for a dependency, `supplier=`."""
+    """Challenge a public figure. `?figure=` names the figure, and `supplier=` selects a dependency."""
     inventory = access.get_readable_inventory(request, slug, is_whole=False)
     service = or_404(inventory_queries.find_service(inventory, code, is_whole=False))
     service.inventory = inventory

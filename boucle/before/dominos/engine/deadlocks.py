@@ -25,7 +25,10 @@ class Deadlock:
 
 
 def after(model: Model, is_down: Flags) -> list[Deadlock]:
-    """Return the deadlocks that remain among the `is_down` services after every outage has ended, largest first."""
+    """Return the deadlocks that remain after every outage has ended, largest first.
+
+    `is_down` marks the services that are down.
+    """
     stuck = np.flatnonzero(_find_stuck(model, is_down))
     return _find_cycles(stuck, _pick_blockers(model, stuck)) if len(stuck) else []
 

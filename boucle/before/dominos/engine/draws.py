@@ -14,7 +14,7 @@ from boucle.before.dominos.engine.model import Floats, Ints, Longs, Model
 from boucle.before.dominos.engine.timed_changes import NO_CHANGES, TimedChanges
 from boucle.before.dominos.engine.timeline import NEVER, Losses, Outages
 
-MAX_BATCH_CELLS = 14_000_000  # services plus gates, over the draws of one batch
+MAX_BATCH_CELLS = 14_000_000  # services plus gates, summed over all the draws of a batch
 QUANTILES = (0.05, 0.5, 0.95)
 
 
@@ -92,7 +92,7 @@ def _run_draws(work: SharedInput, numbers: range) -> Draws:
 
 
 def _sample_batch(work: SharedInput, numbers: range) -> tuple[Ints, TimedChanges]:
-    """Sample every gate's autonomy for the draws in `numbers`, and expand the mid-run changes to those draws."""
+    """Sample every gate's autonomy for the draws in `numbers`, and repeat the mid-run changes for each draw."""
     model = work.model
     reserves, variates = (
         np.stack(arrays) for arrays in zip(*(sample_gates(model, work.seed, number) for number in numbers), strict=True)

@@ -25,7 +25,7 @@ class EventQueue:
     """
 
     def __init__(self, horizon: int) -> None:
-        self.horizon, self.near = horizon, 0  # events before minute `near` are already filed by minute
+        self.horizon, self.near = horizon, 0  # events before minute `near` are already grouped by minute
         self.hours: list[int] = []
         self.far: dict[int, list[tuple[str, Longs, Times]]] = {}
         self.minutes: list[int] = []

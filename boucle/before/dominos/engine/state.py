@@ -38,12 +38,13 @@ class State:
             np.zeros(services, np.int32) for _ in range(5)
         )
         self.because = np.zeros(services, np.int64)
-        self.over = -np.repeat(model.slack, copies)  # suppliers down beyond the gate's slack
+        self.over = -np.repeat(model.slack, copies)  # how many more suppliers are down than the gate tolerates
         self.is_shut = np.zeros(gates, bool)  # supply is missing and the reserve is empty
         self.was_unmet = np.zeros(gates, bool)  # supply was missing before this minute
         self.changed = np.zeros(gates, np.int32)  # when `was_unmet` last changed
-        self.renewed = np.zeros(gates if len(later) else 0, np.int32)  # when its reserve was last replaced
-        self.used = np.zeros(gates if model.has_refill else 0, np.int64)  # reserve consumed at its last change
+        self.renewed = np.zeros(gates if len(later) else 0, np.int32)  # when the gate's reserve was last replaced
+        # How much of the reserve was used when it last changed.
+        self.used = np.zeros(gates if model.has_refill else 0, np.int64)
         self.breaker = np.zeros(gates, np.int64)
         self.breaker_wave = np.zeros(gates, np.int32)
         self.crossed: list[Longs] = []
@@ -57,11 +58,11 @@ class State:
         return found
 
     def get_gate_values(self, values: NDArray[np.int32], gates: Longs) -> Ints:
-        """Return the values of these gates, whether `values` has an entry per copy or one shared by all copies."""
+        """Return the values of these gates. `values` may hold one entry per copy, or one entry for all copies."""
         return values[gates] if len(values) == len(self.over) else values[gates // self.copies]
 
     def get_service_values(self, values: NDArray[Any], services: Longs) -> NDArray[Any]:
-        """Return the values of these services, whether `values` has an entry per copy or one shared by all copies."""
+        """Return the values of these services. `values` may hold one entry per copy, or one entry for all copies."""
         return values[services] if len(values) == len(self.is_down) else values[services // self.copies]
 
     def list_fed_gates(self, services: Longs) -> tuple[Longs, Longs]:
@@ -80,7 +81,7 @@ class State:
     def unique_gates(self, gates: Longs) -> Longs:
         return _deduplicate(gates, self.gate_marks)
 
-    # State transitions. Each returns the gates that shut or opened, and adds to `crossed` those whose supply changed.
+    # State transitions. Each returns the gates that shut or opened. Gates whose supply changed go into `crossed`.
 
     def mark_down(self, services: Longs, minute: int) -> Longs:
         if self.explains:
@@ -140,7 +141,7 @@ class State:
         return self.over[gates] > 0
 
     def minutes_left(self, gates: Longs, minute: int) -> Longs:
-        """Return the whole minutes left in each gate's reserve, from its state before this minute."""
+        """Return the whole minutes left in each gate's reserve, ignoring the events of the current minute."""
         full = self.get_gate_values(self.autonomy, gates).astype(np.int64)
         if not self.model.has_refill:
             full -= self.was_unmet[gates] * (minute - self.get_phase_start(gates))

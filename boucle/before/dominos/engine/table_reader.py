@@ -97,7 +97,8 @@ def _simplify_header(name: str) -> str:
 
 def _resolve_header(columns: Sequence[str], known: Mapping[str, str]) -> list[str]:
     """Map each header to a column name. Unknown and duplicate headers get a `#` prefix, so parsers ignore them."""
-    has_bounds = any("(max" in name.lower() for name in columns)  # “(min)” then means minimum, not minutes
+    # If a header has “(max)”, then “(min)” means minimum and not minutes.
+    has_bounds = any("(max" in name.lower() for name in columns)
     header: list[str] = []
     for name in columns:
         column = known.get(_simplify_header(BOUND.sub(r" \1", name) if has_bounds else name))
@@ -146,8 +147,8 @@ def reject_rows(
 
 
 def _can_use_fast_path(file: BinaryIO, table: files.Table) -> bool:
-    """Return whether the file is a large plain CSV: header first, one row per line, no quoting."""
-    position = file.tell()  # the table resumes reading here
+    """Return whether the file is a large CSV that starts with its header and has no quoted cells."""
+    position = file.tell()  # restored afterwards, so that the caller can continue reading
     is_large = file.seek(0, os.SEEK_END) >= FAST_PATH_MIN_BYTES
     if is_large and table.delimiter and not table.notes:
         first = next(csv.reader(encodings.decode_lines(file, table.encoding), delimiter=table.delimiter))

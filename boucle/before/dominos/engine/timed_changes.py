@@ -58,7 +58,8 @@ def _concatenate_changes(parts: list[TimedChanges]) -> TimedChanges:
 def expand_for_draws(model: Model, changes: TimedChanges, reserves: Ints, variates: Floats) -> TimedChanges:
     """Repeat the changes for each copy of a territory.
 
-    `reserves` and `variates` have one row per copy; a backup fails if its variate is below the failure probability.
+    `reserves` and `variates` have one row per copy. A variate is a random number, and a backup fails if its variate is
+    below the failure probability.
     """
     copies = np.arange(len(variates))
     is_gate = changes.what != KINDS.index(RESTART)

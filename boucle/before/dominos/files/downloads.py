@@ -1,4 +1,4 @@
-"""CSV downloads from which a run can be recomputed, and GeoJSON for the animated map.
+"""Downloads of a run: CSV files to recompute it, and GeoJSON for the animated map.
 
 Public files omit private services, but hold everything needed to recompute the public page. Durations are written as
 hours and minutes, such as `1:30`.
@@ -152,7 +152,7 @@ def _render_csv(header: Sequence[str], rows: Iterable[Sequence[Any]]) -> str:
 
 
 def _render_timeline_csv(run: Run) -> str:
-    """Return a CSV with a row for each period in which a service is down or on reserve, in hours from midnight."""
+    """Return a CSV of the periods in which services are down or on reserve. Times are in hours from midnight."""
     rows = []
     for affected in losses.list_affected(run):
         spans = [(*span, "reserve") for span in affected.reserve] + [(*span, "lost") for span in affected.lost]
@@ -251,7 +251,7 @@ def download_timeline(request: HttpRequest, slug: str, schedule: str, is_whole: 
 
 @require_safe
 def download_snapshot(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -> HttpResponseBase:
-    """Download the located services and their state at minute `t`, as GeoJSON."""
+    """Download as GeoJSON the services that have a position, with their state at minute `t`."""
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
     run = simulation.run_schedule(access.get_schedule_or_404(inventory, schedule), is_whole=is_whole)
     at = snapshot.build_snapshot(run, build_slider(run, request.GET.get("t", "")).minute)

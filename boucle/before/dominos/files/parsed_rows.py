@@ -31,7 +31,7 @@ CONFIDENCE_SYNONYMS = {
     "assumed": "suppose|hypothese",
 }
 DependencyKey = tuple[str, str, str]  # service, supplier, group
-# The line in the file, and the cells that the engine ignores.
+# For each dependency: its line in the file, and the cells that the engine ignores.
 ExtraCells = dict[DependencyKey, tuple[int, dict[str, str]]]
 
 

@@ -173,7 +173,7 @@ def _make_private_if_required(service: Service, line: int, file_contents: Parsed
 
 
 def _find_private_mark(cells_by_column: dict[str, str]) -> str:
-    """Return the cell that marks a service as confidential or leaves this in doubt, or ""."""
+    """Return the cell that says that a service is, or may be, confidential. Return "" if there is none."""
     for column, cell in cells_by_column.items():
         answer = scalars.parse_boolean(cell)
         is_marked = answer is not False if CONFIDENTIAL.search(column) else CONFIDENTIAL.search(cell)

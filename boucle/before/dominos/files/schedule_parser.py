@@ -37,7 +37,7 @@ TimeSpan = tuple[int, int]  # minutes from midnight of the schedule's day
 
 @dataclass
 class KnownSchedule:
-    """An existing or new schedule with its cuts by target; `lines` gives each imported cut's file line."""
+    """A schedule and its cuts, grouped by target. `lines` gives the line number of each imported cut."""
 
     imported: NewSchedule
     cuts: dict[Target, list[TimeSpan]] = field(default_factory=dict)

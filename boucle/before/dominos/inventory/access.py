@@ -75,7 +75,7 @@ def render_reader_page(
 def set_cache_policy(
     request: HttpRequest, response: HttpResponse, inventory: Inventory, *, is_whole: bool
 ) -> HttpResponseBase:
-    """Mark the response cacheable if it is the public view of a published inventory, else private."""
+    """Make the response cacheable if it is the public view of a published inventory. Otherwise make it private."""
     if is_whole or not inventory.is_open:
         return page_cache.mark_private(response)
     return page_cache.mark_public_if_anonymous(request, response, inventory.territory)

@@ -231,7 +231,7 @@ def record_provenance(
 
 @transaction.atomic
 def delete_service(*, service: Service, user: User) -> None:
-    """Delete a service, and the dependencies in which it is the dependant or the supplier.
+    """Delete a service and every dependency that involves it.
 
     Raises if one of its figures has been challenged.
     """

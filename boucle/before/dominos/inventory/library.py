@@ -1,4 +1,4 @@
-"""Library of typical services and dependency rules, and a preview of what its rules would add."""
+"""The library of typical services and dependency rules. Also previews what the rules would add."""
 
 import functools
 import json
@@ -18,7 +18,7 @@ MAX_SUPPLIER_DISTANCE_M = 20_000  # no street is fed from further away
 @dataclass(frozen=True)
 class Rule:
     code: str
-    service: str  # a service kind, as is `supplier`
+    service: str  # `service` and `supplier` are service kinds
     supplier: str
     low: int
     likely: int
@@ -38,7 +38,7 @@ class Addition:
     rule: Rule
     service: Service
     supplier: Service
-    metres: float | None  # None unless both are located
+    metres: float | None  # None unless the service and its supplier both have a position
     former: Dependency | None = None
 
 

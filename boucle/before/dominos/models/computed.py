@@ -51,7 +51,7 @@ class Computed(models.Model):
 
 
 class Attachment(models.Model):
-    """Links a schedule to a plan section, which then shows the run's current figures."""
+    """A link from a plan section to a schedule. The section shows the schedule's current results."""
 
     schedule = models.ForeignKey(Schedule, models.CASCADE, related_name="attachments")
     section = models.ForeignKey(Section, models.CASCADE, related_name="+")

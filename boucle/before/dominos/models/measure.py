@@ -41,7 +41,8 @@ class Part(models.Model):
     service = models.ForeignKey(Service, models.CASCADE, related_name="+")
     supplier = models.ForeignKey(Service, models.CASCADE, null=True, blank=True, related_name="+")
     change = models.CharField(max_length=10, choices=Change.choices)
-    start = models.PositiveIntegerField(default=0)  # takes effect this many minutes after the schedule's midnight
+    # When the change takes effect, in minutes from the schedule's first midnight.
+    start = models.PositiveIntegerField(default=0)
     value = models.FloatField(default=0)  # hours, or a failure probability; unused for an exemption from cuts
 
     class Meta:

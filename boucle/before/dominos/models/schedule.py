@@ -33,7 +33,7 @@ class Schedule(models.Model):
 
 
 class Cut(models.Model):
-    """An outage of a tranche or of one service, from minute `start` to minute `end`."""
+    """An outage that lasts from minute `start` to minute `end`. It affects a tranche or a single service."""
 
     schedule = models.ForeignKey(Schedule, models.CASCADE, related_name="cuts")
     tranche = models.CharField(max_length=40, blank=True)

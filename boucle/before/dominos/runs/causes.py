@@ -37,7 +37,7 @@ def explain_loss(run: Run, affected_services: list[AffectedService], code: str =
     if affected is None:
         return None
     main = why.chain(run.losses, affected.row)[::-1]
-    branch, fork = _find_branch(run, affected_services, main)
+    branch, fork = _find_side_branch(run, affected_services, main)
     pairs = [*pairwise(main), *zip([main[fork], *branch], branch, strict=False)]
     links = _map_link_dependencies(run, pairs)
     sources = _find_autonomy_sources([dependency for dependency in links.values() if dependency is not None])
@@ -60,7 +60,7 @@ def explain_loss(run: Run, affected_services: list[AffectedService], code: str =
     )
 
 
-def _find_branch(run: Run, affected_services: list[AffectedService], main: list[Step]) -> tuple[list[Step], int]:
+def _find_side_branch(run: Run, affected_services: list[AffectedService], main: list[Step]) -> tuple[list[Step], int]:
     """Return the costliest side branch of the causal chain `main`, and the index at which it forks."""
     in_main = [step.service for step in main]
     others = sorted(

@@ -8,13 +8,13 @@ from typing import Any
 from django.conf import settings
 
 logger = logging.getLogger("boucle.dominos")
-MIN_SERVICE_DRAWS = 1_000_000  # a smaller run takes about a second here
+MIN_SERVICE_DRAWS = 1_000_000  # a smaller run takes about a second without a cluster
 CONNECT_SECONDS = 10
 
 
 @contextmanager
 def connect(*, services: int, draws: int) -> Iterator[Any]:
-    """Yield a Dask client, or None to compute here: the run is small, or no cluster with workers answers."""
+    """Yield a Dask client. Yield None if the run is small or no cluster is available."""
     address = settings.BOUCLE["DASK"]
     client = _open_client(str(address)) if address and services * draws >= MIN_SERVICE_DRAWS else None
     try:

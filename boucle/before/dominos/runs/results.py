@@ -19,7 +19,7 @@ from boucle.before.dominos.models.computed import Stage
 from boucle.before.dominos.runs import cluster, simulation
 from boucle.before.dominos.runs.simulation import Run
 
-MAX_PAIRED_SERVICES = 30  # pairs are formed among this many services, those that cost the most when lost alone
+MAX_PAIRED_SERVICES = 30  # only this many of the costliest services are tested in pairs
 MAX_STORED_ROWS = 20
 CONTINGENCY_MINUTES = 4 * 60  # outage length in the N-1 and N-2 rankings
 RANKING_HORIZON = CONTINGENCY_MINUTES + simulation.TAIL_MINUTES
@@ -66,7 +66,7 @@ def _compute_steps(schedule_run: Run, computation: Computed, client: Any) -> Ite
 
 
 def _compute_bands(schedule_run: Run, samples: draws.Draws) -> dict[str, Any]:
-    """Return the 90% intervals of total and indirect losses, and of the time at which each vital kind first fails."""
+    """Return 90% intervals for the total loss, the indirect loss, and the first failure time of each vital kind."""
     low, high = np.quantile(samples.total, QUANTILES).tolist() if len(samples.total) else (0.0, 0.0)
     kinds = schedule_run.town.model.services.kind.names
     breaks = {

@@ -148,7 +148,7 @@ class SnapshotMap:
     marks: list[MapMark]
     dots: str  # SVG path of the running services
     towns: list[tuple[str, float, float]]
-    unplaced: list[tuple[str, str, str]]  # (code, name, state) of affected services without a point
+    unplaced: list[tuple[str, str, str]]  # (code, name, state) of the affected services that have no position
 
 
 def build_snapshot_map(run: Run, snapshot: Snapshot) -> SnapshotMap | None:

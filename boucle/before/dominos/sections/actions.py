@@ -84,7 +84,7 @@ def build_note_key(attachment: Attachment, section: Section, risk: str) -> UUID:
 
 @transaction.atomic
 def create_risk_section(*, section: Section, user: User, risk: str) -> Section:
-    """Create a draft subsection about a knock-on risk for the plan's staff to write, unless it exists."""
+    """Create a draft subsection about a knock-on risk, unless it exists. The plan's staff then write its text."""
     rules.check_manage(section.plan, user)
     existing = section.children.filter(contribution__title=risk[:120]).first()
     if existing is not None:

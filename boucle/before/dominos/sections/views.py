@@ -125,7 +125,7 @@ def _build_attachment_context(attachment: Attachment, user: User) -> dict[str, A
 
 
 def _list_risk_notes(attachment: Attachment, run: AttachedRun) -> list[tuple[Any, list[Any], list[Any]]]:
-    """Return (risk, its existing notes, sections without such a note) for each risk."""
+    """Return a tuple for each risk: the risk, its existing notes, and the sections that have no note about it."""
     public_sections = _list_public_sections(attachment.section.plan)
     keys = {
         build_note_key(attachment, section, risk.name): (risk.name, section.pk)

@@ -28,7 +28,7 @@ from boucle.foundation.tasks.models import Task
 class BoardRow:
     task: Task
     may_tick: bool
-    unsent_email: OutgoingEmail | None  # to its owner, while the task is not started
+    unsent_email: OutgoingEmail | None  # an unsent email to the task's owner; set only until the task starts
 
 
 @dataclass(frozen=True)
@@ -42,8 +42,8 @@ class Lane:
 class Board:
     lanes: list[Lane]  # the requested role, or all
     roles: list[str]
-    tally: engine.TaskCounts  # of all roles
-    by_role: list[tuple[str, engine.TaskCounts]]  # of all roles
+    tally: engine.TaskCounts  # counts for all roles together
+    by_role: list[tuple[str, engine.TaskCounts]]  # counts for each role
     played: list[Played]  # injects played to these roles, newest first
     now: datetime
 
@@ -103,7 +103,7 @@ class RollCall:
     total: int
     available: int
     unavailable: int
-    vacant: list[Recipient]  # unavailable, and so is every deputy that they have
+    vacant: list[Recipient]  # unavailable people who have no available deputy
 
     @property
     def silent(self) -> int:

@@ -24,7 +24,7 @@ TIME_KEYWORDS = (
     ("night", time(2)),
 )
 TIME_PATTERN = re.compile(r"\b([01]?\d|2[0-4])\s*(?:h(?:eures?)?|:|\.)\s*([0-5]\d)?\b")
-MAX_WINDOW = timedelta(hours=48)  # of a long chronology, only this much is played by default
+MAX_WINDOW = timedelta(hours=48)  # by default, a long chronology is cut to this length
 
 
 @dataclass(frozen=True)
@@ -71,7 +71,7 @@ def find_busiest_window(events: Sequence[Event]) -> tuple[datetime, datetime]:
 
 
 def rescale_times(events: Sequence[Event], start: datetime, end: datetime, minutes: int) -> list[tuple[int, Event]]:
-    """Return (minute, event) pairs, in order, with the `start` to `end` window scaled to `minutes`."""
+    """Fit the events between `start` and `end` into `minutes`. Return (minute, event) pairs, in order."""
     length = (end - start) or timedelta(minutes=1)
     inside = [(event.at, event) for event in events if event.at is not None and start <= event.at <= end]
     return [(round((at - start) / length * minutes), event) for at, event in sorted(inside, key=lambda pair: pair[0])]

@@ -1,4 +1,4 @@
-"""Staff to-do items: phone the people who missed an activation's alert or have not answered it."""
+"""To-do items for staff: phone the people who missed an activation's alert or have not answered it."""
 
 from datetime import timedelta
 from typing import Any

@@ -28,7 +28,7 @@ MAX_OFFERED_LESSONS = 60  # enough for five exercises
 
 MAX_RECENT_DEBRIEFS = 3
 INACTIVE_STATES = (State.ARCHIVED, State.WITHDRAWN, State.REJECTED)  # sections in these states are not binding
-# A section's own measures, then the steps of each of its action cards.
+# A section's own measures come first, followed by the steps of its action cards.
 MEASURE_ORDERING = ("section__position", "section", F("card__position").asc(nulls_first=True), "position", "id")
 ACTIVE_MEASURES = Q(is_retired=False) & ~Q(section__contribution__state__in=INACTIVE_STATES)
 
@@ -163,7 +163,7 @@ def list_upcoming_exercises(plan: Plan, *, is_staff: bool) -> list[Exercise]:
 
 
 def list_overdue_exercises(plan: Plan) -> list[Exercise]:
-    """Return the past scheduled exercises that have not been recorded as held by a milestone."""
+    """Return the exercises whose date has passed but that no milestone records as held."""
     held = plan.milestones.filter(type=MilestoneType.EXERCISED).values_list("on", flat=True)
     last = max(held, default=date.min)
     return list(plan.exercises.filter(on__lt=clock.today(), on__gt=last).select_related("scenario"))

@@ -25,11 +25,11 @@ MAX_PHONE_LENGTH = 30
 
 @dataclass(frozen=True)
 class ListedPerson:
-    """A person or reserve group from the plan's entries, with the role names that match it."""
+    """A person or a reserve group listed in the plan. `names` is used to match it with roles."""
 
     contact: Contact | None
     function: str
-    names: frozenset[str]  # folded: function, organisation
+    names: frozenset[str]  # the function and the organisation, without accents or capitals
     disciplines: frozenset[str] = frozenset()
     service_phone: str = ""
     is_on_call_list: bool = False

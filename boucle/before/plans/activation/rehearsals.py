@@ -14,7 +14,7 @@ from boucle.foundation.accounts import queries as accounts_queries
 class Rehearsal:
     title: str
     on: date
-    url: str  # empty except for its organisers
+    url: str  # empty unless the user may organise the exercise
 
 
 def list_rehearsals(lessons: Collection[int], user: accounts_queries.AnyUser) -> list[Rehearsal]:

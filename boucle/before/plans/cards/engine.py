@@ -1,4 +1,4 @@
-"""Parse a step of an action card into the fields of a task."""
+"""Parse one line of an action card into a task's title, detail and deadline."""
 
 import re
 from typing import Any
@@ -8,7 +8,7 @@ DELAY_PATTERN = re.compile(r"\s*\((?:(\d{1,3})\s*h\s*(\d{1,2})?|(\d{1,4})\s*min)
 
 
 def parse_step(step: str) -> dict[str, Any]:
-    """Return the title, detail and deadline of a step, which may end with “(30 min)”, “(2 h)” or “(1 h 30)”."""
+    """Return a step's title, detail and deadline. The deadline comes last, as in “(30 min)” or “(1 h 30)”."""
     delay = DELAY_PATTERN.search(step)
     title = (step[: delay.start()] if delay else step) or step
     is_long = len(title) > MAX_TITLE_LENGTH

@@ -1,1 +1,1 @@
-"""Start a plan from the public parts of a neighbour's."""
+"""Start a plan by copying the public parts of a neighbouring town's plan."""

@@ -28,7 +28,7 @@ LOCAL_FIELDS = ("name", "address", "place", "meeting_point")
 
 @transaction.atomic
 def copy_plan(*, source: Plan, territory: Territory, user: User, name: str, form_key: UUID | None = None) -> Plan:
-    """Copy what any visitor can read of `source`, as drafts that credit it. Idempotent on `form_key`."""
+    """Copy the public content of `source` into draft sections that credit it. Idempotent on `form_key`."""
     if not source.is_public:
         raise NotAllowedError(_("This plan is not public, so it cannot be copied."))
     plan = actions.create_plan(territory=territory, user=user, name=name, form_key=form_key)
@@ -40,7 +40,7 @@ def copy_plan(*, source: Plan, territory: Territory, user: User, name: str, form
     for placed in public.sections:
         above = above[: placed.depth - 1]
         above.append(copier.copy_section(placed, above[-1] if above else None))
-    plan.sections.update(is_model=True)  # marked, and left out of legal coverage, until reviewed
+    plan.sections.update(is_model=True)  # the copied sections meet no legal requirement until they are reviewed
     introduction = copier.adapt(Plan, "introduction", source.introduction)
     return actions.update_plan(plan=plan, user=user, introduction=introduction)
 

@@ -1,4 +1,4 @@
-"""Start a plan as a copy of a neighbour's."""
+"""Start a plan as a copy of a neighbouring town's plan."""
 
 from typing import Any
 

@@ -16,7 +16,7 @@ PEOPLE_HEADERS = (
 )
 SHIFT_WORDS = frozenset({"jour", "nuit", "max", "maximum", "total"})
 TYPE_HEADERS = "type|variete|categorie|nature|kind|famille"
-PHONE_HEADERS = "telephone|tel|phone|numero"  # they do not say whose number it is
+PHONE_HEADERS = "telephone|tel|phone|numero"  # generic headers, which do not say whose number it is
 PHONE_WORDS = frozenset("tel telephone portable gsm mobile".split())
 OTHER_PHONE_WORDS = frozenset("suppleant suppleante remplacant conjoint fax".split())
 FULL_PHONE_NUMBER = re.compile(r"(\+3[23]\s?|0)?[1-9]([\s./-]?\d){8}|0[1-9]([\s./-]?\d){7}")
@@ -100,7 +100,7 @@ def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]
         fields_by_column |= dict.fromkeys(matches if field in ("contact_phone", "remark") else matches[:1], field)
     fields = set(fields_by_column.values())
     if "contact_name" in fields and "contact_phone" not in fields:
-        # A number beside a name is private unless its header says otherwise.
+        # A phone number in a row that names a person is private, unless its header says otherwise.
         fields_by_column |= {column: "contact_phone" for column in fields_by_column if is_plain_phone_header(column)}
     for column in (each for each in columns if each not in fields_by_column):
         if folded[column] & PHONE_WORDS and not folded[column] & OTHER_PHONE_WORDS:
@@ -128,7 +128,7 @@ def is_longitude(column: str) -> bool:
 
 
 def add_phone_columns(mapping: Mapping[str, str], samples: Mapping[str, Sequence[str]]) -> dict[str, str]:
-    """Map the unrecognised columns that hold only phone numbers, such as “Domicile”, to the private phone."""
+    """Treat an unrecognised column as the private phone if it holds only phone numbers, as “Domicile” may."""
     unused = [each for each, field in mapping.items() if not field and not _list_words(each) & OTHER_PHONE_WORDS]
     found = [each for each in unused if _holds_phones(each, samples.get(each, ()))]
     return {**mapping, **dict.fromkeys(found, "contact_phone")}
@@ -149,7 +149,7 @@ def _list_words(header: str) -> frozenset[str]:
 
 
 def _find_address_parts(columns: Sequence[str], fields: Mapping[str, str]) -> dict[str, str]:
-    """Map the house number, postal code and town columns next to an address column to the same field."""
+    """Add the house number, postal code and town columns to the address field, if they are next to its column."""
     names = [normalize_header(column) for column in columns]
     parts: dict[str, str] = {}
     for index, column in enumerate(columns):

@@ -168,8 +168,8 @@ class RowImporter:
             if _has_choices(base_field)
         }
         self.cells = RowParser(section.content, columns, rows, choices, variety)
-        self.deputies: list[str] = []  # whom each imported row stands in for
-        self.deputy_cells: list[str] = []  # who stands in for each imported row
+        self.deputies: list[str] = []  # for each imported row, the person whose deputy it is
+        self.deputy_cells: list[str] = []  # for each imported row, its deputy
         entries = type_.model._default_manager.filter(section=section)
         related = ("contact",) if type_.has_contact else ()
         self.existing = {self.get_key(entry): entry for entry in entries.select_related(*related)}
@@ -281,7 +281,7 @@ class RowImporter:
         return self.form_class({**data, **kept}, section=self.section, initial=kept) if kept else form
 
     def offer_publication(self, form: Any, row: files.Row, parsed: ParsedRow) -> bool:
-        """Add the row to the rows that may be published, and return whether the user ticked it.
+        """List the row as publishable, and return whether the user ticked it.
 
         If the row must stay private, add the reason to its notes instead.
         """
@@ -300,7 +300,8 @@ class RowImporter:
         names = [_format_entry(entry) for key, entry in self.existing.items() if key not in self.first_lines]
         known = {key[0] for key in self.existing}
         shared = sum(key[0] in known for key in self.first_lines)
-        if not names or 2 * shared < max(len(self.first_lines), 1):  # another list, not a new version
+        # The file is a different list, not a new version of this one.
+        if not names or 2 * shared < max(len(self.first_lines), 1):
             return []
         note = _("In the plan but not in this file, and left unchanged: %(names)s. They may come from another list.")
         return [note % {"names": " ; ".join(names[:MAX_MISSING] + ["…"] * (len(names) > MAX_MISSING))}]

@@ -1,4 +1,4 @@
-"""Keywords for guessing the type of imported stakes and means, and who owns them."""
+"""Keywords for guessing the type and the owner of imported sites (stakes) and resources (means)."""
 
 from collections.abc import Mapping
 

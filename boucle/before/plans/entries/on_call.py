@@ -85,7 +85,7 @@ def _build_moment(parts: tuple[str, ...], *, is_end: bool) -> datetime:
 
 def _parse_weekly(line: str) -> list[Period]:
     shape, days, times = _tokenize_weekly(line)
-    if shape in ("DT-DT", "DT-D", "D-DT"):  # one stretch, from a day to another
+    if shape in ("DT-DT", "DT-D", "D-DT"):  # a single period that spans several days
         start = days[0] * DAY + (times[0] if shape.startswith("DT") else timedelta())
         end = days[1] * DAY + (times[-1] if shape.endswith("T") else DAY)
         return [Period(FIRST_MONDAY + start, (end - start) % WEEK or WEEK, is_weekly=True)]
@@ -99,7 +99,7 @@ def _parse_weekly(line: str) -> list[Period]:
 
 
 def _tokenize_weekly(line: str) -> tuple[str, list[int], list[timedelta]]:
-    """Return the line's shape, in which "D" is a day and "T" a time, with those days and times."""
+    """Return the line's pattern ("D" for each day, "T" for each time), along with the days and times."""
     line = fold(line.replace("–", "-"))
     for pattern, meaning in SHORTHANDS.items():
         line = re.sub(pattern, meaning, line)

@@ -59,7 +59,7 @@ def select_usable_entries(model: type[E], territory: Territory) -> QuerySet[E]:
     ancestors = Within.objects.filter(inside=territory, distance__gt=0).values("outside")
     is_usable = Q(section__plan__in=own) | (IS_PUBLIC & Q(section__plan__territory__in=ancestors))
     entries = model.objects.filter(is_usable, section__contribution__state__in=ACTIVE_STATES)
-    # A DICRIM repeats the town's shelters for the public, and may lag behind the plan that is used in a crisis.
+    # A DICRIM (the risk leaflet for residents) repeats the town's shelters, and may be less up to date than the plan.
     is_dicrim = Q(section__plan__in=Plan.objects.filter(regimes__code="dicrim").exclude(regimes__code="pcs"))
     operational = entries.exclude(is_dicrim).values("section__plan__territory")
     entries = entries.exclude(is_dicrim & Q(section__plan__territory__in=operational))

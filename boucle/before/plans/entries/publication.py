@@ -22,7 +22,7 @@ HOME = re.compile(
     r"|\bassistante?s? (maternel|familial)"
 )
 CONFIDENTIAL = re.compile(r"\b(confidenti|non (publi|diffus|communi)|ne pas (publi|diffus|communi|affich))")
-# Columns with one of these header words are harmless. Text in other ignored columns keeps the row private.
+# A column is harmless if its header has one of these words. Text in any other ignored column keeps the row private.
 NEUTRAL_WORDS = ROLE_WORDS | frozenset(
     "cuisine douche douches sanitaires wc toilettes parking pmr chauffage electrogene inondable surface capacite"
     " commune ville cp quartier".split()

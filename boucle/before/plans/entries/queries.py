@@ -238,9 +238,10 @@ class Lender:
 
 
 def list_lenders(plan: Plan, *, is_staff: bool) -> list[Lender]:
-    """Return the resources that neighbouring plans share, then those that this plan shares. Contacts are left out.
+    """Return the resources shared by neighbouring plans, followed by this plan's shared resources.
 
-    The public sees only the public entries of public plans. Crisis staff also see private entries.
+    Contacts are left out. The public sees only the public entries of public plans. Crisis staff also see private
+    entries.
     """
     plans = _list_neighbours(plan)
     rows = Means.objects.filter(ownership=Ownership.POOLED, section__plan__in=[plan, *plans])

@@ -42,13 +42,13 @@ TYPE_KEYWORDS: Mapping[str, Mapping[str, str]] = {Content.STAKES: keywords.STAKE
 
 @dataclass
 class ParsedRow:
-    """Form data for one imported row. `deputy_of` is the job title or name of the person whom it replaces."""
+    """Form data for one imported row. For a deputy, `deputy_of` is the job title or name of the person replaced."""
 
     data: dict[str, str]
     notes: list[str] = field(default_factory=list)
-    has_inferred_type: bool = False  # one of the notes only says which type was guessed
+    has_inferred_type: bool = False  # True if one of the notes merely reports a guessed type
     deputy_of: str = ""
-    deputy: str = ""  # the name and phone number of the person who replaces this row
+    deputy: str = ""  # the name and phone number of this person's deputy
     remark: str = ""
     amount: str = ""  # a quantity with its unit, which is stored in the name
     condition: str | None = None  # stored in the name; "" if in working order, None if the row does not say
@@ -173,7 +173,7 @@ class RowParser:
 
 
 def _has_own_unit(cells: Sequence[str]) -> bool:
-    """Return whether a quantity's unit column names something other than single items."""
+    """Return whether the row's quantity has a unit, rather than being a count of single items."""
     return len(cells) == 2 and cells[0].isdigit() and not COUNT_UNITS.issuperset(text.tokenize(cells[1]))
 
 

@@ -23,7 +23,7 @@ class EntryType:
     columns: tuple[str, ...]  # shown in lists after the entry's name
     key: tuple[str, ...]  # fields that identify duplicates on import
     add_label: Any  # lazy translation
-    empty: Any  # lazy: what belongs in an empty list, and why
+    empty: Any  # lazy translation, shown when the list is empty
     is_public_by_default: bool = True
     is_never_public: bool = False
     has_contact: bool = False

@@ -31,7 +31,7 @@ MAX_TEXT_LENGTH = 7500  # below the limit of 8,000, to leave room for edits
 class ImportResult:
     plan: Plan
     entries: int = 0
-    incomplete: list[str] = field(default_factory=list)  # sections whose table did not fit entirely in its list
+    incomplete: list[str] = field(default_factory=list)  # sections whose table could not be fully imported as entries
 
 
 @transaction.atomic

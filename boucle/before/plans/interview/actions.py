@@ -27,7 +27,7 @@ from boucle.foundation.situations.models import Template
 from boucle.foundation.territories.models import Territory
 
 RETENTION = timedelta(days=90)
-SHELTER_FIELDS = ("name", "address", "lat", "lon", "seats", "beds")  # what the DICRIM repeats
+SHELTER_FIELDS = ("name", "address", "lat", "lon", "seats", "beds")  # the fields that are copied to the DICRIM
 
 
 @transaction.atomic

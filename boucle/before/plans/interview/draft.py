@@ -109,7 +109,7 @@ class Draft:
         ]
 
     def list_roles(self) -> dict[str, Row]:
-        """Return the directory entry of each role, in call order, then that of the mayor's deputy."""
+        """Return the directory entries of the roles in call order, followed by the entry of the mayor's deputy."""
         holders = self.answers["roles"]
         rows: dict[str, Row] = {
             key: {
@@ -151,7 +151,7 @@ class Draft:
         return {"lat": match.lat, "lon": match.lon} if match else {}
 
     def _list_cards(self) -> list[Row]:
-        """Return the model card of each role that has no card of its own in the imported plan."""
+        """Return the model action cards, except for roles that already have a card in the imported plan."""
         own = {card.role for card in self.imported.list_entries(Content.CARDS)}
         return [
             {"title": f"Fiche réflexe : {self.get_role(key)['role']}", "steps": steps, **self.get_role(key)}

@@ -100,7 +100,7 @@ class ImportedPlan:
             return next((each for each in self.directory if mayor and each.stands_in_for_id == mayor.pk), None)
         name = self.country["roles"][key]["name"]
         found = [each for each in self.directory if not each.stands_in_for_id and is_named(each.function, name)]
-        # “Maire de Bron” may be a neighbour: only a remark in brackets may follow the role's name.
+        # “Maire de Bron” may be another town's mayor, so only a remark in brackets may follow the role's name.
         return next((each for each in found if is_named(name, each.function)), None)
 
     def list_missing_services(self) -> dict[str, str]:

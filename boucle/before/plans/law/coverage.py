@@ -114,7 +114,7 @@ def _list_claims(plan: Plan, chosen: Iterable[Regime]) -> dict[tuple[str, str, i
     sections = plan.sections.filter(contribution__state__in=[State.PUBLISHED, *DRAFT_STATES]).annotate(
         is_listing=_build_has_entries_expression(),
         is_filled=_build_has_content_expression(),
-        tag_regime=F("points__regime"),  # joined: one row per tag
+        tag_regime=F("points__regime"),  # this join gives one row per tag
         tag_code=F("points__code"),
         tag_is_partial=F("points__is_partial"),
         **{f"lists_{index}": _build_listed_expression(point) for index, (_regime, point) in enumerate(listed)},

@@ -25,7 +25,7 @@ PRODID = "-//Boucle//Boucle//FR"
 
 @dataclass(frozen=True)
 class Deadline:
-    """A legal deadline prepared for display. `needs` names the milestones that would start it."""
+    """A legal deadline prepared for display. `needs` names the milestones from which it would be counted."""
 
     regime: str
     code: str
@@ -38,7 +38,7 @@ class Deadline:
     reading: ClockState
     needs: str = ""
     requires_exercise: bool = False
-    planned_on: date | None = None  # date of the next exercise, if the clock requires one
+    planned_on: date | None = None  # date of the next exercise, if the deadline is about an exercise
 
     @property
     def status(self) -> Status:

@@ -49,10 +49,11 @@ class Point:
     until: date | None = None  # first day no longer in force
     certain: bool = True  # False: the article or its interpretation is unconfirmed
     phase: str = ""
-    discipline: str = ""  # where the law names one
+    discipline: str = ""  # empty unless the law names a discipline
     content: str = ""  # content type of the sections that usually cover it
     proved_by: Sequence[str] = ()  # milestone types, one of which is needed for full coverage
-    # If set, a list of type `content` covers the point once an entry has one of the given values in each field.
+    # If set, a list of type `content` can cover the point. One of its entries must have one of these values in each
+    # field.
     listed: Mapping[str, Sequence[str]] | None = None
 
     @property
@@ -98,7 +99,7 @@ class LegalRegime:
     country: str  # ISO 3166-1
     name: BilingualText
     versions: Sequence[Version]  # oldest first
-    chapters: Sequence[Chapter]  # the points of all versions, each in all of its wordings
+    chapters: Sequence[Chapter]  # the points of every version, with every wording that they have had
     clocks: Sequence[Clock]
 
     def version(self, since: date) -> Version | None:
@@ -151,7 +152,7 @@ class ChecklistDiff:
 
 
 def compare_checklists(old: Checklist, new: Checklist) -> ChecklistDiff:
-    """Diff two versions; a renumbered article does not count as reworded."""
+    """Compare two versions of a checklist. A change of article number does not count as a rewording."""
     before: Mapping[str, Point] = {point.code: point for point in old.points}
     now: Mapping[str, Point] = {point.code: point for point in new.points}
     return ChecklistDiff(

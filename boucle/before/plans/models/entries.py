@@ -106,7 +106,8 @@ class Person(Entry):
     rank = models.PositiveSmallIntegerField(null=True, blank=True)  # position in the call order; None: not called
     stands_in_for = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="deputies")
     public_phone = models.CharField(max_length=30, blank=True)  # of the service, not of a person
-    on_call = models.TextField(max_length=4000, blank=True, default="")  # a period on each line; empty: always
+    # One period per line; empty means always on call.
+    on_call = models.TextField(max_length=4000, blank=True, default="")
     contact = models.OneToOneField(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
 
     class Meta(Entry.Meta):
@@ -184,7 +185,7 @@ class Refuge(Entry):
     lon = models.FloatField(null=True, blank=True)
     seats = models.PositiveIntegerField(null=True, blank=True)
     beds = models.PositiveIntegerField(null=True, blank=True)
-    hours_without_power = models.FloatField(null=True, blank=True)  # heated and lit
+    hours_without_power = models.FloatField(null=True, blank=True)  # hours for which it stays heated and lit
     access = models.CharField(max_length=500, blank=True)  # steps, doors, parking
     contact = models.OneToOneField(Contact, models.SET_NULL, null=True, blank=True, related_name="+")  # keyholder
 

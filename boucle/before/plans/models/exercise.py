@@ -17,7 +17,8 @@ class Exercise(models.Model):
     scenario = models.ForeignKey(Scenario, models.SET_NULL, null=True, blank=True, related_name="exercises")
     title = models.CharField(max_length=120)
     on = models.DateField()
-    lessons = models.ManyToManyField(Contribution, related_name="exercises", blank=True)  # tested by it
+    # The lessons that the exercise tests.
+    lessons = models.ManyToManyField(Contribution, related_name="exercises", blank=True)
     is_open = models.BooleanField(default=False)  # False: a surprise exercise, visible to staff only
     form_key = models.UUIDField(null=True, blank=True, unique=True)
     written_at = models.DateTimeField()

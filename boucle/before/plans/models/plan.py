@@ -88,7 +88,7 @@ class Reminder(models.Model):
     """A reminder already sent for a legal deadline, section review or exercise, stored to avoid sending it twice."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="reminders")
-    # The legal deadline's regime; empty for a section review or an exercise.
+    # The legal regime that sets the deadline. Empty for a section review or an exercise.
     regime = models.CharField(max_length=12, blank=True)
     clock = models.CharField(max_length=20, blank=True)
     section = models.ForeignKey("plans.Section", models.CASCADE, null=True, blank=True, related_name="reminders")

@@ -1,4 +1,4 @@
-"""The people notified of an activation, and their answers to its call-out."""
+"""The people notified of an activation, and whether they are coming."""
 
 import re
 from datetime import timedelta
@@ -21,7 +21,7 @@ ANSWER_WITHIN = timedelta(minutes=5)
 
 
 class Recipient(models.Model):
-    """A person to notify when a plan is activated. Staff phone those whom no email or SMS reaches."""
+    """A person to notify when a plan is activated. If no email or SMS reaches them, staff phone them."""
 
     activation = models.ForeignKey(Activation, models.CASCADE, related_name="recipients")
     user = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -40,7 +40,7 @@ class Recipient(models.Model):
     took_over_at = models.DateTimeField(null=True, blank=True)
     answer = models.CharField(max_length=11, choices=CallOutAnswer.choices, blank=True)
     arrives_at = models.DateTimeField(null=True, blank=True)
-    reply = models.CharField(max_length=200, blank=True)  # their last SMS, if it was no plain yes or no
+    reply = models.CharField(max_length=200, blank=True)  # their last SMS, unless it was a plain yes or no
 
     class Meta:
         ordering = ["id"]
@@ -52,7 +52,7 @@ class Recipient(models.Model):
     def phone(self) -> str:
         """Return the recipient's phone numbers as entered, separated by commas."""
         numbers = [each.phone for each in (self.user, self.contact) if each] + [self.service_phone]
-        # "0639980001" and "+33 6 39 98 00 01" are one number.
+        # Remove duplicates: "0639980001" and "+33 6 39 98 00 01" are the same number.
         return ", ".join({re.sub(r"\D", "", each)[-8:] or each: each for each in numbers if each}.values())
 
     @property

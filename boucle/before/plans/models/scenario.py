@@ -111,7 +111,7 @@ class Debrief(models.Model):
     happened = models.TextField(max_length=4000)
     why = models.TextField(max_length=4000, blank=True)
     next = models.TextField(max_length=4000, blank=True)
-    is_open = models.BooleanField(default=False)  # public
+    is_open = models.BooleanField(default=False)  # True once the debrief is published
     written_at = models.DateTimeField()
     written_by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
 

@@ -15,7 +15,7 @@ from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 from boucle.foundation.situations.enums import Phase
 
 USER = settings.AUTH_USER_MODEL
-BLANK_MARKER = "[à compléter"  # how model text marks what only the town can write
+BLANK_MARKER = "[à compléter"  # marks the blanks that the town must fill in
 
 
 class Section(models.Model):

@@ -26,7 +26,7 @@ STYLES = {
 
 @dataclass(frozen=True)
 class NoteDisplay:
-    """A note prepared for templates. `pieces` is the diff between the text that its author read and their proposal."""
+    """A note prepared for templates. `pieces` is the diff from the section's text at the time to the proposed text."""
 
     note: Note
     style: str

@@ -152,7 +152,7 @@ class Paper:
 
     @property
     def qr_address(self) -> str:
-        """Return the QR code's target. Staff copies go through sign-in, since a private plan is a 404 to visitors."""
+        """Return the URL for the QR code. A staff copy links to the sign-in page, because visitors get a 404."""
         return (
             f"{settings.ORIGIN}{reverse(settings.LOGIN_URL)}?next={quote(self.url)}" if self.is_staff else self.address
         )

@@ -12,7 +12,7 @@ from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
 
 LONG_WORD_PATTERN = re.compile(r"\w{5,}")
-# The content types that each discipline needs, in whichever section they are.
+# The content types that each discipline needs, from any section of the plan.
 CONTENTS_BY_DISCIPLINE: dict[str, tuple[Content, ...]] = {
     Discipline.D4: (Content.MEANS, Content.RESERVE),
     Discipline.COMMAND: (Content.MEANS, Content.RESERVE),
@@ -138,7 +138,7 @@ def _list_people_to_call(
 def _list_other_people(
     whole_plan: PlanContent, people: Sequence[entries_queries.EntryRow], chain: Sequence[entries_queries.CallChainLink]
 ) -> list[entries_queries.EntryRow]:
-    """Return the directory rows that are not in the pack yet. If there are too many, keep only service numbers."""
+    """Return the directory rows that are not in the pack yet. If there are too many, keep only those of services."""
     listed = {row.entry.pk for row in (*people, *(row for link in chain for row in (link.row, *link.deputies)))}
     others = [row for row in _list_rows(whole_plan.sections, "person") if row.entry.pk not in listed]
     if len(others) > MAX_OTHER_PEOPLE:

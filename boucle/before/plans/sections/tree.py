@@ -48,7 +48,7 @@ class SectionNode:
 
     @property
     def needs_review(self) -> bool:
-        """Return whether the section is unpublished, and either never approved or due for another review."""
+        """Return whether an unpublished section needs a review, either its first one or a periodic one."""
         return self.section.contribution.state != State.PUBLISHED and self.mark != Mark.CURRENT
 
 

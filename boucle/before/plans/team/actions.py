@@ -1,4 +1,4 @@
-"""Suggest a plan's contacts for invitation, and copy missing phones and emails between accounts and the directory."""
+"""Suggest inviting the people named in a plan. Copy missing contact details between accounts and the directory."""
 
 from dataclasses import replace
 from typing import Any
@@ -20,7 +20,7 @@ LEADERS = 2  # the mayor and the head of the crisis cell come first in the call 
 
 
 def list_candidates(territory: Territory, reader: User | None) -> list[Candidate]:
-    """Return the named people of the territory's plan in call order, then those of an unfinished interview."""
+    """Return the people named in the territory's plan, in call order. People from an unfinished interview follow."""
     plan, country = recipients.find_own_plan(territory), territory.country
     people = _list_named_people(plan)[:MAX_CANDIDATES] if plan else []
     if reader and people:

@@ -11,7 +11,7 @@ from boucle.foundation.accounts.models import User
 @transaction.atomic
 def add_warning_trigger(*, scenario: Scenario, user: User, level: int, phenomenon: str = "") -> Trigger:
     rules.check_manage(scenario.plan, user)
-    activations.lock_scenario(scenario)  # serialises a double submission
+    activations.lock_scenario(scenario)  # a form submitted twice waits here
     return scenario.triggers.get_or_create(level=level, phenomenon=phenomenon)[0]
 
 

@@ -90,7 +90,7 @@ def place_town_labels(communes: Sequence[Territory], view: outlines.Viewport) ->
 
 
 def serialize_background(territory: Territory) -> dict[str, object]:
-    """Return the interactive map's background as JSON values: SVG borders, bounds, initial box and towns."""
+    """Return the background of the interactive map as JSON values: SVG borders, bounds, initial box and towns."""
     communes = list_largest_communes(territory)
     box = territories_queries.get_outlines_box(communes) or clusters.find_territory_box(territory) or FRANCE_BOX
     paths = territories_queries.build_outline_paths(communes, box, VIEWBOX_SIZE, VIEWBOX_SIZE)

@@ -19,7 +19,7 @@ SMALL_WIDTH, SMALL_HEIGHT = 300, 170
 DETAIL_RADIUS_METRES = 1200  # around a contribution's pin
 STREET_RADIUS_METRES = 140  # replaces DETAIL_RADIUS_METRES when street tiles exist
 MIN_PIN_SPACING = 25  # drawing units
-CLUSTER_MARGIN = 30  # drawing units, so that the largest disc is not clipped
+CLUSTER_MARGIN = 30  # in drawing units; leaves room for the largest disc
 
 
 class MapLabels(NamedTuple):
@@ -104,7 +104,7 @@ def _choose_box(search_filter: filters.Filter, points: Sequence[tuple[float | No
     if search_filter.point is not None and search_filter.distance:
         return tiles.box_around(*search_filter.point, search_filter.distance * 1000)
     placed = [(lat, lon) for lat, lon in points if lat is not None and lon is not None]
-    territory_box = lists_clusters.find_territory_box(search_filter.narrowest)
+    territory_box = lists_clusters.find_territory_box(search_filter.search_territory)
     if search_filter.point is not None and placed:
         return background.compute_padded_box([*placed, search_filter.point])
     return territory_box or (background.compute_padded_box(placed) if placed else None)
@@ -163,7 +163,7 @@ def _place_clusters(
     view: outlines.Viewport,
     labels: MapLabels,
 ) -> list[ClusterMarker]:
-    """Group the rows that are not on the page into clusters, on a grid whose cells are about a thumb wide."""
+    """Cluster the rows that are not on the current page. Each grid cell is about as wide as a thumb."""
     zoom = _compute_zoom(box)
     groups: list[ClusterMarker] = []
     clusters = lists_clusters.list_clusters(search_filter, zoom, box, has_rows=False)

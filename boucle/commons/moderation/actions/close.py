@@ -29,7 +29,7 @@ from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.actions import situation as situations_situation
 from boucle.foundation.situations.models import ArchiveRow, Situation
 
-BATCH_SIZE = 50  # fiches processed during the request, then per worker run
+BATCH_SIZE = 50  # fiches processed during the request, and then in each run of the worker
 
 
 @transaction.atomic
@@ -55,7 +55,7 @@ def close_situation(*, situation: Situation, by: User, hand_over: HandOver | Non
         "kept_themes": sorted(chosen.theme_ids) if handed_over is not None else [],
         "kept_fiches": sorted(chosen.contribution_ids) if handed_over is not None else [],
         "phase": locked.phase,
-        # Not None if the situation was reopened, then closed again before all its fiches were restored.
+        # Set if the situation was closed again while the worker was still restoring its fiches.
         "archived_since": locked.report.get("archived_since"),
     }
     closed = situations_actions.close(situation=locked, by=by, report=report)
@@ -109,7 +109,7 @@ def close_fiche(situation: Situation, pk: int, *, stays: bool) -> bool:
 
 
 def _create_archive_row(situation: Situation, contribution: Contribution) -> None:
-    """Snapshot the public columns of a published fiche; exercise data is never saved."""
+    """Save a snapshot of a published fiche's public columns. Exercise data is never saved."""
     found = records.get_record(contribution)
     if found is not None:
         content: dict[str, Any] = orjson.loads(json_page.encode_json(columns.serialize_record(found)))

@@ -34,7 +34,7 @@ def reopen_situation(*, situation: Situation, by: User) -> Situation:
 
 @transaction.atomic
 def restore_fiches(*, situation: Situation, limit: int = BATCH_SIZE) -> int:
-    """Restore the next fiches that the closing archived; return how many were examined."""
+    """Restore the next batch of fiches that were archived at closing. Return how many were examined."""
     locked = situations_situation.lock_situation(situation)
     progress = locked.report
     if locked.is_closed or "last_id" not in progress:

@@ -21,7 +21,7 @@ from boucle.foundation.messages.models import OutgoingEmail
 
 MAX_NOTICE_DAYS = 7
 GRACE_PERIOD = timedelta(days=14)
-LINK_MAX_AGE = timedelta(days=120)  # outlasts archiving, so that the link can also restore the fiche
+LINK_MAX_AGE = timedelta(days=120)  # lasts beyond the archiving date, so that the link can also restore the fiche
 SALT = "boucle.still-true"
 BATCH_SIZE = 500
 
@@ -52,7 +52,7 @@ def send_review_requests() -> int:
     contributions = _select_due(today + timedelta(days=MAX_NOTICE_DAYS)).filter(
         is_due, review_on__gte=today - GRACE_PERIOD
     )
-    # Fiches that need no email are left out, or they would fill every batch.
+    # Leave out the fiches that will get no email. They would otherwise fill every batch.
     reachable = contributions.filter(messages_actions.match_emailable_author())
     recent = OutgoingEmail.objects.filter(template=Template.STILL_TRUE, created_at__gte=clock.now() - 2 * GRACE_PERIOD)
     sent = set(recent.values_list("dedupe", flat=True))

@@ -1,4 +1,4 @@
-"""Email coordinators on a situation's end review date, asking whether it continues."""
+"""Ask coordinators by email whether a situation should continue, on the date set for that decision."""
 
 from django.conf import settings
 from django.core.mail import get_connection, send_mail

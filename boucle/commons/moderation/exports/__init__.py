@@ -1,1 +1,1 @@
-"""Moderation exports. Those that include non-public rows require the export right."""
+"""Moderation exports. Exporting rows that are not public requires the export right."""

@@ -1,4 +1,4 @@
-"""Stream a closed situation's archive, which holds the open data columns of its fiches at closing time."""
+"""Stream the archive of a closed situation. It holds the fiches' open data columns as they were at closing."""
 
 from collections.abc import Iterable, Iterator
 from itertools import chain

@@ -1,4 +1,4 @@
-"""Forms to activate a situation and edit its texts, phase and end review."""
+"""Forms to activate a situation, edit its texts, change its phase and postpone its end review."""
 
 from typing import Any, cast
 from uuid import UUID, uuid4

@@ -1,4 +1,4 @@
-"""Form to close a situation and choose what is handed over."""
+"""Form to close a situation and choose which fiches stay in use."""
 
 from collections.abc import Sequence
 from typing import Any

@@ -49,7 +49,7 @@ class Changes:
 
     fields: tuple[FieldDiff, ...]
     changed: tuple[FieldDiff, ...]
-    since: str  # what the diff is against: "public" (published content), "revision" (previous revision) or ""
+    since: str  # what the content is compared with: "public" (published content), "revision" (previous revision) or ""
     number: int  # number of the revision that would be published
 
 

@@ -58,7 +58,7 @@ class Dashboard:
     counts: Counts
     oldest: datetime | None  # start of the longest wait
     delay: DelayStats  # for the last seven days
-    before: DelayStats  # for the seven days before those of `delay`
+    before: DelayStats  # for the previous seven days
     by_theme: Sequence[DelayStats]  # of the last seven days, shortest first
     stuck: Sequence[StuckItem]  # the first MAX_STUCK_SHOWN, or all of them for an export
     stuck_total: int

@@ -1,4 +1,4 @@
-"""Anonymous daily counts of zero-result searches and page views."""
+"""Anonymous daily counts of page views, and of searches that found nothing."""
 
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -20,7 +20,7 @@ MAX_SEARCHES_SHOWN = 8
 class ZeroResultSearch:
     words: str
     times: int
-    places: int  # territories from whose pages it was searched
+    places: int  # number of territories in which it was searched for
     share: float  # relative to the most frequent search, 0 to 1
 
 

@@ -81,7 +81,7 @@ def compute_delay_percentiles(scope: Scope, since: datetime) -> DelayPercentiles
 
 
 def _select_first_decisions(scope: Scope, since: datetime) -> QuerySet[Transition]:
-    """Select the first decisions on fiches that were made after `since`, annotated with their delay in `seconds`."""
+    """Select each fiche's first decision, if it was made after `since`. The delay is annotated as `seconds`."""
     earlier = Transition.objects.filter(
         contribution=OuterRef("contribution"), number__lt=OuterRef("number"), verb__in=FIRST_DECISIONS
     )

@@ -1,4 +1,4 @@
-"""Data for an item's page: history, possible duplicates, allowed verbs and the kind's panels."""
+"""Data for an item's page: history, possible duplicates, allowed decisions and extra panels."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -46,7 +46,7 @@ class Item:
     broken: int | None  # number of the first transition that breaks the hash chain
     near: tuple[SimilarItem, ...]
     may: frozenset[Verb]
-    contacts: tuple[str, ...]  # which of "name", "email", "phone" exist; never their values
+    contacts: tuple[str, ...]  # the contact fields that are filled in ("name", "email", "phone"), without their values
     panels: tuple[registry.Panel, ...]
 
     @property

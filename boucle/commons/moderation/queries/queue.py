@@ -34,7 +34,7 @@ class QueueEntry:
     row: Contribution
     kind: Any  # lazy label
     since: datetime
-    share: int  # percent of the deadline elapsed; 100 once escalated
+    share: int  # percentage of the allowed time that has elapsed; 100 once escalated
     due_in: timedelta | None
     delay: timedelta
     hold_left: timedelta | None
@@ -65,7 +65,7 @@ class Queue:
         return self.order.index(reference) if reference in self.order else None
 
     def get_neighbours(self, reference: str) -> tuple[str, str]:
-        """Return the references before and after this one, with "" for none.
+        """Return the previous and the next reference in the queue. A missing one is "".
 
         If `reference` is not in the queue, the next reference is the first of the queue.
         """

@@ -137,6 +137,6 @@ def count_remaining(situation: Situation) -> int:
 
 
 def select_archive(situation: Situation) -> QuerySet[ArchiveRow]:
-    """Select a closed situation's archive rows, except those whose fiche has since been withdrawn or erased."""
+    """Select the archive of a closed situation. Fiches that have since been withdrawn or erased are left out."""
     gone = Contribution.objects.filter(Q(erased_at__isnull=False) | Q(state=State.WITHDRAWN)).values("uid")
     return ArchiveRow.objects.filter(situation=situation).exclude(uid__in=gone).order_by("id")

@@ -33,7 +33,7 @@ class LatestRow:
 
 
 def _select_listed(scope: Scope) -> QuerySet[Contribution]:
-    """Select the fiches that the public list shows, so that this page's counts agree with that list."""
+    """Select the same fiches as the public list, so that the counts on both pages agree."""
     return stats.select_contributions(scope).filter(state=State.PUBLISHED, kind=parser.get_default_kind())
 
 

@@ -25,7 +25,10 @@ UNASSIGNED = Q(asked_territory__isnull=True)
 
 @dataclass(frozen=True)
 class Scope:
-    """The contributions to count: those of a territory and its descendants, in one situation or in all public ones."""
+    """The contributions to count.
+
+    They belong to a territory or its descendants, and to one or all public situations.
+    """
 
     territory: Territory
     situation: Situation | None = None
@@ -72,7 +75,7 @@ def match_place(scope: Scope, path: str = "") -> Q:
         return in_territory & Q(**{f"{path}nature__in": PUBLIC_NATURES})
     if not path:
         return in_territory & Q(situation=scope.situation)
-    # `+ 0` disables the situation index, so that the planner uses the timestamp index.
+    # `+ 0` stops the planner from using the situation index, so that it uses the timestamp index.
     plain = ExpressionWrapper(F(f"{path}situation") + 0, output_field=BigIntegerField())
     return in_territory & Q(Exact(plain, scope.situation.pk))
 

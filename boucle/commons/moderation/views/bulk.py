@@ -58,7 +58,7 @@ def _decide_and_render_report(request: HttpRequest, form: BulkForm, chosen: list
 
 
 def _parse_choice(value: str) -> tuple[str, int | None]:
-    """Split `7Q4K2ZB:3` into a reference and the last transition number that the page showed."""
+    """Split a value such as `7Q4K2ZB:3` into a reference and the version that the page showed."""
     reference, _colon, number = value.partition(":")
     return reference, parse_int(number, None)
 

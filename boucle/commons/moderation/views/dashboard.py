@@ -30,7 +30,7 @@ MAX_SHORTAGES_SHOWN = 6  # the dispatchers' board shows a longer list
 @require_safe
 @login_required
 def dashboard(request: HttpRequest, slug: str) -> HttpResponse:
-    """Show a territory's decision times, stuck items, activity and gaps. No figure is per person."""
+    """Show a territory's decision times, stuck items, activity and gaps. No figure is broken down by person."""
     territory, user = situation_context.require_coordinator(request, slug)
     active = situations_queries.list_active_situations(territory)
     situation = _resolve_situation(request, territory, active)
@@ -78,7 +78,7 @@ def download_table(request: HttpRequest, slug: str, name: str) -> HttpResponse:
 @require_safe
 @login_required
 def search_appeal(request: HttpRequest, slug: str) -> HttpResponse:
-    """Turn a zero-result search into an appeal: a text to share and a prefilled form link."""
+    """Ask residents for what a search did not find, with a text to share and a link to a prefilled form."""
     territory, _user = situation_context.require_coordinator(request, slug)
     searched = " ".join(request.GET.get("q", "").split())[:80]
     if not searched:

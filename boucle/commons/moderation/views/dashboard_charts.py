@@ -116,7 +116,7 @@ def _format_delays_title(slowest: DelayStats, limit: int) -> str:
 
 
 def _build_delay_range(delay: DelayStats) -> Range:
-    """Build a theme's chart row, from its median delay to its 90th percentile.
+    """Build the chart row of a theme, showing its median delay and its 90th percentile.
 
     With too few decisions, the row shows the median only.
     """

@@ -1,4 +1,4 @@
-"""Build the dashboard's coverage grid, and its CSV tables as (header, rows)."""
+"""Build the dashboard's coverage grid and its CSV tables. Each table is a (header, rows) pair."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""Edit a fiche on its author's behalf with the kind's own form, as an ordinary revision."""
+"""Edit a fiche on its author's behalf. The edit uses the kind's own form and creates an ordinary revision."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Lookups, permission check and page context shared by situation and dashboard views."""
+"""Lookups, permission checks and page context, shared by the situation views and the dashboard views."""
 
 from typing import Any
 

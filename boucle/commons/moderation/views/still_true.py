@@ -1,4 +1,4 @@
-"""One-click confirmation, from an emailed link, that a fiche is still true."""
+"""Let an author confirm that a fiche is still true, through an emailed link."""
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render

@@ -132,7 +132,7 @@ def _build_item_context(item: moderation_item.Item, queue: moderation_queue.Queu
 
 
 def set_page_context(request: HttpRequest, user: User) -> None:
-    """If the page has no territory yet, use the nearest open territory that contains the user's first scope."""
+    """Set the page's territory if it has none. The nearest open territory around the user's first scope is used."""
     scope = accounts_queries.list_scopes(user).first()
     if scope is not None and getattr(request, "territory", None) is None:
         layout.set_page_context(request, territories_queries.find_nearest_open(scope.territory), None)

@@ -1,4 +1,4 @@
-"""Start imports and dry runs, and process their rows in batches. Each row succeeds or fails alone."""
+"""Start imports and dry runs, and process their rows in batches. A failed row does not affect the others."""
 
 from collections.abc import Mapping
 
@@ -35,7 +35,7 @@ def start_import(*, run: ImportRun) -> None:
 
 
 def _start_stage(run: ImportRun, stage: Stage) -> None:
-    # Also clear the dry run's matches. FicheMatcher skips a fiche that a row of this run already points to.
+    # Also clear the matches of the dry run, because FicheMatcher skips the fiches that this run has already matched.
     run.rows.update(outcome="", sentence="", title="", has_personal_data=False, contribution=None)
     run.stage = stage
     run.save(update_fields=["stage"])
@@ -51,7 +51,8 @@ def process_batch(*, run_id: int, limit: int = BATCH_SIZE) -> int:
     try:
         count = _import_rows(run, limit, is_bulk=True)
     except (lifecycle_rules.NotAllowedError, lifecycle_rules.ForbiddenError, IntegrityError):
-        count = _import_rows(run, limit, is_bulk=False)  # one by one, so that only the refused row is skipped
+        # Retry one row at a time, so that only the refused row is skipped.
+        count = _import_rows(run, limit, is_bulk=False)
     if count < limit:
         _finish_run(run)
     return count
@@ -92,7 +93,7 @@ def _set_row_result(row: ImportRow, result: RowResult) -> None:
 
 
 def _save_unknown_places(run: ImportRun, unknown: Mapping[str, str]) -> None:
-    """Record the places that were not recognised, so that the user can correct each one once for all its rows."""
+    """Record the unrecognised places. The user then corrects each place once, for all the rows that use it."""
     new_places = {place: answer for place, answer in unknown.items() if place not in run.places}
     if new_places and len(run.places) < MAX_PLACES:
         run.places = {**run.places, **new_places}

@@ -121,9 +121,9 @@ class FicheWriter:
 
 
 def _is_unchanged(fiche: Contribution, content: Content, digest: str) -> bool:
-    """Return whether the row is the same as at its last import.
+    """Return whether the row is unchanged since its last import.
 
-    Such a row must not overwrite edits made on the site.
+    If so, it must not overwrite edits made on the site.
     """
     revisions = sorted(fiche.revisions.all(), key=lambda revision: revision.number)
     matches = [all(each.content.get(name) == value for name, value in content.items()) for each in revisions]

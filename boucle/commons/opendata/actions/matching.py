@@ -30,7 +30,7 @@ Content = dict[str, Any]
 
 
 class FicheMatcher:
-    """Finds the existing fiches for a batch of rows: by key, then by title, then as a corrected title."""
+    """Finds the existing fiches for a batch of rows. It tries the key, then the exact title, then a similar title."""
 
     def __init__(self, run: ImportRun, drafts: Collection[Draft]) -> None:
         self.run = run
@@ -100,7 +100,10 @@ class FicheMatcher:
         return next(filter(self._is_unmatched, candidates), None)
 
     def _find_renamed(self, draft: Draft, content: Content) -> Contribution | None:
-        """Find a fiche whose title is similar to the row's and is no longer in the file. Return None unless unique."""
+        """Find the fiche that this row renames. Return None unless exactly one fiche qualifies.
+
+        The fiche's title must be similar to the row's title, and must no longer appear in the file.
+        """
         missing = _list_missing_titles(self.run.uid, self.get_source(draft), _get_title_columns(self.run))
         similar = [pk for pk, title in missing if fuzz.ratio(title, text.fold(content["title"])) >= MIN_SIMILARITY]
         candidates = [
@@ -164,7 +167,7 @@ def _hash_titles(run_uid: uuid.UUID, columns: tuple[str, ...]) -> frozenset[int]
 
 @lru_cache(maxsize=4)
 def _list_missing_titles(run_uid: uuid.UUID, source: str, columns: tuple[str, ...]) -> list[tuple[int, str]]:
-    """Return the id and folded title of the source's fiches whose title is no longer in the file."""
+    """Return (id, folded title) for each fiche of this source whose title is no longer in the file."""
     fiches = Contribution.objects.filter(source=source, origin=Origin.IMPORT).exclude(source="")
     titles = ((pk, text.fold(title)) for pk, title in fiches.values_list("pk", "title").iterator(chunk_size=2000))
     return list(

@@ -40,7 +40,7 @@ class RowImporter:
         self.run = run
         form_class: Any = imports.get_form_class(run.kind)  # takes a territory and a situation
         self.form = form_class({}, territory=run.territory, situation=run.situation)
-        for name, field in self.form.fields.items():  # most values are empty or repeat: validate each once a batch
+        for name, field in self.form.fields.items():  # cache the validation, because most values are empty or repeated
             field.clean = field.clean if self.is_multiple_choice(name) else lru_cache(field.clean)
         self.labels = imports.get_column_targets(run.kind)
         self.communes = _get_resolver(run.uid, run.territory, tuple(item for item in run.places.items() if item[1]))
@@ -236,7 +236,7 @@ def format_parse_error(problem: str) -> str:
 
 
 def _list_contact_warnings(contact: dict[str, str]) -> list[str]:
-    """Warn of unusable private details, without quoting them because the report is stored."""
+    """Return warnings about invalid contact details. They do not quote the details, because the report is stored."""
     warnings = []
     if "phone" in contact and not phones.is_acceptable(contact["phone"], allows_short=True):
         warnings.append(_("Check the private phone number: it is not a valid number."))

@@ -1,4 +1,4 @@
-"""Create an import run from a file, guess and save its mapping, stop or delete it."""
+"""Create, configure, stop and delete import runs."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -168,7 +168,7 @@ def _guess_columns(run: ImportRun, sample: list[dict[str, str]], targets: frozen
 
 
 def _drop_hidden_columns(run: ImportRun, columns: dict[str, str]) -> dict[str, str]:
-    """Remove the workbook's hidden columns from a guessed mapping, unless their target is never published."""
+    """Remove the workbook's hidden columns from a guessed mapping. A column mapped to a private field is kept."""
     hidden = {values.get("hidden_column") for _message, values in run.notes}
     unpublished = (synonyms.ID, *synonyms.CONTACTS)
     return {column: target for column, target in columns.items() if column not in hidden or target in unpublished}

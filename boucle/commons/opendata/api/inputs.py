@@ -30,7 +30,10 @@ class KeyBearer(HttpBearer):
 
 
 class SecretBearer(HttpBearer):
-    """Authenticates an author by their private link's secret. It is sent as a bearer token because URLs get logged."""
+    """Authenticates an author by the secret of their private link.
+
+    The secret is sent as a bearer token, because URLs get logged.
+    """
 
     openapi_description = "The secret of a fiche: what its private link ends with."
 

@@ -1,4 +1,4 @@
-"""The OpenAPI 3.1 schema: django-ninja's, plus each kind's form fields and the export columns."""
+"""The OpenAPI 3.1 schema. It extends django-ninja's schema with the form fields and the export columns."""
 
 from typing import Any
 

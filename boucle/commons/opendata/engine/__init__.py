@@ -1,1 +1,1 @@
-"""Pure functions that guess an import file's mapping and normalise its rows."""
+"""Pure functions that guess the meaning of a file's columns and normalise its rows."""

@@ -1,4 +1,4 @@
-"""Normalise import cells for the fiche forms, and detect the rows that a file marks as closed or private."""
+"""Normalise imported cells for the fiche forms. Detect the rows that a file marks as closed or private."""
 
 import hashlib
 import re
@@ -57,7 +57,8 @@ def split_period(value: str) -> tuple[str, str]:
     first, last = first[2:] if first[0].isalpha() else first, last[2:] if last[0].isalpha() else last  # weekdays
     start = "".join(first + last[len(first) :])
     starts_on, ends_on = (dates.parse_date(each).value for each in (start, found[2]))
-    if starts_on and ends_on and starts_on.month > ends_on.month and len(first) < len(last):  # over the new year
+    # The period spans the new year.
+    if starts_on and ends_on and starts_on.month > ends_on.month and len(first) < len(last):
         start = f"{starts_on.day}/{starts_on.month}/{starts_on.year - 1}"
     return start, found[2]
 
@@ -105,7 +106,7 @@ def find_closure(cells: Mapping[str, str], mapping: Mapping[str, str], remark_co
 
 
 def list_flag_columns(columns: Iterable[str]) -> dict[str, tuple[bool | None, ...]]:
-    """Map each yes/no column such as "Ne pas publier" to the values that exclude a row from the import."""
+    """Find the yes/no columns such as "Ne pas publier". Map each to the values that exclude a row."""
     headers = {column: re.sub(" (oui non|o n)$", "", files.normalize_header(column)) for column in columns}
     patterns = {
         synonyms.EXCLUDING_HEADER: (True,),

@@ -1,4 +1,4 @@
-"""Complete a column mapping from the words of the remaining headers, and from what the cells contain."""
+"""Complete a column mapping by looking at the unmatched headers and at the contents of their cells."""
 
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
@@ -13,7 +13,7 @@ MIN_DESCRIPTION_WORDS = 7
 POSITION = re.compile(r"\d[.,]\d{3}|\d ?°|\d{6}[ ,;]+\d{6}|\d[.,]\d+[,;] ?-?\d")
 DATE = re.compile(r"\d[/-]\d\d?[/-]\d|\b20\d\d\b")
 TIME_HEADER = re.compile(r"debut|fin|start|end|de|a|du|au|from|to|a partir de|jusqu a")  # dates or times of day
-# Phone numbers and email addresses found by content alone go to the private fields.
+# A phone or email column that is recognised only by its content goes to a private field.
 CONTENT_PATTERNS = {
     "contact_email": re.compile(r"^\S+@\S+\.\w+$"),
     "contact_phone": re.compile(r"^(?:\+|0)(?:[\s./()-]*\d){8,12}$"),
@@ -27,7 +27,7 @@ def complete_mapping(
     mapping: Mapping[str, str], columns: Sequence[str], rows: Rows, targets: Collection[str]
 ) -> dict[str, str]:
     cells = {column: [row[column] for row in rows if row.get(column)] for column in columns}
-    # "Coordonnées" holds contact details as often as a position.
+    # "Coordonnées" may mean either contact details or a position.
     guessed = {each: target for each, target in mapping.items() if target != "point" or _has_positions(cells[each])}
     headers = {column: files.normalize_header(column) for column in columns}
     guessed |= dict.fromkeys(_find_address_columns(headers, cells), "address")

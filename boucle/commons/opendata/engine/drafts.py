@@ -27,7 +27,7 @@ CLEANERS: dict[str, Callable[[str], str]] = {
     "public_phone": scalars.format_phones,
     "contact_phone": scalars.format_phones,
 }
-PARSERS: dict[str, Callable[[str], ParsedCell[str]]] = {  # may add a note on how the cell was read
+PARSERS: dict[str, Callable[[str], ParsedCell[str]]] = {  # a parser may add a note on how it read the cell
     "starts_on": opendata_cells.parse_start_date,
     "ends_on": opendata_cells.parse_end_date,
     "is_full": opendata_cells.parse_is_full,

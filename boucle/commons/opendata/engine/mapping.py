@@ -1,4 +1,7 @@
-"""Guess which form field (its *target*) each column fills, and which theme or choice a cell refers to."""
+"""Guess which form field each column fills, and which theme or choice a cell means.
+
+The field is called the column's *target*.
+"""
 
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -26,7 +29,7 @@ FULL_HEADERS = frozenset(header for headers in HEADERS.values() for header in he
 SHORT_HEADERS = frozenset(map(_strip_filler_words, FULL_HEADERS))
 SUBHEADERS = frozenset({"prenom", "jours", "heures", "matin", "apres midi"})
 TITLE_HEADERS = frozenset(HEADERS["title"]) - {"materiel", "equipement"}
-SECOND_NAME = re.compile(r"nom \(\d+\)", re.IGNORECASE)  # the reader numbers a repeated header
+SECOND_NAME = re.compile(r"nom \(\d+\)", re.IGNORECASE)  # the file reader renames a second "Nom" column to "Nom (2)"
 
 
 class KnownHeaders:
@@ -172,7 +175,7 @@ def _list_stems(names: Iterable[str]) -> list[str]:
     return [stem for name in names for stem in text.list_stems(name)]
 
 
-# matched by synonym first, because their stems also match the mental health theme
+# For these words, synonyms are tried before stems. Their stems would wrongly match the mental health theme.
 SYNONYM_FIRST_WORDS = frozenset({"sante", "health"})
 NEGATIVE_PHRASE = re.compile(r"\b(non potable|hors service|interdite?s?)\b")  # “eau non potable” is not drinking water
 # These words are too vague to identify a theme.

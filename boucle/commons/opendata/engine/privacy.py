@@ -1,4 +1,4 @@
-"""Detect lists of people, and personal details in what a row would publish."""
+"""Detect files that list people, and find personal details in the public fields of a row."""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from boucle.commons.opendata.engine import home_security, synonyms
 from boucle.foundation import files
 
-# In a list of people, maps each public field to the private field that replaces it. "" drops the column.
+# For a list of people: the private field that replaces each public field. "" means that the column is dropped.
 PRIVATE_TARGETS = {
     "public_phone": "contact_phone",
     "public_email": "contact_email",
@@ -16,7 +16,7 @@ PRIVATE_TARGETS = {
 }
 ACTIVITY_HEADERS = frozenset(
     {"activite", "activites", "objet", "materiel", "propose", "offre"}
-)  # may replace a name as the title
+)  # these columns can give the title when the name must stay private
 PERSON_HEADER = re.compile(
     r"\b(prenoms?|(first|last|full|given|family) ?name|surname|voornaam|achternaam|vorname|nachname|civilite|naissance"
     r"|nom (de famille|d usage))\b|^(qui|nee? le|profession|propose par)$"
@@ -40,7 +40,7 @@ PUBLIC_CONTACT_WORDS = frozenset(
     " renseignements reservation salle secretariat siege standard telephones".split()
 ).union(PLAIN_CONTACT_WORDS, synonyms.LINKING_WORDS, synonyms.GENERIC_NOUNS)
 HONORIFICS = frozenset("m mr mme mlle monsieur madame mademoiselle mrs ms famille".split())
-# “Demander Mme Roux”, but not “rue M. Berthelot”.
+# Matches “Demander Mme Roux”, but not “rue M. Berthelot”.
 NAMED_PERSON = re.compile(
     r"(?<![\w.])(?<![Rr]ue )(?<!enue )(?<!lace )(?<!alle )(?<!cole )(?:M\.|Mr\.?|Mme\.?|Mlle|[Mm]onsieur|[Mm]adame)"
     r" [A-ZÉ][\w'-]+"
@@ -166,7 +166,7 @@ def find_personal_text(values: Iterable[str], country: str) -> list[str]:
 
 
 def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: str) -> list[str]:
-    """Return the values that the row would publish and that may identify an individual."""
+    """Return the row's public values that may identify an individual."""
     found = find_personal_text(data.values(), country) + _find_homes(data)
     if is_person_name(data["title"]):
         found, is_person = [data["title"], *found], True
@@ -205,7 +205,7 @@ def is_person_name(value: str) -> bool:
     if not 2 <= len(parts) <= 4:
         return False
     is_surname_first = len(parts) == 2 and parts[1] in GIVEN_NAMES and parts[0] not in PLACE_WORDS
-    # “KOWALSKI Bogdan”. A shorter word in capitals is usually an acronym.
+    # Matches “KOWALSKI Bogdan”. A short word in capitals is usually an acronym.
     capitals, other = sorted(value.split()[:2], key=str.istitle)
     is_styled = len(parts) == 2 and len(capitals) > MAX_ACRONYM_LENGTH and capitals.isupper() and other.istitle()
     if is_styled and capitals.isalpha() and not PLACE_WORDS.intersection(parts):

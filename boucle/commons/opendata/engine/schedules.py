@@ -52,7 +52,7 @@ def parse_hours(cells: Mapping[str, str], columns: Sequence[str], *, is_one_day:
             joined += f"-{cell}"
         else:
             joined += ", " * bool(joined) + (f"fermé {cell}" if part == "closed" else cell)
-    if has_day_without_hours:  # with a cell like “sur RDV”, that day would get the next day's hours
+    if has_day_without_hours:  # a day marked “sur RDV” would otherwise get the next day's hours
         return opening_hours.keep_unparsed(joined)
     is_explicit = is_one_day or (":" in joined and OSM_COLUMNS.issuperset(columns))
     parsed = opening_hours.parse_opening_hours(joined) if is_explicit else opening_hours.parse_weekly_hours(joined)
@@ -75,7 +75,7 @@ def _is_part_of_day(column: str) -> bool:
 
 
 def _adds_no_hours(column: str, cells: Mapping[str, str], columns: Sequence[str]) -> bool:
-    """Return whether a cell is a no, a dash, or a “fermé” that must not close the rest of its day."""
+    """Return whether a cell only says "no hours here", with a no, a dash or a “fermé” for part of a day."""
     cell = cells[column]
     if scalars.parse_boolean(cell) is False or DASH.fullmatch(cell):
         return True
@@ -87,7 +87,7 @@ def _adds_no_hours(column: str, cells: Mapping[str, str], columns: Sequence[str]
 
 @lru_cache(maxsize=16)
 def _list_days_without_column(columns: tuple[str, ...]) -> list[str]:
-    """Return the days that a table with a column per day says nothing about. Monday to Friday is a whole week."""
+    """Return the weekdays that have no column in the table. A table from Monday to Friday counts as complete."""
     headers = [classify_column(column)[1].replace("week end", "sam-dim") for column in columns]
     covered: set[int] = set()
     for days in filter(None, headers):

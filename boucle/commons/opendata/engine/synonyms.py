@@ -61,7 +61,7 @@ HEADERS: dict[str, str] = {
     "details": "amenity|shop|building|healthcare|emergency|dispensing|cuisine|wheelchair|capacity|capacite"
     "|quantite|quantity|nombre",
 }
-# In a directory of associations, the address that follows these roles is usually a home.
+# In a directory of associations, an address after one of these columns is usually the officer's home.
 OFFICER_HEADER = re.compile(r"\b(pdt|presidente?|secretaire|tresoriere?|correspondante?|proprietaire)\b")
 REMARK_HEADER = re.compile(r"observation|\bobs\b|remarque|comment|\bnotes?\b|precision|\binfo|divers|suivi|^\d+$")
 # Published only if the user maps them: such a column may say "vit seule, code 1234".
@@ -89,7 +89,7 @@ HEADER_PATTERNS = {
         "details": r"^heures? (de )?(debut|fin)\b|\b(capacite|places|lits|tarifs?|prix|quantite|conditions?|gratuit)\b",
         "starts_on": r"\b(debut|start|date d ouverture|a partir)\b",
         "ends_on": r"\b(fin|end|date de fermeture|jusqu)\b",
-        # Only an event's date, because "Date de …" is as often about a person.
+        # Match only the date of an event. Other "Date de …" columns are often about a person.
         "dates": r"^dates? .*\b(evenement|manifestation|atelier|action|activite|animation|collecte|distribution|seance"
         r"|reunion|prevue|rendez vous|horaires?|heures?|event)s?\b",
         "is_full": r"^(est )?(complet|plein|sature)\b",
@@ -122,7 +122,7 @@ EMAIL_WORDS = frozenset("courriel e email mail mel".split())
 NAME_WORDS = frozenset("civilite name nom prenom prenoms".split())
 FIRST_NAME_HEADERS = frozenset({"prenom", "prenoms", "first name", "firstname", "prenom du contact"})
 
-# To re-import Boucle's own export: the columns that identify such a file, then each column's target.
+# These columns identify a file that Boucle exported. EXPORT_MAPPING gives each column's target.
 EXPORT_SIGNATURE = frozenset({"reference", "kind", "state", "published_at", "review_on"})
 EXPORT_MAPPING: dict[str, str] = {
     **{name: name for name in "id title text theme address lat lon source language variety side audiences".split()},
@@ -162,7 +162,7 @@ EXCLUDING_HEADER = re.compile(
     r"|a (supprimer|retirer)|(fermee?|annulee?|supprimee?|closed|cancelled)( definitivement)?"
 )
 INCLUDING_HEADER = re.compile(r"visible|actif|active|en activite|en service|(encore |toujours )?ouverte?")
-CONSENT_HEADER = re.compile(  # anything but a yes, such as "en attente", keeps the row out
+CONSENT_HEADER = re.compile(  # only a yes lets the row be imported; "en attente" does not
     r"(a )?(publier|diffuser|afficher)|publiable|diffusable|publish|publication|diffusion"
     r"|(accord|autorisation|consentement|ok) (\w+ ){0,3}(publi|diffus)\w+.*"
 )

@@ -41,7 +41,7 @@ def parse_format(request: HttpRequest) -> str:
 def list_export_links(
     search_filter: BaseFilter, offered: Iterable[tuple[str, Any]], *, for_people: bool
 ) -> list[tuple[Any, str, str]]:
-    """Return a (label, query string, content type) tuple for each (format, label) pair in `offered`.
+    """Return (label, query string, content type) for each format in `offered`.
 
     With `for_people`, the CSV link points to the variant for Excel.
     """

@@ -1,1 +1,1 @@
-"""Open data reads."""
+"""Queries of the open data app."""

@@ -16,7 +16,7 @@ def select_followed() -> QuerySet[FollowedFile]:
 
 
 def list_due() -> list[FollowedFile]:
-    """Return the files to download now, except those whose import is running or whose situation is closed."""
+    """Return the files to download now. A file is skipped if its import is running or its situation is closed."""
     idle = select_followed().filter(last_run__situation__closed_at=None).exclude(runs__stage=Stage.WAITING)
     return [each for each in idle if each.tried_at + timedelta(hours=each.hours) <= clock.now()]
 

@@ -1,4 +1,4 @@
-"""Import reads: column targets, available themes, samples and progress."""
+"""Queries for imports: column targets, available themes, samples and progress."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -135,14 +135,14 @@ def get_review_warning(fiche: Contribution) -> str:
 
 
 def select_missing_fiches(run: ImportRun) -> QuerySet[Contribution]:
-    """Select the published fiches of the run's source that none of its rows matched."""
+    """Select the fiches that are missing from the file: published, from the same source, and matched by no row."""
     fiches = Contribution.objects.filter(source=run.source, origin=Origin.IMPORT, state=State.PUBLISHED)
     fiches = fiches.filter(territories_queries.match_within([run.territory_id], "territory"))
     return fiches.exclude(pk__in=run.rows.exclude(contribution=None).values("contribution")).order_by("pk")
 
 
 def list_guessed_themes(run: ImportRun) -> dict[str, str]:
-    """Map each category of the file to its theme's name, if that theme was guessed and the two names differ."""
+    """Map the file's categories to the names of their guessed themes. Identical names are left out."""
     themes = list_theme_names(run.situation)
     names = {theme.slug: theme.names for theme in themes}
     return {
@@ -180,7 +180,7 @@ def find_categories_and_duplicates(run: ImportRun) -> tuple[list[str], list[str]
 
 
 def guess_default_theme(run: ImportRun, themes: Sequence[mapping.ThemeNames]) -> str:
-    """Guess one theme for a file without a theme column, from its first rows or else from its source name."""
+    """Guess a theme for a file that has no theme column. The first rows are tried, then the source's name."""
     text_columns = [column for column, target in run.mapping.items() if target in ("title", "text", synonyms.KEYWORDS)]
     rows = run.rows.filter(problem__in=ImportRow.READABLE).values_list("cells", flat=True)[:MAX_CATEGORIES]
     content = [" ".join(cells[column] for column in text_columns if cells.get(column)) for cells in rows]

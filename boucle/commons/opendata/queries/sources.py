@@ -17,7 +17,7 @@ from boucle.foundation.territories.engine import names
 SAMPLE_ROWS = 500  # rows compared to recognise a list
 MAX_EARLIER_RUNS = 50
 MIN_DESCRIPTION_WORDS = 5
-# If at least this many rows, and this share of them, have a known title and commune, the file is the same list.
+# The file counts as the same list if this many rows, and this share of its rows, have a known title and commune.
 MIN_NAMESAKES, NAMESAKE_SHARE = 3, 0.7
 MIN_ADDRESS_SIMILARITY = 85
 
@@ -49,7 +49,7 @@ def _find_earlier_source(run: ImportRun, name: str, drafts: Collection[Draft]) -
     for source, title, *details in fiches.filter(title__in=by_title).values_list(*columns)[: 20 * SAMPLE_ROWS]:
         shared[source] |= {draft.key for draft in by_title[title] if _may_be_same(draft, *details)}
         namesakes[source] |= {draft.key for draft in by_title[title] if _is_in_commune(draft, details[0])}
-    for source, keys in namesakes.items():  # the addresses may all have been corrected
+    for source, keys in namesakes.items():  # match by title and commune alone, in case every address was corrected
         if len(keys) >= max(MIN_NAMESAKES, NAMESAKE_SHARE * len(drafts)):
             shared[source] |= keys
     by_key = {draft.key: draft for draft in drafts if draft.has_identifier}
@@ -66,7 +66,10 @@ def _find_earlier_source(run: ImportRun, name: str, drafts: Collection[Draft]) -
 
 
 def _may_be_same(draft: Draft, commune: str, address: str, description: str) -> bool:
-    """Return whether a row and a fiche with the same title agree on the commune, and on the address or description."""
+    """Return whether a row may describe this fiche, which has the same title.
+
+    They must agree on the commune, and on either the address or the description.
+    """
     # A short or generated description, such as “Eau potable”, fits many places.
     is_specific = len(description.split()) >= MIN_DESCRIPTION_WORDS and "text_made" not in draft.fixes
     is_same_text = is_specific and description == draft.data["text"]

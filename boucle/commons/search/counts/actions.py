@@ -1,4 +1,4 @@
-"""Record zero-result searches and page views as anonymous counts, and report the searches of a situation."""
+"""Count page views and searches that found nothing, anonymously. Report a situation's searches."""
 
 import ipaddress
 import re
@@ -46,7 +46,7 @@ def _hash_searcher(address: str, words: str) -> str:
             str(ipaddress.ip_network(f"{found}/{IPV6_PREFIX_LENGTH}", strict=False)) if found.version == 6 else address
         )
     except ValueError:
-        network = ""  # unknown addresses count as one person
+        network = ""  # all visitors with an unknown IP address count as one person
     return _compute_hmac(f"{network} {words}")
 
 
@@ -75,7 +75,8 @@ def save_searchers(counts: Mapping[tuple[int, str, date, str], int]) -> None:
     )
     for territory, words, day in sorted({key[:3] for key in counts}):
         same = Searcher.objects.filter(territory=territory, words=_compute_hmac(words))
-        list(same.select_for_update().values_list("pk"))  # serialise processes counting the same query
+        # Lock the rows, in case another process is counting the same query.
+        list(same.select_for_update().values_list("pk"))
         if same.count() >= MIN_SEARCHERS and (new := same.filter(is_counted=False).update(is_counted=True)):
             save_empty_searches({(territory, words, day): new})
 

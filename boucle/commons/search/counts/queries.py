@@ -1,4 +1,4 @@
-"""Figures for a territory's home page (totals, counts by theme, latest fiches), and its cache revision."""
+"""Figures for a territory's home page: totals, counts by theme and latest fiches. Also reads its revision."""
 
 from dataclasses import dataclass
 

@@ -17,7 +17,7 @@ from boucle.commons.search.lists.filters import BaseFilter, Cursor, Filter
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.enums import Level
 
-MAX_PARTIAL_SCORED = 120  # limit on the partial matches that are scored, for speed
+MAX_PARTIAL_SCORED = 120  # only this many partial matches are scored, for speed
 MAX_FULL_SCORED = 40  # how many full matches are scored: two pages of results
 FIRST_PAGE_LIMIT = 300  # also the cap on a text search's count
 MIN_FULL_MATCHES = 5  # with fewer, partial matches are shown too
@@ -39,12 +39,12 @@ class Matches(NamedTuple):
     total: int  # up to COUNT_LIMIT + 1
     has_partial_matches: bool  # some rows match only part of the query
     groups: tuple[engine.StemGroup, ...]
-    rest: int = 0  # older matches may exist below this id; 0 if there are none
+    rest: int = 0  # if not 0, older matches may exist, with ids lower than this
 
 
 class MatchBatch(NamedTuple):
     rows: list[Match]
-    rest: int  # as in Matches
+    rest: int  # see `Matches.rest`
 
 
 def find_matches(search_filter: BaseFilter, after: Cursor | None = None) -> Matches:
@@ -115,7 +115,7 @@ def _fetch_matches(
     )
     where = where.join(conditions.match_age_and_area(search_filter))
     is_alone = len(where.pieces) == 1 and search_filter.sort == Sort.RELEVANCE and not search_filter.extras
-    if is_alone and backend.NEWEST_DOCUMENTS and search_filter.narrowest.level == Level.COUNTRY:
+    if is_alone and backend.NEWEST_DOCUMENTS and search_filter.search_territory.level == Level.COUNTRY:
         newest = _scan_newest_documents(groups, where, limit, below)
         if len(newest) > limit:
             return MatchBatch(newest[:limit], newest[limit - 1].id)
@@ -167,7 +167,7 @@ def list_scope_tokens(search_filter: BaseFilter) -> tuple[list[list[str]], list[
     territory, theme = conditions.get_territory_and_theme(search_filter)
     themes = [[engine.theme_token(theme)]] if theme else []
     large = (
-        vocabulary.find_enclosing_area(search_filter.narrowest)
+        vocabulary.find_enclosing_area(search_filter.search_territory)
         if all(map(engine.is_public_lane, search_filter.lanes))
         else None
     )
@@ -178,7 +178,7 @@ def list_scope_tokens(search_filter: BaseFilter) -> tuple[list[list[str]], list[
 def find_partial_matches(
     search_filter: BaseFilter, groups: Sequence[engine.StemGroup], full: Iterable[Match]
 ) -> list[Match]:
-    """Return rows that match only some query words. Try the two rarest words together, then each word alone."""
+    """Return the rows that match only part of the query. The two rarest words are tried together, then each alone."""
     matches: dict[int, Match] = {}
     asked_together = [groups[:2]] if len(groups) > 2 else []
     for subset in [*asked_together, *([group] for group in groups)]:

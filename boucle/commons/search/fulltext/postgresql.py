@@ -1,4 +1,4 @@
-"""PostgreSQL full-text backend: a GIN-indexed tsvector of each `Document`'s stems."""
+"""Full-text search on PostgreSQL. The stems of each `Document` are stored in a tsvector with a GIN index."""
 
 import itertools
 from collections.abc import Sequence
@@ -14,14 +14,14 @@ FROM_INDEX_ONLY = "search_document s"  # for queries with no other condition
 # The newest N documents below an id.
 NEWEST_DOCUMENTS = "(SELECT * FROM search_document WHERE contribution_id < %s ORDER BY contribution_id DESC LIMIT %s) s"
 ID = "s.contribution_id"
-# `+ 0` stops the planner from walking the primary key backwards and testing every document on the way.
+# `+ 0` stops the planner from scanning the primary key backwards, which would test every document.
 NEWEST_FIRST = "s.contribution_id + 0 DESC"
 OLDER = "s.contribution_id + 0 < %s"
 CONDITION = "s.terms @@ %s::tsquery"
 
 
 def build_query(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]) -> str:
-    """Build a tsquery that requires one token from each of `scopes` and one suffixed stem from each of `groups`."""
+    """Build a tsquery. A match needs a token from each of `scopes`, and a suffixed stem from each of `groups`."""
     alternatives = [[word.stem + suffix for suffix in suffixes for word in group] for group in groups]
     return " & ".join(_build_any_of(words) for words in [*scopes, *alternatives])
 
@@ -29,7 +29,7 @@ def build_query(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[st
 def build_two_of_query(
     groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]
 ) -> str:
-    """Build a tsquery that requires one token from each of `scopes` and a stem from at least two of `groups`."""
+    """Build a tsquery. A match needs a token from each of `scopes`, and stems from at least two of `groups`."""
     pairs = (build_query(pair, (), suffixes) for pair in itertools.combinations(groups, 2))
     alternatives = " | ".join(f"({pair})" for pair in pairs)
     return " & ".join([*(_build_any_of(words) for words in scopes), f"({alternatives})"])

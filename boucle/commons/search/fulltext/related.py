@@ -31,7 +31,7 @@ from boucle.foundation.territories.models import Territory
 
 MAX_KEY_STEMS = 12
 MAX_TEXT_LENGTH = 20_000  # characters
-MIN_SHARED_WEIGHT = 0.2  # texts that share less of the key stems' weight are unrelated
+MIN_SHARED_WEIGHT = 0.2  # a related text must share at least this much of the key stems' total weight
 MIN_SHARED_WEIGHT_WITH_MODEL = 0.1  # lower, because the model re-ranks the candidates
 DEFAULT_LIMIT = 5
 CANDIDATES_PER_STEM, ENOUGH_CANDIDATES = 30, 45  # limits on the documents read, for speed

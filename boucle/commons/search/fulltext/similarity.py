@@ -31,7 +31,7 @@ SIMILAR_TEXT_SCORE = 0.35
 MAX_KEY_STEMS = 6  # the query lists every pair of stems, and six stems make fifteen pairs
 MAX_CANDIDATES = 60
 MAX_RELATED = 4
-MIN_SHARED_WEIGHT = 0.35  # texts that share less of the key stems' weight are unrelated
+MIN_SHARED_WEIGHT = 0.35  # a related text must share at least this much of the key stems' total weight
 OWN_DOCUMENT_SQL = (
     "SELECT title, body, (SELECT max(contribution_id) FROM search_document)"
     " FROM search_document WHERE contribution_id = %s"

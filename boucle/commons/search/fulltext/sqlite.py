@@ -1,4 +1,4 @@
-"""SQLite full-text backend: an FTS5 index of each `Document`'s stems, which stores no content."""
+"""Full-text search on SQLite. The stems of each `Document` go into a contentless FTS5 index."""
 
 import itertools
 from collections.abc import Sequence
@@ -21,7 +21,7 @@ OLDER = "f.rowid > -%s"
 
 
 def build_query(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]) -> str:
-    """Build an FTS5 query that requires a token from each of `scopes` and a suffixed stem from each of `groups`."""
+    """Build an FTS5 query. A match needs a token from each of `scopes`, and a suffixed stem from each of `groups`."""
     alternatives = [[word.stem + suffix for suffix in suffixes for word in group] for group in groups]
     return " AND ".join(_build_any_of(words) for words in [*scopes, *alternatives])
 
@@ -29,7 +29,7 @@ def build_query(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[st
 def build_two_of_query(
     groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]
 ) -> str:
-    """Build an FTS5 query that requires one token from each of `scopes` and a stem from at least two of `groups`."""
+    """Build an FTS5 query. A match needs a token from each of `scopes`, and stems from at least two of `groups`."""
     pairs = (build_query(pair, (), suffixes) for pair in itertools.combinations(groups, 2))
     alternatives = " OR ".join(f"({pair})" for pair in pairs)
     return " AND ".join([*(_build_any_of(words) for words in scopes), f"({alternatives})"])

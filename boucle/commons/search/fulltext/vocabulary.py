@@ -82,7 +82,7 @@ def get_document_frequencies(stems: Iterable[str]) -> dict[str, int]:
 
 
 def _guess_stems(stems: Sequence[str]) -> list[tuple[str, int, int]]:
-    """Return the terms that start with these stems or, if there are none, the terms that are one typo away.
+    """Return the terms that start with these stems. If there are none, return the terms that are one typo away.
 
     Each term is returned as (stem, document count, weight).
     """

@@ -59,7 +59,7 @@ def _create_alert(subscription: Subscription, search_filter: GlobalFilter) -> Al
         kilometres=search_filter.distance if lat is not None else None,
         words=words,
     )
-    place = search_filter.narrowest.pk
+    place = search_filter.search_territory.pk
     keys = [AlertKey(stem=stem, territory_id=place, alert=alert) for stem in (words[0] if words else [""])]
     AlertKey.objects.bulk_create(keys)
     return alert

@@ -107,7 +107,7 @@ def _compute_phases(contribution: Contribution) -> frozenset[str]:
 
 
 def list_candidate_alerts(new: NewContribution, at: datetime) -> list[Alert]:
-    """Return the alerts that may match a new contribution, among those confirmed by the time `at`."""
+    """Return the alerts that may match a new contribution. Only alerts confirmed by the time `at` are included."""
     keys = AlertKey.objects.filter(stem__in=["", *sorted(new.stems)], territory_id__in=list(new.territories))
     alerts = Alert.objects.filter(kind__in=["", new.kind], phase__in=["", *sorted(new.phases)])
     alerts = alerts.filter(Q(theme__isnull=True) | Q(theme__in=list(new.themes)))

@@ -24,7 +24,7 @@ class Month:
     last: date
     count: int
     is_more: bool  # there are more than `count`
-    url: str  # the same search, narrowed to this month; "" if it is empty
+    url: str  # the search limited to this month; "" if the month has no results
 
 
 @dataclass(frozen=True)

@@ -1,1 +1,1 @@
-"""Single-kind lists: filter parsing, pagination and map clusters."""
+"""Lists of one kind of contribution: filters, pagination and map clusters."""

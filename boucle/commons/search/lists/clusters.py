@@ -40,7 +40,7 @@ def list_clusters(
     and is increased if there would be more than MAX_CELLS. With `has_rows`, a cluster of a single row includes that
     row.
     """
-    viewport = search_filter.box or box or find_territory_box(search_filter.narrowest)
+    viewport = search_filter.box or box or find_territory_box(search_filter.search_territory)
     if viewport is None:
         return []
     bits = engine.compute_cell_bits(viewport, MAX_CELLS)
@@ -126,7 +126,8 @@ def _count_cells_in_index(search_filter: Filter, bits: int, box: tiles.Box) -> l
     within = f"FROM search_shelf s WHERE {where.sql} AND s.tile BETWEEN g.first AND g.last"
     extras = conditions.match_extras(search_filter)
     here = within
-    if extras.pieces:  # limit before filtering, so that a selective filter cannot make a cell read every row
+    # Apply the limit before the filter. A filter that matches few rows would otherwise read the whole cell.
+    if extras.pieces:
         here = f"FROM (SELECT s.tile, s.contribution_id {within} LIMIT {CELL_COUNT_LIMIT + 1}) s WHERE {extras.sql}"
     values = ",".join(["(%s, %s, %s)"] * len(cells))
     sql = (

@@ -70,7 +70,7 @@ def match_index_key(search_filter: BaseFilter) -> Conditions:
 
 def get_territory_and_theme(search_filter: BaseFilter) -> tuple[int, int]:
     """Return the territory and theme ids under which matching rows are indexed. Theme 0 means all themes."""
-    return search_filter.narrowest.pk, search_filter.theme.pk if search_filter.theme else 0
+    return search_filter.search_territory.pk, search_filter.theme.pk if search_filter.theme else 0
 
 
 def match_age(search_filter: BaseFilter) -> Conditions:
@@ -138,7 +138,10 @@ def match_box(box: tiles.Box) -> Conditions:
 
 
 def list_tile_ranges(box: tiles.Box, *, is_exact: bool) -> Ranges:
-    """Return tile ranges that cover a box. Unless `is_exact`, add the ranges of the rows located only by commune."""
+    """Return tile ranges that cover a box.
+
+    Unless `is_exact` is true, the ranges also cover the rows that are located only by their commune.
+    """
     ranges = tiles.box_ranges(box)
     if is_exact:
         return ranges
@@ -171,5 +174,5 @@ def build_circle_test(search_filter: BaseFilter) -> Callable[[int], bool]:
 
 
 def match_age_and_area(search_filter: BaseFilter) -> Conditions:
-    """Return the conditions on verification date and location, both of which the index can evaluate."""
+    """Return the conditions on the verification date and on the location. Both can use the index."""
     return match_age(search_filter).join(_match_area(search_filter))

@@ -24,7 +24,7 @@ from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import Candidate
 
-SIGNATURE_BYTES = 9  # short is enough: a forged cursor only moves the page start
+SIGNATURE_BYTES = 9  # a short signature is enough, because a forged cursor only changes where the page starts
 MAX_CURSOR_LENGTH = 4000
 PAGE_SIZE = 20
 
@@ -38,7 +38,8 @@ class Cursor:
     id: int
     is_back: bool = False  # True: the page ends before this position instead of starting after it
     groups: tuple[engine.StemGroup, ...] = ()  # the query's stems, as resolved on the first page
-    below: int = 0  # later pages of a text search read only ids below this; 0: start from the newest
+    # A text search reads its matches in blocks. The current block has only ids lower than this; 0 means no limit.
+    below: int = 0
 
 
 def encode_cursor(cursor: Cursor) -> str:
@@ -112,19 +113,19 @@ class BaseFilter(ABC):
 
     @abstractmethod
     def get_extra_querysets(self) -> Sequence[QuerySet[Any]]:
-        """Return querysets whose union holds the rows that match `extras`. An empty result means no restriction."""
+        """Return the querysets that apply `extras`. A row matches if it is in any of them, or if there are none."""
 
     @abstractmethod
     def list_parameters(self) -> dict[str, object]:
         """Return the URL parameters in canonical order; empty values are omitted from URLs."""
 
     @cached_property
-    def own_parameters(self) -> dict[str, object]:
-        """The filter's URL parameters, cached because a page builds about thirty URLs from them."""
+    def cached_parameters(self) -> dict[str, object]:
+        """The result of `list_parameters`, cached because a page builds about thirty URLs from it."""
         return self.list_parameters()
 
     @property
-    def narrowest(self) -> Territory:
+    def search_territory(self) -> Territory:
         """The territory to search in.
 
         This is the chosen `place`, or the page's territory if no place was chosen or the search is around a point.
@@ -136,7 +137,7 @@ class BaseFilter(ABC):
         return bool(self.parameters(vue="", tri="", apres=""))
 
     def parameters(self, **changes: object) -> dict[str, str]:
-        known = {**self.own_parameters, "apres": encode_cursor(self.after) if self.after and not changes else ""}
+        known = {**self.cached_parameters, "apres": encode_cursor(self.after) if self.after and not changes else ""}
         return {name: str(value) for name, value in {**known, **changes}.items() if value not in (None, "")}
 
     def to_query(self, **changes: object) -> str:
@@ -163,7 +164,7 @@ class Filter(BaseFilter):
         """The (lane, territory, theme) key under which every matching row is indexed."""
         situation = self.situation
         lane = engine.compute_lane(registry.get_kind(self.kind).number, situation.pk if situation else 0)
-        return lane, self.narrowest.pk, self.theme.pk if self.theme else 0
+        return lane, self.search_territory.pk, self.theme.pk if self.theme else 0
 
     @property
     def lanes(self) -> tuple[int, ...]:

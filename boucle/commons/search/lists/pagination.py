@@ -48,9 +48,9 @@ class RowBatch:
     has_partial_matches: bool = False
     groups: tuple[engine.StemGroup, ...] = ()
     stop: FoundRow | None = None  # a long scan stopped here before filling the page
-    below: int = 0  # text search: only ids below this were read; see `Cursor.below`
-    rest: int = 0  # text search: older matches may exist below this id
-    is_top: bool = False  # text search: no fetched row precedes these
+    below: int = 0  # for a text search; see `Cursor.below`
+    rest: int = 0  # for a text search; see `Matches.rest`
+    is_top: bool = False  # for a text search: True if these are the first of the fetched rows
 
     @property
     def has_next(self) -> bool:

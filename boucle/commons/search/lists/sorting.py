@@ -18,8 +18,8 @@ from boucle.commons.search.lists.conditions import (
 from boucle.commons.search.lists.filters import BaseFilter, Cursor, Filter
 from boucle.foundation.core import tiles
 
-MAX_SORTED_ROWS = 2000  # with more rows in the area, scanning the index finds a full page sooner than sorting
-FIRST_SCAN_SIZE, SCAN_GROWTH, MAX_SCAN_SIZE = 64, 4, 4000  # batch sizes while a filter matches few rows
+MAX_SORTED_ROWS = 2000  # an area with more rows is not sorted, because scanning the index fills a page sooner
+FIRST_SCAN_SIZE, SCAN_GROWTH, MAX_SCAN_SIZE = 64, 4, 4000  # batch sizes, which grow if the filter matches few rows
 MAX_SCANNED_ROWS = 20_000  # after this many, the page ends early and the next page resumes the scan
 MAX_ROWS_TO_COUNT = 4 * COUNT_LIMIT
 COLUMNS = "s.rank, s.contribution_id, s.tile"
@@ -141,7 +141,7 @@ def _fetch_area_filtered(
 def count_matching(search_filter: BaseFilter) -> int:
     """Count the matching rows, up to COUNT_LIMIT + 1.
 
-    If there are too many candidates to test them all and at least one matches, COUNT_LIMIT + 1 is returned.
+    If there are too many candidates to test, a single match is enough to return COUNT_LIMIT + 1.
     """
     if _is_sql_only(search_filter):
         inner, parameters = build_candidates_sql(search_filter, "1", COUNT_LIMIT + 1)

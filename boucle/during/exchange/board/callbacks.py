@@ -20,7 +20,7 @@ class Script:
     """The messages to read out to one person about one request, oldest first."""
 
     notifications: list[Notification]
-    messages: list[tuple[str, Notification]]  # each distinct text, updated to the current state
+    messages: list[tuple[str, Notification]]  # the distinct texts, reworded to match the current state
     question: Notification | None  # the latest one that awaits an answer
     last_tried: Notification  # the one with the most unanswered calls
     match_details: disclosure.VisibleMatch | None  # what the volunteer's private page would show
@@ -32,7 +32,7 @@ def group_by_person(notifications: Iterable[Notification]) -> list[list[Notifica
     for item in notifications:
         contact = item.contact
         reach = phones.normalize(contact.phone, item.need.contribution.territory.country) or contact.email or contact.pk
-        # The name tells apart the people who share a phone.
+        # Include the name, because several people may share a phone.
         groups[item.is_for_helper, reach, contact.name.casefold()].append(item)
     return [sorted(group, key=lambda item: item.pk) for group in groups.values()]
 

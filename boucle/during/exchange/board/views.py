@@ -204,7 +204,7 @@ def _format_past_due_warning(need: Need) -> str:
 
 
 def _set_helper_names(matches: list[Match], reader: User) -> None:
-    """Set `helper_name` on the matches, so that a report taken by phone is filed against the right volunteer."""
+    """Set `helper_name` on each match. Staff who take a report by phone need it to pick the right volunteer."""
     met = [match.offer_id for match in matches if match.agreed_at]
     contacts = {each.contribution_id: each for each in Contact.objects.filter(contribution__in=met)}
     lifecycle_actions.log_contact_access(contacts=contacts.values(), reader=reader)

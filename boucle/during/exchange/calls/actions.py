@@ -1,4 +1,4 @@
-"""Run a campaign of welfare calls to the people in the register of vulnerable people."""
+"""Run campaigns of welfare calls to the people in the register of vulnerable people."""
 
 from collections.abc import Container, Iterable
 from datetime import timedelta

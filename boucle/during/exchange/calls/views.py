@@ -121,7 +121,7 @@ def _get_campaign_and_user(request: HttpRequest, number: int) -> tuple[Campaign,
 @require_http_methods(["GET", "HEAD", "POST"])
 @private_login_required
 def campaign_detail(request: HttpRequest, number: int) -> HttpResponseBase:
-    """List a campaign's callees, most worrying first. A POST adds the people of the register who are missing."""
+    """List a campaign's callees, most worrying first. A POST adds any registered people who are not listed yet."""
     campaign, user = _get_campaign_and_user(request, number)
     missing = _select_register(campaign.territory).exclude(contact__in=campaign.callees.values("contact"))
     if request.method == "POST":

@@ -1,4 +1,4 @@
-"""Find door codes and key locations in lower-case, unaccented text, to flag requests that give access to a home."""
+"""Detect door codes and key locations, which give access to a home. Texts are lower-case and unaccented."""
 
 import re
 
@@ -12,7 +12,7 @@ _CODE_WITH_CUE = re.compile(
     r"|\bcode\W+(?!postal)(?:\w+\W+){0,3}?(?:[a-z]?\d|porte|portail|entree|immeuble|acces|alarme)"
     rf"|\b{_CUE}\W+(?:(?:le|c.est)\W+)?(?:\d{{4,6}}|[a-f]\d{{3,}}|\d{{3,}}[a-f]|\d+ ?[ab] ?\d\d+)\b(?![ ./-]?\d\d)"
 )
-# Without a keyword such as "code", these are not door codes: D906 and E411 are roads, and 100e is an ordinal.
+# Road numbers (D906, E411) and ordinals (100e) count as door codes only after a keyword such as "code".
 _BARE_CODE = re.compile(r"\b(?:\d{3,}[a-df]|\d{4,}e|[abcf]\d{3,}|e\d{4,}|\d+[ab]\d+)\b|\b\d{4,6}[#*]|[#*]\d{4,6}\b")
 _FALSE_POSITIVE = re.compile(
     rf"\b\d{{1,4}}[a-f]?[\s,]+(?:{STREET_TYPES})\b"
@@ -28,7 +28,7 @@ _NUMBER_WORD = rf"(?:{_DIGIT}|dix|onze|douze|treize|quatorze|quinze|seize|vingts
 _EXPLAINED_NUMBER = re.compile(
     rf"\b(?:en|de|depuis|annee|hiver|ete|since|in|{_MONTHS})\s+(?:19|20)\d\d\b"  # a year
     r"|\b(?:postal|cp|appel\w* (?:le|au))\W+\d+|\+?\d+(?:[ ./-]\d+){2,}"  # a postcode, a phone number, a date
-    rf"|(?<!\ble )\b\d{{4,6}}\s*(?:€|(?!(?:{_LINK_WORDS})\b)[a-z])"  # before a unit or a town
+    rf"|(?<!\ble )\b\d{{4,6}}\s*(?:€|(?!(?:{_LINK_WORDS})\b)[a-z])"  # a number followed by a unit or a town
     rf"|\b(?:{_NUMBER_WORD}[ -](?:et[ -])?)+(?:ans|euros|metres|kilos|litres)\b"
 )
 _NUMBER = re.compile(rf"\b\d{{4,6}}\b|\b{_NUMBER_WORD}(?:[ -]{_NUMBER_WORD}){{2,}}\b")

@@ -12,14 +12,14 @@ from scipy.spatial import cKDTree
 from boucle.during.exchange.engine import auction
 
 KM_PER_DEGREE = 111.2
-NEAREST_OFFERS = 16  # how many offers are compared for each need
+NEAREST_OFFERS = 16  # number of offers compared for each need
 MIN_DISTANCE_KM = 0.3  # shorter distances cost the same
 TIME_MISMATCH_FACTOR = 2.0  # cost multiplier when the two people have no time slot in common
 PENALTY_PER_REQUEST = 0.1  # for each time the volunteer was asked
 UNMET_COST, UNMET_COST_PER_DAY = 40.0, 4.0
 JITTER_KM = 0.005
 MAX_REACH_KM = 100.0
-MAX_SLOTS = 3  # the most proposals that one volunteer gets at once, whatever their capacity
+MAX_SLOTS = 3  # a volunteer gets at most this many proposals at once, whatever their capacity
 COST_TOLERANCE = 0.01  # the result may cost this fraction more than the optimum
 
 

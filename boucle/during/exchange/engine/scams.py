@@ -10,7 +10,7 @@ _CARD = re.compile(
     r"|code (?:pin|secret|confidentiel|bancaire|(?:de )?(?:(?:votre|ta|la) )?carte)|(?:votre|ton|your) (?:pin|rib|iban)"
     r"|(?:coordonnees|identifiants) bancaires|numero de (?:(?:votre|ta|la) )?carte(?! vitale))\b"
 )
-# These phrases are harmless: they mention the volunteer's own card, or decline the requester's.
+# These phrases are harmless. The volunteer mentions their own bank card, or refuses the requester's card.
 _HARMLESS = re.compile(
     r"\b(?:ma|mon|my|paye (?:par|en)|(?:pas besoin|ne (?:me )?donnez (?:pas|jamais))(?: de)?(?: votre| la)?) $"
 )

@@ -56,7 +56,7 @@ _FREE = re.compile(r"\b(?:sans|aucune?|pas|non|ni|jamais|no|not|avancer|donner|p
 
 
 def infer_sensitivities(text: str, *, is_address: bool = False) -> set[str]:
-    """Return the values of `Sensitivity` that the text implies, whether or not the requester ticked them."""
+    """Return the `Sensitivity` values that the text implies, even those that the requester did not tick."""
     searched = _STREET_NAME.sub(" ", text) if is_address else text  # "rue de l'École" involves no child
     cares = {care for care, pattern in CARE_PATTERNS.items() if pattern.search(searched)}
     return cares | {"home"} if find_access_detail(text) else cares

@@ -1,1 +1,1 @@
-"""Calls for interest: a service collects applications, scores them on a grid and gives each a reasoned decision."""
+"""Calls for interest. A service collects applications, scores them, and gives each applicant a reasoned decision."""

@@ -33,7 +33,7 @@ class Candidate:
 
 
 def is_located(row: Contribution) -> bool:
-    """Return False if the position is the commune's centre, which is stored when the address is unknown."""
+    """Return False if the stored position is only the commune's centre, meaning that the address is unknown."""
     pairs = ((row.lat, row.territory.lat), (row.lon, row.territory.lon))
     return any(own is not None and (centre is None or abs(own - centre) > MAX_BLUR_DEGREES) for own, centre in pairs)
 
@@ -62,7 +62,7 @@ def _select_eligible(need: Need) -> QuerySet[Offer]:
     row = need.contribution
     themes = situations_queries.list_theme_subtree_ids(row.theme_id) if row.theme_id else []
     has_theme = Q(themes__in=themes) | Q(contribution__theme__in=themes) if themes else Q()
-    # A volunteer who said yes may be asked again if the requester could not be reached in time.
+    # A volunteer who said yes may be asked again, if the match lapsed only because the requester was not reached.
     is_reusable = Q(standing=MatchStatus.DONE) | Q(helper_agrees=True, needy_agrees=None, agreed_at=None)
     tried = Match.objects.filter(need=need).exclude(is_reusable)
     return (

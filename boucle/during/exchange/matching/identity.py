@@ -19,7 +19,7 @@ def list_identifiers(contribution: Contribution) -> set[str]:
 
 
 def list_legacy_identifiers(contribution: Contribution) -> set[str]:
-    """Return the incorrect forms of the author's phone number that earlier versions of Boucle may have hashed."""
+    """Return misformatted versions of the author's phone number. Earlier releases may have hashed these."""
     contact, country = find_author_contact(contribution), contribution.territory.country
     if contact is None:
         return set()
@@ -34,7 +34,10 @@ def list_legacy_identifiers(contribution: Contribution) -> set[str]:
 
 
 def list_ids_by_same_author(contribution: Contribution) -> set[int]:
-    """Return the ids of this contribution and of the others of its kind with the same email or phone number."""
+    """Return the ids of this author's contributions of the same kind, this one included.
+
+    The author is recognised by email address or phone number.
+    """
     identifiers = list_identifiers(contribution)
     contacts = Contact.objects.authors().filter(contribution__kind=contribution.kind)
     rows = contacts.values_list("contribution", "email", "phone", "contribution__territory__country")
@@ -54,7 +57,7 @@ def list_blocked_offer_ids(need: Need) -> set[int]:
 
 
 def is_involved_in_report(need: Need) -> bool:
-    """Return whether the requester has a match with a pending report, or has had a report upheld against them."""
+    """Return whether the requester is in a match with a pending report, or a report against them was upheld."""
     matches = Match.objects.filter(Q(is_reported=True) | Q(keeps_apart=True, reported_by_helper=True))
     return matches.exists() and matches.filter(need__in=list_ids_by_same_author(need.contribution)).exists()
 

@@ -86,7 +86,8 @@ class Campaign(models.Model):
     created_at = models.DateTimeField()
     ended_at = models.DateTimeField(null=True, blank=True)
     counts = models.JSONField(default=dict)  # by outcome, once it has ended
-    handed_to = models.CharField(max_length=120, blank=True)  # who took over the unreached people at the end
+    # Who took responsibility for the people still not reached at the end.
+    handed_to = models.CharField(max_length=120, blank=True)
 
     class Meta:
         ordering = ["-pk"]
@@ -107,7 +108,8 @@ class Callee(models.Model):
     calls = models.PositiveSmallIntegerField(default=0)
     due_at = models.DateTimeField()  # earliest time of the next call
     unanswered = models.PositiveSmallIntegerField(default=0)  # consecutive calls
-    urgent_after = models.PositiveSmallIntegerField(default=MAX_UNANSWERED)  # a number of unanswered calls
+    # The callee becomes urgent after this many unanswered calls.
+    urgent_after = models.PositiveSmallIntegerField(default=MAX_UNANSWERED)
     owner = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     attention_at = models.DateTimeField(null=True, blank=True)  # the time from which staff are notified
     taken_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -163,7 +165,7 @@ class CallAttempt(models.Model):
     outcome = models.CharField(max_length=9, choices=Outcome.choices)
     is_unanswered = models.BooleanField(default=False)
     note = models.TextField(blank=True)
-    is_reviewed = models.BooleanField(default=False)  # the user who ended the emergency has seen this call
+    is_reviewed = models.BooleanField(default=False)  # True if the user who ended the emergency saw this call
     at = models.DateTimeField()
 
     class Meta:

@@ -54,7 +54,7 @@ class CircleNote(models.Model):
     text = models.CharField(max_length=1000)
     at = models.DateTimeField()
     is_urgent = models.BooleanField(default=False)
-    # Set on a thread's first note: the urgent need into which the thread was copied for staff.
+    # Set on the first note of a thread that was copied into an urgent need for staff.
     need = models.ForeignKey("exchange.Need", models.SET_NULL, null=True, blank=True, related_name="circle_notes")
     is_settled = models.BooleanField(default=False)  # marked resolved by its author
 

@@ -53,8 +53,8 @@ class Need(models.Model):
     urgency_lowered_at = models.DateTimeField(null=True, blank=True)
     urgency_lowered_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     is_weekly = models.BooleanField(default=False)
-    # For a weekly need, the visit that follows the last confirmed visit. When this is set, `due_at` is the date of the
-    # next visit that must be confirmed.
+    # Weekly needs only: the first visit after the last confirmed one. When this is set, `due_at` is the next visit that
+    # needs confirming.
     next_visit_at = models.DateTimeField(null=True, blank=True)
     moments = models.PositiveSmallIntegerField(default=ANY_TIME_SLOT)  # bitmask of time slots
     cares = models.JSONField(default=list)  # the requester's answer: Sensitivity values or NOT_SENSITIVE
@@ -142,7 +142,7 @@ class Need(models.Model):
 
     @property
     def announced_due_at(self) -> datetime | None:
-        """Return the future date to give the requester and the volunteer, or None for "as soon as possible"."""
+        """Return the date to announce to the requester and the volunteer. None means "as soon as possible"."""
         if not self.is_past_due:
             return self.next_due_at
         return self.next_weekly_visit if self.is_weekly else None
@@ -175,7 +175,7 @@ class Offer(models.Model):
     rests_until = models.DateField(null=True, blank=True)  # paused until this date
     suspended_at = models.DateTimeField(null=True, blank=True)
     suspended_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-    # Empty if suspended automatically, pending a report's review.
+    # Empty if the suspension was automatic and the report has not been reviewed yet.
     suspension_reason = models.CharField(max_length=300, blank=True)
     erasure_requested_at = models.DateTimeField(null=True, blank=True)
     times_asked = models.PositiveSmallIntegerField(default=0)
@@ -277,7 +277,7 @@ class Match(models.Model):
 
     @property
     def is_helper_unsafe(self) -> bool:
-        """Return whether the volunteer got the requester's details and is now suspended."""
+        """Return whether a suspended volunteer had already received the requester's details."""
         return self.agreed_at is not None and self.offer.suspended_at is not None
 
     @property

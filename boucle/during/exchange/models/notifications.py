@@ -25,7 +25,7 @@ class Notification(models.Model):
     letter = models.ForeignKey(OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+")
     created_at = models.DateTimeField()
     is_obsolete = models.BooleanField(default=False)  # answered or superseded
-    # Consecutive unanswered calls; for a requester, counted across all notifications.
+    # Unanswered calls in a row. A requester's count covers all of their notifications.
     unanswered = models.PositiveSmallIntegerField(default=0)
     due_at = models.DateTimeField()  # of the next call
     called_at = models.DateTimeField(null=True, blank=True)

@@ -109,7 +109,7 @@ def revise_need(
 
 
 def _renew_emergency(need: Need, previous: Need, former_street: str) -> None:
-    """Alert staff again if a revised emergency has a new address, or had been referred to another service.
+    """Alert staff again when an emergency is revised, if its address changed or it was referred to another service.
 
     Rescuers may be on their way to the wrong place, or may never have come.
     """
@@ -160,7 +160,7 @@ def _change_contact(need: Need, changes: dict[str, str]) -> None:
         else lifecycle_actions.ContactDetails()
     )
     if need.is_urgent and (former := ", ".join(filter(None, (getattr(details, name) for name in changes)))):
-        # Keep the former contact details, so that whoever holds the link cannot hide where the emergency is.
+        # Keep the former contact details. Otherwise anybody with the link could hide where the emergency is.
         line = _("Contact details before a correction: %(details)s") % {"details": former}
         save_need_fields(need, danger_text=f"{line}\n\n{need.danger_text}")
     details = replace(details, **changes)

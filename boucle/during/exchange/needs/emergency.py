@@ -24,7 +24,7 @@ class EmergencyForm(DangerForm):
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
         text = self._get_raw("text")
-        # A text that staff have already read raises no second alarm when another field is corrected.
+        # Staff have already read an unchanged text, so correcting another field raises no new alarm.
         is_new = text != self.initial.get("text")
         if self.declares_danger or (is_new and detector.may_be_in_danger(text)):
             lines = [_("The form says that somebody may be in danger.")] if self.declares_danger else []

@@ -26,7 +26,7 @@ from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.territories.forms import AddressChoiceForm, GeocodingMixin, PlaceForm
 from boucle.foundation.territories.models import Territory
 
-BLUR_STEPS_PER_DEGREE = 200  # a home is stored to about half a kilometre
+BLUR_STEPS_PER_DEGREE = 200  # a home's position is rounded to about half a kilometre
 
 
 class HelpForm(PlaceForm):
@@ -69,7 +69,7 @@ class HelpForm(PlaceForm):
         self.add_error("phone", _("Enter a phone number or an email address so we can reply."))
 
     def get_blurred_point(self) -> dict[str, float | None]:
-        """Return a position precise enough to find a neighbour but not a home."""
+        """Return a rounded position. It is precise enough to find nearby volunteers, but does not identify a home."""
         lat, lon = self.cleaned_data["lat"], self.cleaned_data["lon"]
         if lat is None or lon is None:
             lat, lon = self.place.lat, self.place.lon

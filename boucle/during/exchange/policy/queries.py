@@ -86,7 +86,7 @@ def _get_trust_for_sensitivities(need: Need, cares: list[Sensitivity]) -> TrustL
 def list_auto_matchable() -> list[Need]:
     """Return a batch of waiting needs that may be matched without a dispatcher.
 
-    The batch is random, so that needs that nobody can meet do not fill it every time.
+    The batch is random. Otherwise the same unmatchable needs would fill it every time.
     """
     waiting = select_open_needs().filter(
         stage=Stage.WAITING,

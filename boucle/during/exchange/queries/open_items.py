@@ -187,8 +187,8 @@ def _build_note_source() -> ItemSource:
 def _build_callback_source() -> ItemSource:
     """Build the `ItemSource` of callbacks.
 
-    One call passes on all the messages for a person and a need, so these messages make one item. Each safety warning
-    makes a separate item.
+    All the messages for one person about one need form a single item, because one call delivers them. Each safety
+    warning is a separate item.
     """
     news = select_callbacks().exclude(event=Event.PAUSED)
     earlier = news.filter(need=OuterRef("need"), contact=OuterRef("contact"), pk__lt=OuterRef("pk"))
@@ -228,7 +228,7 @@ def _build_welfare_call_source() -> ItemSource:
         rows=select_callees_to_reach(),
         build=lambda callee: OpenItem(
             key=f"welfare_call:{callee.pk}",
-            # No names here: they may appear only on pages that write to the register's access log.
+            # Leave out names. A page may show them only if it writes to the register's access log.
             title=_("%(campaign)s, person no. %(number)d") % {"campaign": callee.campaign.name, "number": callee.pk},
             status=callee.status,
             url=reverse("exchange:one_call", args=[callee.pk]),
@@ -243,7 +243,7 @@ def _build_welfare_call_source() -> ItemSource:
         territory_field="campaign__territory",
         situation_field="campaign__situation",
         urgent=URGENT_CALLEE,
-        # A person in several campaigns has a single item, which must appear in the situation of each campaign.
+        # A person who is in several campaigns has only one item. Show that item in the situation of each campaign.
         shared=Q(Exists(Callee.objects.filter(OPEN_CALLEE, contact=OuterRef("contact")).exclude(pk=OuterRef("pk")))),
         unattended=Q(attention_at__lte=clock.now()),
     )

@@ -116,7 +116,7 @@ def log_view(*, people: Iterable[RegisteredPerson], user: User | None) -> None:
 @transaction.atomic
 def purge_register() -> int:
     old_calls = Callee.objects.filter(campaign__ended_at__lt=clock.now() - CALLS_RETENTION)
-    # In campaigns created before the register existed, each callee has a contact of their own to delete.
+    # Older campaigns predate the register, so their callees have separate contacts. Delete those too.
     Contact.objects.filter(pk__in=old_calls.values("contact"), registration=None).delete()
     old_calls.delete()
     expired = RegisteredPerson.objects.filter(confirmed_on__lt=clock.today() - REGISTER_RETENTION)
@@ -158,7 +158,7 @@ def _update_person(
     else:
         merged = _merge_people(stored, listed, country)
     merged = _merge_addresses(merged, stored.address, listed.address, None if first_source else person.confirmed_on)
-    # The title is kept, so that a spouse listed later under the same name is not merged.
+    # Keep the title (M., Mme), so that a spouse with the same name is not merged later.
     merged = replace(merged, name=max(stored.name, listed.name, key=lambda each: bool(names.find_titles(each))))
     numbers = {phones.normalize(phone, country) for phone in stored.phones}
     changes = [phone for phone in merged.phones if phones.normalize(phone, country) not in numbers]

@@ -70,7 +70,7 @@ def classify_header(header: str) -> str:
     folded = " ".join(text.tokenize(header))
     for role, pattern in COLUMN_ROLES.items():
         if found := re.search(pattern, folded):
-            # “Souhaitez-vous les alertes de la commune ?” does not hold a town.
+            # A consent question such as “Souhaitez-vous les alertes de la commune ?” is not a town column.
             return "other" if role != "phone" and CONSENT.search(folded[: found.start()]) else role
     return "other"
 
@@ -78,9 +78,9 @@ def classify_header(header: str) -> str:
 def classify_columns(columns: Sequence[str]) -> dict[str, str]:
     """Map each column to its role, which is the kind of data that it holds.
 
-    Some columns describe an emergency contact and get the role "third_party". This applies to a "Nom" or "Tél." column
-    that is repeated after "Personne à prévenir", and to a second name column. If a phone or street column precedes the
-    second name, the name, phone and address columns after it also describe the contact.
+    Columns about an emergency contact get the role "third_party". Examples are a second name column, and a "Nom" or
+    "Tél." column repeated after "Personne à prévenir". If the second name comes after a phone or street column, the
+    later name, phone and address columns also describe the contact.
     """
     roles: dict[str, str] = {}
     taken: set[str] = set()  # roles that now describe a third party
@@ -98,7 +98,7 @@ def classify_columns(columns: Sequence[str]) -> dict[str, str]:
 
 
 def find_third_party(column: str, headers: Sequence[str]) -> str:
-    """Return the header that says whose details a column holds, such as “Médecin”, or "" for an emergency contact."""
+    """Return the header that names a column's third party, such as “Médecin”. Return "" for an emergency contact."""
     folded = ((each, text.fold(each)) for each in reversed(headers[: headers.index(column) + 1]))
     owners = ((each, name) for each, name in folded if THIRD_PARTY.search(name) and not name.startswith("lien"))
     owner, name = next(owners, ("", ""))

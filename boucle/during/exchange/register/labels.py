@@ -1,4 +1,4 @@
-"""Find the phone numbers and email addresses that a cell labels as outdated or as somebody else's."""
+"""Find the phone numbers and email addresses that are labelled as outdated or as belonging to somebody else."""
 
 import re
 
@@ -9,12 +9,15 @@ NOT_THEIRS = re.compile(
     r"|ne (marche|fonctionne) plus|old|fille|fils|gendre|niece|neveu|soeur|frere|mere|pere|amie?|voisine?s?"
     r"|(tut|curat)(eur|rice)|aidante?|infirmier?e?|medecin|docteur|dr|gardien(ne)?|auxiliaire|daughter|neighbou?r)\b"
 )
-# Between two values, this much describes the first one: a closed bracket, or the words before a separator.
+# Matches a label that describes the preceding value: text in brackets, or the words up to the next separator.
 TRAILING_LABEL = re.compile(r"\s*\([^()]*\)|[^,;/(:]*(?=[,;/(]| - | ou )|")
 
 
 def remove_not_theirs(cell: str, value_pattern: re.Pattern[str]) -> str:
-    """Return a cell without such values: “04 65 71 00 01 (fille : 06 39 98 00 01)” keeps its first number only."""
+    """Remove the values that are outdated or belong to somebody else.
+
+    For example, “04 65 71 00 01 (fille : 06 39 98 00 01)” keeps only its first number.
+    """
     found = list(value_pattern.finditer(cell))
     label_start, kept = 0, cell
     for index, value in enumerate(found, start=1):

@@ -16,7 +16,7 @@ FLAT = re.compile(rf"{address_parser.BUILDING_DETAIL.pattern}|\b(?:etage )?rdc\b
 BIRTH_LABEL = re.compile(r"naissance|\bnee?( e)? le\b|birth|geboorte")
 # These columns describe the row rather than the person.
 ROW_LABEL = re.compile(r"(n|no|num|numero|nr|ligne|ordre|horodateur|date|date d inscription|inscrite?( e)? le)")
-MAX_AGE_GAP = 3  # years between two lists
+MAX_AGE_GAP = 3  # in years; the same person may be older in a later list
 
 
 @dataclass(frozen=True)
@@ -63,7 +63,10 @@ class Profile:
         )
 
     def differs_in_file(self, other: "Profile") -> bool:
-        """Return whether two rows of the same file, with the same name, differ in a remark, title, age or flat."""
+        """Return whether two rows with the same name differ in a remark, title, age or flat.
+
+        Both come from one file.
+        """
         return self.is_somebody_else(other) or self.count_differences(other) > 0 or self.home.is_other_flat(other.home)
 
     def find_value(self, label: str, value: str) -> str:

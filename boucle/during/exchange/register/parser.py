@@ -18,7 +18,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 MAX_PEOPLE = 5000
 MAX_WORKSHEETS = 50
 SAMPLE_ROWS = 50
-# Finds numbers in free text, including those that lack a digit, so that staff are warned about them.
+# Used to find phone numbers in free text. Incomplete numbers match too, so that staff can be warned.
 _GAP = r"[ ./()\-\u00a0\u202f]{0,2}"
 PHONE = re.compile(
     rf"(?<![\d+])(?<!\d\d\.)(?:(?:(?:\+|00)3[23]{_GAP}(?:\(?0\)?{_GAP})?|0)[1-9](?:{_GAP}\d){{7,8}}"
@@ -66,13 +66,14 @@ class ListedPerson:
     remarks: str = ""
     source: str = ""  # position in the file
     cells: dict[str, str] = field(default_factory=dict, compare=False)  # the row, with its blank cells
-    unread_phones: tuple[str, ...] = field(default=(), compare=False)  # the phone cells that were not read in full
+    unread_phones: tuple[str, ...] = field(default=(), compare=False)  # the phone cells that could not be fully parsed
 
 
 @dataclass
 class ParsedRegister:
     people: list[ListedPerson] = field(default_factory=list)
-    skipped: list[ListedPerson] = field(default_factory=list)  # from a worksheet or a section of former entries
+    # People listed on a worksheet, or under a heading, for former entries.
+    skipped: list[ListedPerson] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
     call_warnings: list[str] = field(default_factory=list)
     columns: dict[str, str] = field(default_factory=dict)  # header → how it was read
@@ -137,7 +138,7 @@ def _list_row_warnings(person: ListedPerson, roles: dict[str, str], country: str
 
 
 def _list_call_warnings(person: ListedPerson) -> list[str]:
-    """Warn of the unread phone numbers, and of each no to being registered or contacted."""
+    """Return warnings about unreadable phone numbers, and about refusals to be registered or contacted."""
     warning = _("%(name)s (%(source)s): check the phone number “%(cell)s”, which was not read in full.")
     who = {"name": person.name, "source": person.source}
     warnings = [warning % {**who, "cell": cell[:80]} for cell in person.unread_phones]
@@ -220,7 +221,7 @@ def _report_columns(table: files.Table, roles: dict[str, str], sheet: str, parse
     warning = _("The column “%(column)s” is not needed for calls, and was not imported.")
     parsed.warnings += [warning % {"column": each} for each in table.columns if PRIVATE_COLUMN.search(text.fold(each))]
     notes = [_(note.message) % note.values for note in table.notes if note.code not in ("sheet", "unnamed")]
-    notes = [PRIVATE_NUMBER.sub("[…]", note) for note in notes]  # they quote cells and comments
+    notes = [PRIVATE_NUMBER.sub("[…]", note) for note in notes]  # notes quote the file's cells and comments
     parsed.warnings += [f"{sheet} · {note}" if sheet else note for note in notes]
 
 
@@ -231,7 +232,7 @@ def _find_heading(row: files.Row) -> str:
 
 
 def _add_street(person: ListedPerson, street: str) -> ListedPerson:
-    """Complete a lone house number with the street named by the heading above it."""
+    """If the address is only a house number, add the street from the heading above the row."""
     number, comma, rest = person.address.partition(",")
     is_lone = street and HOUSE_NUMBER.fullmatch(number) and not STREET_HEADING.search(text.fold(rest))
     return replace(person, address=f"{number} {street}{comma}{rest}"[:200]) if is_lone else person
@@ -287,7 +288,7 @@ def _has_unread_digits(cell: str, numbers: list[str]) -> bool:
 
 
 def _guess_unlabelled_name(cells: dict[str, str]) -> str:
-    """Return the first one or two adjacent cells without digits, among the columns that have no header."""
+    """Guess a name from the columns that have no header. Use the first one or two adjacent cells without digits."""
     values = [cell if column.startswith("#") and not re.search(r"\d|@", cell) else "" for column, cell in cells.items()]
     start = next((index for index, value in enumerate(values) if value), 0)
     return " ".join(takewhile(bool, values[start : start + 2]))
@@ -325,7 +326,7 @@ def _parse_row(raw: dict[str, str], roles: dict[str, str], source: str, country:
 
 
 def _find_title(cells: dict[str, str]) -> str:
-    """Return the cell under the first title or sex column, unless a relative's column comes before it."""
+    """Return the person's title or sex, from the first such column. Ignore it if it follows a relative's column."""
     own = takewhile(lambda column: not columns.THIRD_PARTY.search(text.fold(column)), cells)
     return next((cells[each] for each in own if columns.TITLE_COLUMN.fullmatch(" ".join(text.tokenize(each)))), "")
 

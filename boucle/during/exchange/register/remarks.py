@@ -30,7 +30,7 @@ def mark_earlier(line: str, stored_on: date) -> str:
 
 
 def list_current_values(remarks: str) -> list[tuple[str, str]]:
-    """Return the folded column and value of each labelled line that has not been superseded."""
+    """Return (folded label, value) for each labelled remark, leaving out superseded values."""
     lines = (line.split(":", 1) for line in remarks.splitlines() if ":" in line and not EARLIER_MARK.search(line))
     return [(" ".join(text.tokenize(label)), " ".join(text.tokenize(value))) for label, value in lines]
 

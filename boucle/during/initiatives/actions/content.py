@@ -75,7 +75,8 @@ def refresh_spans() -> int:
     for initiative in varying.iterator(chunk_size=CHUNK_SIZE):
         with transaction.atomic():
             _rebuild_spans(initiative)
-            if not semantics.varies_by_week(initiative.hours):  # a migration set the flag to force one refresh
+            # A migration flagged some fixed hours as varying, to force one refresh.
+            if not semantics.varies_by_week(initiative.hours):
                 varying.filter(pk=initiative.pk, hours=initiative.hours).update(has_varying_hours=False)
         count += 1
     return count

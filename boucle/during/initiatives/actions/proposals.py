@@ -21,7 +21,8 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
 CONFIRMATION_TIMEOUT = timedelta(days=2)
-URGENT_REPORT_RETENTION = timedelta(days=30)  # after handling; such a report may hold a name and a home address
+# Counted from when the report is handled; it may hold a name and an address.
+URGENT_REPORT_RETENTION = timedelta(days=30)
 
 
 @transaction.atomic

@@ -83,7 +83,8 @@ def relay_message(*, contribution: Contribution, text: str, email: str, form_key
         reply_to=sender,
         language=contribution.language,
     )
-    if sender is not None and outgoing.reply_to_id != sender.pk:  # resubmitted form: the email already has a sender
+    # The form was resubmitted, and the queued email already has a sender.
+    if sender is not None and outgoing.reply_to_id != sender.pk:
         sender.delete()
     return True
 

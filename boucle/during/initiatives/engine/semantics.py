@@ -123,7 +123,7 @@ def has_overnight_hours(expression: str) -> bool:
 
 
 def _get_overnight_end(times: str) -> int:
-    """Return the latest closing time after midnight, in minutes, or 0 if no range passes midnight."""
+    """Return the latest closing time that falls after midnight, in minutes. Return 0 if there is none."""
     latest = 0
     for match in TIME_RANGE.finditer(times):
         from_hour, from_minute, to_hour, to_minute = map(int, match.groups())

@@ -25,7 +25,7 @@ class FreeTextForm(DangerForm, GuardedForm):
 
 
 class ReportForm(FreeTextForm):
-    needs_proof = False  # no proof of work, because a blocked report is worse than spam to referents
+    needs_proof = False  # no proof of work: blocking a real report is worse than letting spam through
     text = TextField(
         label=gettext_lazy("Problem found"),
         help_text=gettext_lazy("For example: the door is closed on Mondays. Write no name: referents read this."),

@@ -147,7 +147,7 @@ def _format_span(each: Span) -> str:
 
 
 def build_week_table(hours: str, day: date, country: str = "FR") -> list[DayRow]:
-    """Return seven rows from Monday for the week of `day`, then one for school holidays if the hours mention them."""
+    """Return one row per day for the week of `day`, from Monday. Add a row for school holidays if they have hours."""
     monday = day - timedelta(days=day.weekday())
     week = initiatives_hours.list_spans_by_day(hours, monday, country)
     usual = initiatives_hours.list_spans_by_day(hours, monday, None) if "PH" in hours else week

@@ -1,4 +1,4 @@
-"""Data for an initiative's moderation page: formatted fields, and pending reports and claims."""
+"""Data for the moderation page of an initiative: its formatted fields, pending reports and pending claims."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""List the reports and messages that may signal danger and that no referent has handled yet."""
+"""List the unhandled reports and messages that may mean somebody is in danger."""
 
 from django.db.models import Q
 from django.urls import reverse

@@ -113,7 +113,7 @@ def message_author(request: HttpRequest, reference: str) -> HttpResponseBase:
         }
         if data["form"].is_urgent:
             initiatives_visitors.create_report(**fields, is_urgent=True)
-        # Claiming danger must not let a blocked visitor flood the author with emails.
+        # A blocked visitor must not be able to flood the author with emails by claiming an emergency.
         if not data["form"].visitor.is_blocked:
             initiatives_visitors.relay_message(**fields)
         return _build_delivery_context(contribution, str(data["key"]))

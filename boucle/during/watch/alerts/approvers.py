@@ -25,7 +25,7 @@ MAX_REASON_LENGTH = 300
 @dataclass(frozen=True)
 class Approver:
     user: User
-    email: OutgoingEmail | None  # None: the user became an approver after the request was emailed
+    email: OutgoingEmail | None  # None if the user became an approver after the request was emailed
 
 
 def list_approvers(room: Room, *, uid: UUID, writer_id: int) -> list[Approver]:

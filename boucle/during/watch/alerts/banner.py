@@ -23,7 +23,7 @@ ALL_CLEAR_PERIOD = timedelta(hours=12)  # a night, so that people read it when t
 class AllClear:
     text: str
     at: datetime
-    language: str = ""  # empty: the page's
+    language: str = ""  # empty means the language of the page
 
 
 def list_banner_alerts(territory: Territory | None) -> list[display.LocalizedAlert]:

@@ -35,8 +35,8 @@ class AlertText:
     speaker: str
     address: str
     exercise: str
-    untranslated_steps: int  # number of untranslated steps, plus one for an untranslated custom headline
-    streets: Sequence[str] = ()  # or the circle around an address
+    untranslated_steps: int  # how many steps are untranslated; an untranslated custom headline counts as one
+    streets: Sequence[str] = ()  # street names, or a description of the circle around an address
 
     @property
     def name(self) -> str:

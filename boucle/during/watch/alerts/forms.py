@@ -167,7 +167,7 @@ class AlertForm(forms.Form):
         )
 
     def find_unnamed_area(self) -> re.Match[str] | None:
-        """Find words such as "le secteur indiqué", which only make sense beside the name of an area."""
+        """Find a phrase such as "le secteur indiqué", which makes no sense unless the alert names an area."""
         return UNNAMED_AREA.search(f"{self['headline'].value() or ''} {self['steps'].value() or ''}")
 
     @property

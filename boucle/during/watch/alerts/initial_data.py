@@ -1,4 +1,4 @@
-"""Initial data for the alert form: blank, from a plan's preset message, from a draft, or from the previous alert."""
+"""Initial data for the alert form. It may come from a plan's preset message, a draft or the previous alert."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -61,7 +61,7 @@ def build_blank_initial(room: Room) -> dict[str, Any]:
 
 
 def with_open_shelters(room: Room, initial: dict[str, Any]) -> dict[str, Any]:
-    """Return the form's initial data with the open, non-full shelters appended to the instructions.
+    """Add the shelters that are open and have room to the instructions in the form's initial data.
 
     Shelters named by an earlier alert are removed first.
     """

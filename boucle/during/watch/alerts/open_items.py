@@ -1,4 +1,4 @@
-"""Open items for drafts that await approval, disputed denials, and publications still in force after closing."""
+"""Open items about publications: drafts to approve, disputed denials, and anything still in force after closing."""
 
 from datetime import timedelta
 
@@ -13,7 +13,7 @@ from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 
-# Approvers are emailed at once; escalation starts when they have had this long to respond.
+# Approvers are emailed at once. If they have not responded after this delay, the draft is escalated.
 APPROVAL_DELAY = timedelta(minutes=5)
 EXPIRY_LISTED_FOR = timedelta(hours=12)
 RECHECK_DELAY = timedelta(minutes=15)
@@ -22,7 +22,7 @@ SIGNATURE_DELAY = timedelta(minutes=30)
 
 def list_item_sources() -> list[ItemSource]:
     now = clock.now()
-    # After closing, only the update or cancellation of an alert that was kept in force can still be approved.
+    # After closing, a draft can be approved only if it updates or cancels an alert that is still in force.
     is_live = Q(room__situation__closed_at=None) | Q(follows__expires_at__gt=now)
     is_superseded = Exists(PublicAlert.objects.filter(follows=OuterRef("follows"), sent_at__isnull=False))
     alerts = PublicAlert.objects.filter(is_live, ~is_superseded, sent_at=None)
@@ -61,7 +61,7 @@ def list_item_sources() -> list[ItemSource]:
 
 
 def _build_outlasting_alert_source() -> ItemSource:
-    """Build the open-item source for alerts that are still in force after their situation closed.
+    """Build the `ItemSource` of alerts that are still in force after their situation closed.
 
     The log of a closed situation gets no reminder to renew an alert. This open item serves as the reminder.
     """
@@ -101,7 +101,7 @@ def _build_outlasting_alert_item(alert: PublicAlert) -> OpenItem:
 
 
 def _build_disputed_denial_source() -> ItemSource:
-    # The subquery keeps SQLite from scanning every published contribution when it has no statistics on notices.
+    # Without this subquery, SQLite may scan every published contribution when it has no statistics on notices.
     ids = Notice.objects.filter(is_denial=True, signal__isnull=False).values("pk")
     denials = Notice.objects.published().filter(pk__in=ids)
     disputed = denials.exclude(signal__rung=VerificationLevel.DENIED).annotate(moved_at=Max("signal__checks__at"))

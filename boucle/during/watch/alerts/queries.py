@@ -21,7 +21,7 @@ from boucle.foundation.territories.models import Outline, Territory, Within
 
 FEED_RETENTION = timedelta(days=7)  # how long an expired alert stays in the feed
 MAX_FEED_ENTRIES = 50
-REMINDER_LEAD = timedelta(minutes=30)  # staff are asked this long before an alert expires
+REMINDER_LEAD = timedelta(minutes=30)  # staff are reminded this long before an alert expires
 SENT_SUCCESSORS = PublicAlert.objects.filter(follows=OuterRef("pk"), sent_at__isnull=False)
 COMMUNES = PublicAlert.communes.through.objects.filter(publicalert=OuterRef("pk"))
 
@@ -41,7 +41,7 @@ def _select_room_alerts(room: Room) -> QuerySet[PublicAlert]:
 
 
 def list_overlapping(alert: PublicAlert) -> dict[PublicAlert, bool]:
-    """Return the other alerts shown in this alert's area, each mapped to whether the two conflict.
+    """Map each other alert shown in this alert's area to whether the two conflict.
 
     Two alerts conflict if one says to evacuate and the other says to shelter.
     """
@@ -85,7 +85,7 @@ def select_public(territory: Territory) -> QuerySet[PublicAlert]:
 
 
 def list_current(territory: Territory) -> list[PublicAlert]:
-    """Return the unexpired alerts and cancellations that no later message replaces."""
+    """Return the alerts and cancellations that have neither expired nor been replaced."""
     return list(select_public(territory).filter(~Exists(SENT_SUCCESSORS), expires_at__gt=clock.now()))
 
 
@@ -101,7 +101,7 @@ def match_shown() -> Q:
 def list_shown(territory: Territory) -> list[PublicAlert]:
     """Return the alerts and cancellations that the public pages show. Closed roads, then expired alerts, come last."""
     alerts = select_public(territory).filter(match_shown()).annotate(may_be_outdated=_match_possibly_outdated())
-    # The site and the standby laptop may have lifted and updated the same alert. Show the update, not the all-clear.
+    # The site may have lifted an alert that the standby laptop updated, or the reverse. Show the update only.
     shown = [each for each in alerts if not is_contradicted(each, alerts)]
     return sorted(shown, key=lambda each: (each.has_expired, phrases.find_event_code(each.event) == ZoneKind.ROAD))
 
@@ -122,8 +122,8 @@ def find_first_version(alert: PublicAlert) -> PublicAlert:
 def _match_possibly_outdated() -> Q:
     """Match the alerts that may be out of date, as a cheap filter before `changes.list_changes`.
 
-    An alert matches if any shelter is full, or if any shelter, zone or road closure has an end time later than the
-    start of the alert's crisis.
+    An alert matches if any shelter is full. It also matches if any shelter, zone or road closure has an end time after
+    the start of the crisis.
     """
     start = OuterRef("room__situation__activated_at")
     is_full = Q(is_declared_full=True) | Q(occupancy__gte=F("capacity"))
@@ -135,7 +135,10 @@ def _match_possibly_outdated() -> Q:
 
 
 def has_other_danger(end: PublicAlert) -> bool:
-    """Return whether another alert, an official warning or another real crisis is in force where `end` applies."""
+    """Return whether any danger remains after the cancellation `end`.
+
+    Another alert, an official warning and another real crisis all count as dangers.
+    """
     territory = end.room.situation.territory
     alerts = [each for each in list_shown(territory) if each.pk != end.follows_id]
     crises = [each for each in situations_queries.list_overlapping(territory) if each.pk != end.room_id]

@@ -20,7 +20,7 @@ BIN_MINUTES = (10, 30, 60, 180, 360, 720, 1440)  # candidate bin widths
 
 @dataclass(frozen=True)
 class Delay:
-    """The duration of one step. `count` is how many items completed it, `pending_count` how many did not."""
+    """How long one step takes. `count` items have completed the step, and `pending_count` have not."""
 
     name: Any
     median_minutes: float

@@ -1,6 +1,6 @@
 """The dashboard's counts of people, and its suggested first steps.
 
-The first steps are the preset messages, welfare calls and shelters that the crisis has not used yet.
+The suggestions are the preset messages, welfare calls and shelters that the crisis has not used yet.
 """
 
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""Build the dashboard's map and list a room's zones, signals, tasks, shelters and needs for it."""
+"""Build the dashboard's map, which shows a room's zones, signals, tasks, shelters and needs."""
 
 from dataclasses import dataclass, replace
 from typing import Any
@@ -40,7 +40,7 @@ MARKER_SPACING = 24  # in map units
 
 @dataclass(frozen=True)
 class Place:
-    """A located item. `shape` is a kind of zone, signal, task, shelter or need, and selects its symbol."""
+    """An item on the map. `shape` selects its symbol, such as that of a task or a shelter."""
 
     shape: str
     what: Any
@@ -98,7 +98,7 @@ def list_places(room: Room, needs: list[board_queries.Shortage]) -> list[Place]:
 
 
 def _select_zones(room: Room) -> QuerySet[Zone]:
-    """Select the room's zones in force and, in a real crisis, those of the territory's other real crises."""
+    """Select the room's zones in force. For a real crisis, add the zones of the territory's other real crises."""
     is_shared = Q(
         match_within([room.situation.territory_id], "room__situation__territory"),
         room__situation__nature__in=PUBLIC_NATURES,
@@ -143,7 +143,7 @@ def list_unlocated(room: Room) -> list[UnlocatedItem]:
 def _list_signal_places(room: Room) -> list[Place]:
     closed = Q(topic=Topic.ROAD, rung=VerificationLevel.CONFIRMED)
     is_published = Exists(Notice.objects.published().filter(signal=OuterRef("pk")))
-    # A confirmed road signal stays on the map while its notice is public, even if its signal has ended.
+    # A confirmed road closure stays on the map while its notice is public, even after its signal has ended.
     waiting = room.signals.filter(Q(ended_at=None) | (closed & is_published), merged_into=None, lat__isnull=False)
     shown = waiting.exclude(Q(rung=VerificationLevel.DENIED) | Q(reading=MessageCategory.NOISE, is_sorted=True))
     shown = shown.order_by(Case(When(closed, then=0), default=1), *queue.ORDER)
@@ -158,7 +158,7 @@ def _list_signal_places(room: Room) -> list[Place]:
 
 
 def _select_tasks(room: Room) -> QuerySet[Any]:
-    """Return the open tasks, each with its own point or else that of its signal."""
+    """Return the open tasks. A task without a position gets the position of its signal."""
     signals = Signal.objects.filter(tasks=OuterRef("pk"), merged_into=None, lat__isnull=False).order_by("pk")
     points = {f"point_{axis}": Coalesce(axis, Subquery(signals.values(axis)[:1])) for axis in ("lat", "lon")}
     return Task.objects.open().filter(situation=room.situation).annotate(**points)

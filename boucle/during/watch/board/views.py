@@ -22,7 +22,7 @@ from boucle.during.watch.sources.gauges import queries as gauges_queries
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import clock, fragment_cache, ids
 
-MAX_EMERGENCIES_ON_TOP = 2  # what a phone's first screen holds
+MAX_EMERGENCIES_ON_TOP = 2  # as many as fit on a phone without scrolling
 
 
 @require_safe
@@ -35,7 +35,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
         html = fragment_cache.get_or_render(
             (room.pk, get_language()), ctx.last_event_id, lambda: _render_live_fragment(ctx)
         )
-        if is_exercise(room):  # depends on the reader's rights, so it is not in the shared part
+        if is_exercise(room):  # the warning depends on the reader's rights, so it cannot be in the cached HTML
             html = render_to_string("watch/open_items/real_crisis.html", build_real_crisis_warning(ctx.user)) + html
         return HttpResponse(html)
     call_form = CallForm()

@@ -35,7 +35,10 @@ class Inventory:
 
     @property
     def staying_groups(self) -> list[ItemGroup]:
-        """Return what closing cannot end. The shelters are left out if the closing page offers to close them all."""
+        """Return the groups of items that will stay open after closing.
+
+        Shelters are left out if the closing page offers to close them all.
+        """
         return [group for group in self.staying if group.kind != "shelter" or group.count > len(self.shelters)]
 
     @property

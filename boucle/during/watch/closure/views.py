@@ -1,4 +1,4 @@
-"""The closing pages (choose, preview, close), and the page of a closed situation, which can reopen it."""
+"""The pages to close a situation, and the page to reopen it."""
 
 from dataclasses import replace
 
@@ -99,7 +99,8 @@ def reopen_situation(request: HttpRequest, slug: str, name: str) -> HttpResponse
         return redirect("watch:board", situation.pk)
     inventory = queries.load_open_inventory(ctx.room)
     context = {
-        "groups": [group for group in inventory.groups if group.kind != "notice"],  # listed below, with their buttons
+        # Notices are listed separately, with their own buttons.
+        "groups": [group for group in inventory.groups if group.kind != "notice"],
         "alerts": inventory.alerts,
         "notices": inventory.notices,
         "can_reopen": accounts_rules.can_coordinate(ctx.user, situation.territory_id),

@@ -10,7 +10,8 @@ from boucle.during.watch.enums import OPEN_ENTRY_KINDS
 from boucle.during.watch.models import LogEntry, LogFile, Strike, Tick
 from boucle.foundation.core import clock, text
 
-LATE_THRESHOLD = timedelta(minutes=2)  # entries written later than this after the event are flagged
+# An entry is flagged as late if it is written more than this long after the event.
+LATE_THRESHOLD = timedelta(minutes=2)
 
 
 @dataclass(frozen=True)
@@ -19,8 +20,8 @@ class DisplayEntry:
     strike: Strike | None
     corrects: int | None  # number of the entry it replaces
     settled_by: list[int]  # entry numbers
-    asked: list[tuple[str, Tick | None]]  # each requested role with its tick
-    awaits_viewer: bool  # the viewer's role has yet to tick it
+    asked: list[tuple[str, Tick | None]]  # each role that must acknowledge the entry, with its acknowledgement
+    awaits_viewer: bool  # True if the viewer's role has not acknowledged the entry yet
 
     @property
     def is_late(self) -> bool:

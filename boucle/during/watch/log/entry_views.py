@@ -54,7 +54,7 @@ def entry_detail(request: HttpRequest, number: int, line: int) -> HttpResponseBa
             _strike_and_correct(request, ctx, entry, form)
         except annotations.AlreadyStruckError as stale:
             error_message, status = str(stale), form_actions.STATUS_CONFLICT
-            entry = stale.strike.correction or entry  # the input now corrects the current entry
+            entry = stale.strike.correction or entry  # resubmitting the form will correct the latest version
         except NotAllowedError as error:
             error_message, status = str(error), form_actions.STATUS_INVALID
         else:

@@ -41,21 +41,21 @@ class ListingKey:
     query: str
     role: str
     language: str
-    minute: datetime  # entries become overdue without an event
+    minute: datetime  # part of the key, because entries become overdue as time passes
 
 
 @dataclass(frozen=True)
 class Listing:
     html: str
-    is_newest: bool  # unfiltered, so every new entry belongs on it
+    is_newest: bool  # True if the listing is unfiltered, and so shows every new entry
     is_valid: bool
 
 
 @dataclass
 class SessionPage:
-    """The full log page last served to one session, cached because users without JavaScript reload it often."""
+    """The log page as last served to one session. It is cached because users without JavaScript reload it often."""
 
-    parts_around_uid: Sequence[bytes] = ()  # each form needs a fresh uid, or its entry would be deduplicated
+    parts_around_uid: Sequence[bytes] = ()  # the page, split where each form needs a new uid
 
 
 def build_cache_key(ctx: RoomContext, query: QueryDict) -> ListingKey:

@@ -1,4 +1,4 @@
-"""Record of the notifications sent to staff about an unattended open item."""
+"""Records which staff were notified about an unattended open item."""
 
 from datetime import datetime
 
@@ -17,7 +17,8 @@ class Escalation(models.Model):
     is_urgent = models.BooleanField()
     rounds = models.PositiveIntegerField()  # notifications since `unattended_since`
     notified_at = models.DateTimeField()
-    emails = models.ManyToManyField(OutgoingEmail, related_name="+")  # of the latest round; none: nobody to notify
+    # The emails of the latest round; empty if there was nobody to notify.
+    emails = models.ManyToManyField(OutgoingEmail, related_name="+")
 
     class Meta:
         ordering = ["id"]

@@ -14,7 +14,7 @@ class NeighbourSite(models.Model):
     name = models.CharField(max_length=120)
     url = models.URLField(max_length=400)  # of its territory's home page
     phone = models.CharField(max_length=30)
-    key = models.CharField(max_length=100)  # shared by the two sites; not hashed, because each also sends it
+    key = models.CharField(max_length=100)  # shared by both sites; stored unhashed because this site also sends it
     is_on = models.BooleanField(default=True)
     source = models.OneToOneField(Source, models.SET_NULL, null=True, blank=True, related_name="neighbour_site")
     datasets = models.JSONField(default=dict, blank=True)  # the rows of the last complete download
@@ -38,7 +38,8 @@ class ResourceRequest(models.Model):
 
     uid = models.UUIDField()
     neighbour = models.ForeignKey(NeighbourSite, models.PROTECT, related_name="requests")
-    room = models.ForeignKey(Room, models.CASCADE, null=True, blank=True, related_name="+")  # None: no crisis here
+    # None if this site has no crisis open.
+    room = models.ForeignKey(Room, models.CASCADE, null=True, blank=True, related_name="+")
     is_incoming = models.BooleanField()
     is_exercise = models.BooleanField()
     name = models.CharField(max_length=160)
@@ -62,7 +63,8 @@ class RequestStep(models.Model):
     note = models.CharField(max_length=500, blank=True)
     is_local = models.BooleanField()
     at = models.DateTimeField()
-    next_at = models.DateTimeField(null=True, blank=True)  # of the next attempt; None: acknowledged, or received
+    # When to try sending again; None if acknowledged, or if the other site sent it.
+    next_at = models.DateTimeField(null=True, blank=True)
     error = models.CharField(max_length=40, blank=True)  # code of the last attempt's error
 
     class Meta:

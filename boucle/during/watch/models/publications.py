@@ -1,4 +1,4 @@
-"""Situation reports and their readers; the room's public alerts."""
+"""Situation reports, their readers, and public alerts."""
 
 from django.conf import settings
 from django.db import models
@@ -21,9 +21,9 @@ USER = settings.AUTH_USER_MODEL
 
 
 class SituationReport(models.Model):
-    """A situation report, written by one member and signed by another.
+    """A situation report. It is normally signed by a member other than its writer.
 
-    The database rejects changes once it is signed.
+    The writer may sign it by giving an `override_reason`. The database rejects changes once it is signed.
     """
 
     uid = models.UUIDField(unique=True, default=ids.uuid7, editable=False)
@@ -44,7 +44,7 @@ class SituationReport(models.Model):
     signed_by = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")
     signed_at = models.DateTimeField(null=True, blank=True)
     override_reason = models.CharField(max_length=300, blank=True, default="")  # why its own writer signed it
-    sent_to = models.PositiveIntegerField(default=0)  # emails queued; their delivery states say how many were sent
+    sent_to = models.PositiveIntegerField(default=0)  # number of emails queued, which may be more than were delivered
 
     class Meta:
         ordering = ["-id"]
@@ -85,7 +85,10 @@ class Reader(models.Model):
 
 
 class PublicAlert(models.Model):
-    """Instructions to the public, written by one member and approved by another."""
+    """Instructions to the public. An alert is normally approved by a member other than its writer.
+
+    The writer may approve it by giving an `override_reason`.
+    """
 
     uid = models.UUIDField(unique=True, default=ids.uuid7, editable=False)
     room = models.ForeignKey(Room, models.PROTECT, related_name="alerts")

@@ -17,7 +17,8 @@ class Room(models.Model):
     last_line = models.PositiveIntegerField(default=0)  # number of the latest log entry
     last_report = models.PositiveIntegerField(default=0)  # number of the latest signed situation report
     roles = models.JSONField(default=list)  # roles that can be asked to tick an entry: "Mayor", "Rescue"
-    join_key = models.CharField(max_length=64, blank=True, default="")  # in the field staff's link; empty: no link
+    # The secret in the field staff's link; empty if there is no link.
+    join_key = models.CharField(max_length=64, blank=True, default="")
     field_phone = models.CharField(max_length=30, blank=True, default="")  # where field staff reach the crisis cell
     opened_at = models.DateTimeField()
 
@@ -57,7 +58,7 @@ class Seat(models.Model):
 
 
 class FieldMember(models.Model):
-    """A field worker without an account, who joined a role through the room's link. Deleted with their contact."""
+    """A field worker who has no account and joined through the room's link. The row is deleted with their contact."""
 
     room = models.ForeignKey(Room, models.CASCADE, related_name="field_members")
     contact = models.OneToOneField(Contact, models.CASCADE, related_name="field_member")

@@ -13,20 +13,22 @@ class Shelter(models.Model):
     """A place that receives people. It stays open after its crisis is closed, until somebody closes it."""
 
     room = models.ForeignKey(Room, models.CASCADE, related_name="shelters")
-    territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")  # the room's, or one inside it
+    # The room's territory, or a territory inside it.
+    territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     refuge = models.ForeignKey(Refuge, models.SET_NULL, null=True, blank=True, related_name="+")
-    fiche = models.OneToOneField(Contribution, models.SET_NULL, null=True, blank=True, related_name="+")  # real only
+    # Null in an exercise.
+    fiche = models.OneToOneField(Contribution, models.SET_NULL, null=True, blank=True, related_name="+")
     name = models.CharField(max_length=160)
     address = models.CharField(max_length=200, blank=True)
     lat = models.FloatField(null=True, blank=True)
     lon = models.FloatField(null=True, blank=True)
-    phone = models.CharField(max_length=30, blank=True)  # public, so never the keyholder's
+    phone = models.CharField(max_length=30, blank=True)  # a public number, never the keyholder's own
     access = models.CharField(max_length=500, blank=True)  # steps, doors, parking
     capacity = models.PositiveIntegerField(null=True, blank=True)  # None: unknown
-    is_declared_full = models.BooleanField(default=False)  # by staff, whatever the register says
+    is_declared_full = models.BooleanField(default=False)  # set by staff, regardless of the occupancy
     occupancy = models.PositiveIntegerField(default=0)  # people present, recounted after each change of the register
     peak = models.PositiveIntegerField(default=0)  # highest occupancy
-    link_key = models.CharField(max_length=64, blank=True)  # in the link of staff without an account; empty: no link
+    link_key = models.CharField(max_length=64, blank=True)  # the secret in the check-in link; empty if there is no link
     opened_at = models.DateTimeField()
     closed_at = models.DateTimeField(null=True, blank=True)
     form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
@@ -61,9 +63,10 @@ class Household(models.Model):
     needs_met_at = models.DateTimeField(null=True, blank=True)
     arrived_at = models.DateTimeField()
     left_at = models.DateTimeField(null=True, blank=True)
-    # An earlier stay that may be the same household's. Cleared once staff confirm or reject the duplicate.
+    # An earlier stay that may belong to the same household. Cleared once staff confirm or reject the duplicate.
     similar_to = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+")
-    is_superseded = models.BooleanField(default=False)  # by a later stay of the same household: totals skip it
+    # True if the household has a later stay; totals then skip this one.
+    is_superseded = models.BooleanField(default=False)
     form_key = models.UUIDField(unique=True)  # idempotency key
 
     class Meta:

@@ -42,11 +42,11 @@ class Signal(models.Model):
     outcome = models.CharField(max_length=300, blank=True)  # what was done
     tasks = models.ManyToManyField(Task, related_name="signals", blank=True)  # assigned from this signal
     unread_since = models.DateTimeField(null=True, blank=True)  # when its oldest unread message arrived
-    # When staff are notified unless somebody acts. Null only in situations closed before this column existed.
+    # Staff are notified at this time unless somebody acts first. Null only in situations that predate this column.
     attention_at = models.DateTimeField(null=True, blank=True)
     is_borderline = models.BooleanField(default=False)  # the danger detector nearly flagged one of its messages
 
-    last_seen_message: int | None = None  # set by views: the newest message id that the submitted page could show
+    last_seen_message: int | None = None  # set by views: the id of the newest message when the page was loaded
 
     class Meta:
         ordering = ["-last_at", "-id"]
@@ -112,7 +112,8 @@ class Message(models.Model):
     copies = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+")
     photo = models.BinaryField(null=True)  # re-encoded without metadata
     is_unread = models.BooleanField(default=False)
-    is_urgent = models.BooleanField(default=False)  # its author or a detector says that somebody may be in danger
+    # True if the author or a detector says that somebody may be in danger.
+    is_urgent = models.BooleanField(default=False)
 
     class Meta:
         ordering = ["-said_at", "-id"]
@@ -171,7 +172,7 @@ class Observation(models.Model):
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="observation")
     topic = models.CharField(max_length=8, choices=Topic.choices, default=Topic.OTHER)
     photo = models.BinaryField(null=True)  # re-encoded without metadata
-    awaits_erasure = models.BooleanField(default=False)  # requested while it was an unverified emergency
+    awaits_erasure = models.BooleanField(default=False)  # erasure was requested, but the emergency is not verified yet
 
     class Meta:
         ordering = ["-pk"]
@@ -187,8 +188,8 @@ class Notice(models.Model):
     signal = models.ForeignKey(Signal, models.SET_NULL, null=True, blank=True, related_name="notices")
     topic = models.CharField(max_length=8, choices=Topic.choices, default=Topic.OTHER)
     is_denial = models.BooleanField(default=False)
-    said = models.CharField(max_length=500, blank=True)  # denials: the false claim
-    seen = models.CharField(max_length=300, blank=True)  # denials: where the claim was seen
+    said = models.CharField(max_length=500, blank=True)  # for a denial: the false claim
+    seen = models.CharField(max_length=300, blank=True)  # for a denial: where the claim was seen
     since = models.DateTimeField(null=True, blank=True)  # valid from
     until = models.DateTimeField(null=True, blank=True)  # e.g. when a road reopens
 
@@ -209,7 +210,7 @@ class Notice(models.Model):
 
     @cached_property
     def is_disputed(self) -> bool:
-        """Whether this notice is a denial, and its signal is no longer marked as denied."""
+        """Whether this notice denies a signal that is no longer marked as denied."""
         return self.is_denial and self.signal is not None and self.signal.rung != VerificationLevel.DENIED
 
     @property

@@ -1,4 +1,4 @@
-"""Watched sources, the warnings and water heights that they provide, and the resulting scenario proposals."""
+"""Watched sources, their warnings and water heights, and the proposals to activate a scenario."""
 
 from django.conf import settings
 from django.db import models
@@ -28,8 +28,10 @@ class Source(models.Model):
     cursor = models.CharField(max_length=200, blank=True)  # latest item fetched
     failures = models.PositiveSmallIntegerField(default=0)  # consecutive
     trouble = models.CharField(max_length=300, blank=True)  # code of the last fetch error
-    rivers = models.CharField(max_length=500, blank=True, default="")  # Vigicrues: the sections near the territory
-    footprint_digest = models.CharField(max_length=64, blank=True, default="")  # of the borders at the last fetch
+    # For Vigicrues: the river sections near the territory.
+    rivers = models.CharField(max_length=500, blank=True, default="")
+    # Hash of the territory's borders at the last fetch.
+    footprint_digest = models.CharField(max_length=64, blank=True, default="")
     added_by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
 
     class Meta:
@@ -62,15 +64,17 @@ class ExternalAlert(models.Model):
     texts = models.JSONField(default=list)  # by language: event, headline, description, instruction, sender's name
     area = models.CharField(max_length=500, blank=True)  # text description
     shape = models.JSONField(null=True, blank=True)  # GeoJSON
-    is_here = models.BooleanField(default=True)  # intersects its source's territory
+    is_here = models.BooleanField(default=True)  # True if the alert's area intersects the source's territory
     address = models.URLField(max_length=500, blank=True)
     is_over = models.BooleanField(default=False)  # cancelled, replaced, withdrawn or expired
-    is_open_ended = models.BooleanField(default=False)  # the issuer gave no end: `expires_at` is our own limit
-    codes = models.JSONField(default=list)  # of the territories that it names by an official code
+    # True if the issuer gave no end time, in which case we set `expires_at`.
+    is_open_ended = models.BooleanField(default=False)
+    codes = models.JSONField(default=list)  # official codes of the territories that the alert names
     phenomena = models.JSONField(default=list)  # values of `plans.enums.Phenomenon`
-    # If it has several periods or severities: the fields that differ, for each one that has not ended.
+    # For an alert with several periods or severities: the fields of each period that has not ended.
     periods = models.JSONField(default=list, blank=True)
-    version = models.CharField(max_length=64, blank=True, default="")  # digest of its feed entries when fetched
+    # Hash of the alert's feed entries when it was fetched.
+    version = models.CharField(max_length=64, blank=True, default="")
     absences = models.PositiveSmallIntegerField(default=0)  # consecutive polls in which its feed did not list it
     subject = models.CharField(max_length=100, blank=True, default="")  # Vigicrues: section code; Ecowatt: period
 
@@ -105,7 +109,7 @@ class GaugeReading(models.Model):
 
 
 class ServiceQuota(models.Model):
-    """The time at which a rate-limited service may be called again, shared by all the sources that use it."""
+    """When a rate-limited service may next be called. All the sources that use the service share this row."""
 
     variety = models.CharField(max_length=8, choices=SourceType.choices, unique=True)
     next_at = models.DateTimeField()
@@ -121,15 +125,16 @@ class Proposal(models.Model):
     trigger = models.ForeignKey(Trigger, models.SET_NULL, null=True, related_name="+")
     situation = models.ForeignKey(
         Situation, models.SET_NULL, null=True, blank=True, related_name="+"
-    )  # open when raised
-    cause = models.CharField(max_length=120)  # what met the trigger; an update of a warning has the same cause
+    )  # the situation that was open when the proposal was made
+    # The warning or gauge that met the trigger; unchanged when a warning is updated.
+    cause = models.CharField(max_length=120)
     level = models.PositiveSmallIntegerField()  # the warning's colour; 0 for a gauge
     reason = models.CharField(max_length=400)
     raised_at = models.DateTimeField()
-    met_at = models.DateTimeField()  # last seen to be met
+    met_at = models.DateTimeField()  # when the trigger was last seen to be met
     notified_at = models.DateTimeField(null=True, blank=True)  # shared by the scenario's undecided proposals
-    ended_at = models.DateTimeField(null=True, blank=True)  # no longer met
-    cleared_at = models.DateTimeField(null=True, blank=True)  # not met for an hour: the episode is over
+    ended_at = models.DateTimeField(null=True, blank=True)  # when the trigger stopped being met
+    cleared_at = models.DateTimeField(null=True, blank=True)  # set once the trigger has been unmet for an hour
     declined_at = models.DateTimeField(null=True, blank=True)
     declined_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     decline_reason = models.CharField(max_length=300, blank=True)
@@ -151,7 +156,7 @@ class Proposal(models.Model):
 
 
 class Worsening(models.Model):
-    """The latest rise in a warning's level or a river's height during a real situation, for staff to acknowledge."""
+    """A rise in a warning's level or a river's height during a real situation. Staff must acknowledge it."""
 
     situation = models.ForeignKey(Situation, models.CASCADE, related_name="+")
     cause = models.CharField(max_length=250)  # the same for every version of a warning

@@ -19,13 +19,14 @@ class AlertSubscriber(models.Model):
     It is personal data, kept until the subscriber leaves or staff remove it.
     """
 
-    territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")  # their commune, if it is known
+    # The subscriber's commune, if it is known.
+    territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")
     channel = models.CharField(max_length=5, choices=AlertChannel.choices)
     destination = models.CharField(max_length=1000, db_index=True)  # E.164 number, email address or push endpoint
     contact = models.OneToOneField(Contact, models.CASCADE, null=True, blank=True, related_name="+")  # for email
     push_keys = models.JSONField(null=True, blank=True)
-    name = models.TextField(blank=True)  # of everybody who shares this number and address
-    remarks = models.TextField(blank=True, default="")  # from an imported list, for whoever phones them
+    name = models.TextField(blank=True)  # the names of everybody who shares this number and address
+    remarks = models.TextField(blank=True, default="")  # imported remarks, shown to staff who phone the subscriber
     other_numbers = models.JSONField(default=list, blank=True)  # landlines in E.164, for the call list
     address = models.CharField(max_length=200, blank=True)
     lat = models.FloatField(null=True, blank=True)
@@ -53,13 +54,14 @@ class AlertSubscriber(models.Model):
 class AlertDispatch(models.Model):
     """The progress of sending one alert.
 
-    Subscribers are queued in chunks by id, so that a stopped worker can resume.
+    Subscribers are queued in chunks, so that the worker can resume after a stop.
     """
 
     alert = models.OneToOneField(PublicAlert, models.CASCADE, primary_key=True, related_name="dispatch")
     last_subscriber_id = models.BigIntegerField(default=0)
-    finished_at = models.DateTimeField(null=True, blank=True)  # everybody is queued
-    is_stopped = models.BooleanField(default=False)  # replaced, ended or expired: nothing more is sent
+    finished_at = models.DateTimeField(null=True, blank=True)  # when the last subscriber was queued
+    # True once the alert is replaced, ended or expired; nothing more is sent.
+    is_stopped = models.BooleanField(default=False)
 
     class Meta:
         ordering = ["pk"]
@@ -84,7 +86,7 @@ class AlertPush(models.Model):
 
 
 class AlertCall(models.Model):
-    """A subscriber whom staff must phone: they have a landline, or the SMS has not reached them."""
+    """A subscriber whom staff must phone, because they have only a landline or the SMS did not reach them."""
 
     alert = models.ForeignKey(PublicAlert, models.CASCADE, related_name="calls")
     subscriber = models.ForeignKey(AlertSubscriber, models.CASCADE, related_name="calls")
@@ -102,7 +104,10 @@ class AlertCall(models.Model):
 
 
 class Unsubscription(models.Model):
-    """A keyed hash of a number or email address that left the alerts, so that an import does not enrol it again."""
+    """Records that somebody unsubscribed, so that an import does not enrol them again.
+
+    Only a keyed hash of the number or email address is stored.
+    """
 
     digest = models.CharField(max_length=64, unique=True)
     at = models.DateTimeField()

@@ -16,7 +16,8 @@ class Zone(models.Model):
     kind = models.CharField(max_length=9, choices=ZoneKind.choices)
     title = models.CharField(max_length=120)
     streets = models.JSONField(default=list)  # as staff named them
-    geometry = models.JSONField(null=True, blank=True)  # GeoJSON: the drawing, or the houses of the named streets
+    # GeoJSON: the shape that staff drew, or the houses of the named streets.
+    geometry = models.JSONField(null=True, blank=True)
     is_drawn = models.BooleanField(default=False)
     service = models.ForeignKey(Service, models.SET_NULL, null=True, blank=True, related_name="+")
     notice = models.OneToOneField(Notice, models.SET_NULL, null=True, blank=True, related_name="zone")

@@ -19,7 +19,7 @@ def find_home_url(url: str) -> str:
 
 
 def parse_rows(content: bytes, home_url: str) -> list[dict[str, Any]]:
-    """Return the fields that we show of each row. Raise ValueError unless the content is a whole dataset."""
+    """Return each row's displayed fields. Raise ValueError unless the content is a complete dataset."""
     rows = json.loads(content)
     if not isinstance(rows, list) or not all(isinstance(row, dict) and "id" in row for row in rows):
         raise ValueError("not a dataset")

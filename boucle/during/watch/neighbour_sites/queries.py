@@ -17,7 +17,7 @@ from boucle.foundation.core import clock, http_errors
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.territories.models import Territory
 
-MAX_UNDELIVERED = timedelta(minutes=2)  # then staff are told to phone
+MAX_UNDELIVERED = timedelta(minutes=2)  # after this delay, staff are told to phone the other site
 UNANSWERED = Q(is_incoming=True, state=Kind.ASKED)
 
 
@@ -34,7 +34,10 @@ def list_alerts(sites: list[NeighbourSite]) -> list[sources_queries.LocalizedAle
 
 
 def select_requests(territory: Territory, room: Room | None) -> QuerySet[ResourceRequest]:
-    """Select a territory's requests, or a room's and those of the same nature that have no room yet."""
+    """Select a territory's requests or, if `room` is given, that room's requests.
+
+    A room also gets the requests that have no room yet. Exercises and real crises are never mixed.
+    """
     requests = ResourceRequest.objects.filter(neighbour__territory=territory)
     if room is not None:
         requests = requests.filter(Q(room=room) | Q(room=None, is_exercise=is_exercise(room)))

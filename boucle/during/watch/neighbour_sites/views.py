@@ -105,7 +105,7 @@ def _build_context(request: HttpRequest, territory: Territory, room: Room | None
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def edit_site(request: HttpRequest, slug: str, number: int | None = None) -> HttpResponseBase:
-    """Add or edit a neighbouring site, and show the URL and key to give to it."""
+    """Add or edit a neighbouring site. Also show the URL and key that the other site needs."""
     territory, user = get_object_or_404(Territory, slug=slug), request.user
     assert isinstance(user, User)
     check_manage_sources(territory, user)

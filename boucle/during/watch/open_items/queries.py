@@ -31,7 +31,7 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 
-MAX_URGENT_SHOWN = 50  # emergencies are shown beyond the limit of their group, up to this many
+MAX_URGENT_SHOWN = 50  # emergencies may exceed their group's limit, up to this number
 NO_ROWS = Q(pk=None)
 SOURCE_PROVIDERS: list[Callable[[], list[ItemSource]]] = []  # registered by the packages above this one
 
@@ -42,10 +42,10 @@ class ItemGroup:
     label: str
     count: int
     urgent_count: int
-    items: list[OpenItem]  # the most pressing of them
+    items: list[OpenItem]  # only the most pressing items
     escalations: dict[str, Escalation]  # by item key
     situation_id: int | None  # the situation whose items were listed
-    other_count: int  # of `count`, those attached to another situation
+    other_count: int  # how many of the counted items belong to another situation
     other_urgent_count: int
 
     @property
@@ -106,10 +106,11 @@ def list_open_items(
     kind: str = "",
     offset: int = 0,
 ) -> list[ItemGroup]:
-    """Return the open items grouped by kind, with the groups that contain emergencies first.
+    """Return the open items grouped by kind. Groups that contain emergencies come first.
 
-    A real `situation` also gets its territory's urgent items, shared items and items outside any open situation.
-    Without `situation`, all real items are listed. `user` limits them to territories where that user sees every theme.
+    A real `situation` also gets some of its territory's other items: urgent ones, shared ones, and those outside any
+    open situation. Without `situation`, all real items are listed. If `user` is given, only the territories where that
+    user sees every theme are included.
     """
     territory_ids = None if user is None else list_visible_territory_ids(user)
     if territory_ids == []:
@@ -150,12 +151,12 @@ def count_open(situation: Situation, kind: str, *conditions: Q) -> ScopedCount:
 
 
 def count_emergencies(groups: Iterable[ItemGroup]) -> ScopedCount:
-    """Count each emergency once: a task is urgent only because its signal is."""
+    """Count the emergencies. Urgent tasks are skipped, because their signals are already counted."""
     return sum((group.scoped_urgent for group in groups if group.kind != "task"), ScopedCount())
 
 
 def _list_nonempty_sources(kind: str) -> list[ItemSource]:
-    """Skip the kinds that have no item on the whole site: most have none, and counting one takes milliseconds."""
+    """Return the sources that have at least one item on the site. Skipping the others saves milliseconds each."""
     candidates = _list_sources()
     if kind:
         return [source for source in candidates if source.kind == kind]

@@ -155,7 +155,7 @@ def _build_log_entry_source() -> ItemSource:
 
 
 def _build_log_entry_item(entry: LogEntry) -> OpenItem:
-    # The only questions without an author are about alerts in force. Notify staff before their deadline.
+    # A question without an author is always about an alert in force. Notify staff before its deadline.
     is_about_alert = entry.written_by_id is None and entry.kind == EntryKind.QUESTION
     return OpenItem(
         key=f"log_entry:{entry.pk}",

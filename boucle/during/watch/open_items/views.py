@@ -64,7 +64,7 @@ def load_summary(user: accounts_queries.AnyUser) -> dict[str, Any]:
 
 
 def build_real_crisis_warning(user: accounts_queries.AnyUser) -> dict[str, Any]:
-    """Return the context of the warning that an exercise's staff pages show during a real crisis."""
+    """Return the context of the "real crisis" warning, which is shown on the staff pages of an exercise."""
     summary = load_summary(user)
     return {
         "situations": [each for each in summary["situations"] if each.nature == Nature.REAL],

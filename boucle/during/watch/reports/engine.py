@@ -4,7 +4,7 @@ import hashlib
 from collections.abc import Mapping, Sequence
 from difflib import SequenceMatcher
 
-MIN_UNCHANGED_SHARE = 0.5  # above this, an edit is a correction and authorship is unchanged
+MIN_UNCHANGED_SHARE = 0.5  # if more of the text than this is unchanged, the edit does not change the author
 
 
 def hash_text(text: str) -> str:

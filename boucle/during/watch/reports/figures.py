@@ -60,7 +60,7 @@ class Figure:
     value: float | None  # None: not known
     address: str  # path of the page that lists its rows
     unit: Translations = field(default_factory=dict)
-    other: int = 0  # of other crises; not part of `value`
+    other: int = 0  # the count for other crises, which is not part of `value`
 
 
 @dataclass(frozen=True)
@@ -145,7 +145,7 @@ def _build_figure(
 
 
 def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
-    """Build the "People evacuated" figure from the count that the report's writer `declared`.
+    """Build the "People evacuated" figure. `declared` is the number entered by the report's writer.
 
     If `declared` is None, use the number of people received in shelters, marked as a lower bound.
     """
@@ -214,7 +214,7 @@ def _build_log_figures(room: Room, since: datetime, now: datetime) -> Iterator[F
 
 
 def _format_filter_datetime(at: datetime) -> str:
-    """Format for the log's filter fields, with the UTC offset only in the hour repeated when DST ends."""
+    """Format a time for the log's filter. The UTC offset is added only for the hour that repeats when DST ends."""
     local = timezone.localtime(at)
     is_ambiguous = local.utcoffset() != local.replace(fold=1 - local.fold).utcoffset()
     return local.isoformat() if is_ambiguous else local.replace(tzinfo=None).isoformat()

@@ -28,10 +28,10 @@ class PeopleCounts:
     reached: int | None
     not_reached: int | None
     other_not_reached: int
-    maybe_sheltered: int  # among those not reached
+    maybe_sheltered: int  # people who were not reached but may be in a shelter
     unmet_needs: int | None  # requests, not people
     other_unmet_needs: int
-    unsorted_requests: int  # guessed by the classifier, so left out of `unmet_needs`
+    unsorted_requests: int  # requests that only the classifier has identified; not in `unmet_needs`
     other_unsorted_requests: int
 
 
@@ -72,19 +72,19 @@ def count_sheltered(room: Room, shelters: Iterable[Shelter]) -> ScopedCount:
 
 
 def select_latest_callees(room: Room) -> QuerySet[Callee]:
-    """Select each person of the crisis's welfare calls once, in their latest campaign."""
+    """Select one callee per person in the crisis's welfare calls, from that person's latest campaign."""
     callees = Callee.objects.filter(campaign__situation=room.pk)
     return callees.exclude(Exists(callees.filter(contact=OuterRef("contact"), campaign__gt=OuterRef("campaign"))))
 
 
 def _count_requests(room: Room) -> tuple[ScopedCount, ScopedCount]:
-    """Count the unmet needs, and the signals that may be requests but that nobody has sorted."""
+    """Count the unmet needs. Also count the unsorted signals that may be requests for help."""
     situation = room.situation
     # An alarming note is also a signal, which must not count a second time.
     notes = [build_note_id(household) for household in select_open(situation, "shelter_need")]
     is_new = ~Q(pk__in=Message.objects.filter(external_id__in=notes).values("signal"))
     unmet = count_open(situation, "need") + count_open(situation, "shelter_need")
-    # A team's note may be about a missing barrier, so it is a request only once a person has sorted it.
+    # A team's note may only be about equipment, so it counts as a request only after a person has classified it.
     from_others = Message.objects.filter(signal=OuterRef("pk")).exclude(external_id__startswith="task:")
     is_request = IS_REQUEST & (Q(is_sorted=True) | Q(Exists(from_others)))
     return (

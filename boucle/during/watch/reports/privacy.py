@@ -15,8 +15,8 @@ from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.queries import match_within
 
-RUN_LENGTH = 7  # words; shorter runs, such as "de la cellule de crise", are shared by chance
-MIN_TEXT_LENGTH = 4  # words; a shorter text that is repeated whole proves nothing
+RUN_LENGTH = 7  # in words; shorter phrases, such as "de la cellule de crise", recur by chance
+MIN_TEXT_LENGTH = 4  # in words; a shorter text may be repeated by chance
 PUBLIC_ORIGINS = (Origin.WATCHED, Origin.INJECT)
 STAFF_ORIGINS = (Origin.FIELD, Origin.LOG)
 PRIVATE_DETAILS = re.compile(
@@ -35,7 +35,7 @@ def find_private_details(text: str) -> list[str]:
 
 
 def find_listed_names(room: Room, text: str) -> list[str]:
-    """Return the words of the text that are a name in the register of vulnerable people or in a shelter's register."""
+    """Return the names in the text that appear in the register of vulnerable people or in a shelter's register."""
     territory = room.situation.territory
     registered = RegisteredPerson.objects.filter(match_within([territory.pk], "territory"))
     stays = Household.objects.filter(Q(shelter__room=room) | Q(shelter__in=select_real_shelters(territory)))
@@ -53,7 +53,11 @@ def is_publication(entry: LogEntry) -> bool:
 
 
 def can_share_title(signal: Signal, origins: Iterable[str] = PUBLIC_ORIGINS) -> bool:
-    """Return whether the signal is not a request, has no personal data in its title, and comes only from `origins`."""
+    """Return whether the signal's title may be shown outside the room.
+
+    The signal must not be a request for help, its title must hold no personal data, and all its messages must come from
+    `origins`.
+    """
     is_personal = signal.reading == MessageCategory.REQUEST or find_private_details(signal.title)
     return not is_personal and not signal.messages.exclude(origin__in=origins).exists()
 
@@ -92,7 +96,7 @@ def _iter_private_texts(room: Room) -> Iterator[str]:
 
 
 def _iter_public_texts(room: Room) -> Iterator[str]:
-    """Yield what the room published, and the measures of the plan's published sections."""
+    """Yield the texts that are already public: the room's publications, and the measures of published sections."""
     yield from room.entries.filter(IS_PUBLICATION).values_list("text", flat=True)
     measures = room.situation.tasks.filter(origin__state=State.PUBLISHED, origin__kind="section")
     yield from (f"{title} ({role})" for title, role in measures.values_list("title", "role"))

@@ -66,7 +66,7 @@ BY_NAME = {section.name: section for section in SECTIONS}
 class SectionText:
     text: str = ""
     by: int | None = None  # id of its main author
-    since: int = 0  # number of the signed report where it first appeared; 0 if new
+    since: int = 0  # number of the signed report in which this text first appeared; 0 if it is new
     is_taken: bool = False  # carried over from the last report and not reviewed yet
 
 
@@ -94,7 +94,7 @@ def apply_edit(current: SectionText, text: str, *, user: int, is_read: bool) -> 
 
 
 def find_main_writer(section_texts: Mapping[str, SectionText], default: int) -> int:
-    """Return the id of the member who wrote most of the report's new text, and so should not sign it."""
+    """Return the id of the member who wrote most of the report's new text. That member should not sign the report."""
     texts = [(each.by, each.text) for each in section_texts.values() if each.by is not None and not each.since]
     return engine.find_main_author(texts, default)
 

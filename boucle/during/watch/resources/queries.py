@@ -57,7 +57,7 @@ def select_current() -> QuerySet[Commitment]:
 
 
 def _match_added_in_nearby_crisis(room: Room) -> Q:
-    """Build a filter for the resources that were added by hand in an overlapping real crisis that is still open."""
+    """Match the resources that staff added by hand in another open, real crisis whose territory overlaps."""
     path, territory_id = "room__situation__territory", room.situation.territory_id
     is_running = Q(room__situation__nature__in=PUBLIC_NATURES, room__situation__closed_at=None)
     return is_running & Q(match_containing(territory_id, path) | match_within([territory_id], path))

@@ -16,7 +16,7 @@ from boucle.foundation.core import phones, text
 from boucle.foundation.core.fields import LineField, PhoneField, TextField, textarea
 from boucle.foundation.territories.engine import points
 
-MAX_HOUSEHOLD_SIZE = 500  # a care home is checked in as one
+MAX_HOUSEHOLD_SIZE = 500  # high, because a care home is checked in as one household
 MAX_PAPER_LINES = 200
 PAPER_LINE = re.compile(
     r"(?P<name>[^;\t]+?)[\s,;]+\(?(?P<size>[0-9]+) *(?:p(?:ers\w*)?\.?)?\)? *(?:[;,\t](?P<rest>.*))?"
@@ -133,7 +133,7 @@ def _parse_line(line: str) -> dict[str, str]:
     phone, address, needs = [*(cell.strip() for cell in re.split(r"[;\t]", match["rest"] or "", maxsplit=2)), "", ""][
         :3
     ]
-    if any(map(str.isalpha, phone)):  # the columns were not followed, so somebody must read the whole line
+    if any(map(str.isalpha, phone)):  # the line does not follow the expected columns, so somebody must read it all
         number = PHONE_NUMBER.search(phone)
         phone, address, needs = number[0] if number else "", "", match["rest"].strip()
     elif address and not needs and not ADDRESS.search(text.fold(address)):

@@ -27,7 +27,7 @@ from boucle.foundation.territories.queries import cache_by_revision, match_conta
 MIN_PHONE_DIGITS = 6
 TITLES = frozenset({"famille", "family", "m", "mr", "mrs", "mme", "mlle", "monsieur", "madame", "et"})
 MESSAGE_PREFIX = "shelter:"
-# Includes households that have left: their need, such as finding a missing relative, may remain.
+# This includes households that have left, because they may still need help, for example to find a relative.
 HAS_UNMET_NEEDS = Q(needs_met_at=None, is_superseded=False) & ~Q(needs="")
 NEED_DEADLINE = timedelta(minutes=30)
 
@@ -74,14 +74,17 @@ def list_public_shelters(territory: Territory) -> list[PublicShelter]:
 
 @cache_by_revision
 def list_closures(territory: Territory) -> tuple[tuple[str, datetime], ...]:
-    """Return the name and closing time of real crises' closed shelters, unless an open shelter has the same name."""
+    """Return the name and closing time of each closed shelter in a real crisis.
+
+    A shelter is left out if an open one has the same name.
+    """
     rows = list(select_real_shelters(territory).values_list("name", "closed_at"))
     still_open = {name for name, closed_at in rows if not closed_at}
     return tuple((name, closed_at) for name, closed_at in rows if closed_at and name not in still_open)
 
 
 def select_shelters(room: Room) -> QuerySet[Shelter]:
-    """Select the room's shelters and, in a real crisis, those that overlapping crises have open."""
+    """Select the room's shelters. For a real crisis, add the open shelters of overlapping crises."""
     if is_exercise(room):
         return room.shelters.select_related("room__situation")
     nearby = select_real_shelters(room.situation.territory)
@@ -89,7 +92,7 @@ def select_shelters(room: Room) -> QuerySet[Shelter]:
 
 
 def list_unopened_refuges(room: Room) -> list[Refuge]:
-    """Return the plans' shelters that the room does not list yet, each place once. Each has `is_public`."""
+    """Return the shelters that the plans list but the room does not, without duplicates. Each has `is_public`."""
     refuges = presets.select_usable_entries(Refuge, room.situation.territory).select_related("section__plan")
     candidates = list(refuges.annotate(is_public=ExpressionWrapper(presets.IS_PUBLIC, BooleanField())))
     shelters = list(select_shelters(room).select_related("refuge__section")) if candidates else []
@@ -104,9 +107,12 @@ def list_unopened_refuges(room: Room) -> list[Refuge]:
 
 
 def is_same_place(shelter: Shelter, refuge: Refuge) -> bool:
-    """Return whether the shelter is this plan entry, which another plan of the town may list under the same name."""
+    """Return whether the shelter is the place that a plan entry describes.
+
+    Two plans of a town may list the same place, so entries of different plans are compared by name.
+    """
     if shelter.refuge is not None and shelter.refuge.section.plan_id == refuge.section.plan_id:
-        return shelter.refuge_id == refuge.pk  # one plan may list two village halls
+        return shelter.refuge_id == refuge.pk  # one plan may list two halls with the same name
     is_same_town = shelter.territory_id == refuge.section.plan.territory_id
     return is_same_town and build_name_key(shelter.name) == build_name_key(refuge.name)
 
@@ -151,7 +157,7 @@ def find_similar_stay(household: Household, excluded: Collection[int] = ()) -> H
 
 
 def search_households(shelters: list[Shelter], query: str) -> QuerySet[Household]:
-    """Select the stays whose name has every word of the query, or whose phone number has its digits."""
+    """Select the stays that match the query, by all the words of the name or by the digits of the phone number."""
     matches = Q(*(Q(name_key__contains=word) for word in build_name_key(query).split()))
     digits = "".join(filter(str.isdecimal, query)).lstrip("0")[-9:]
     if len(digits) >= MIN_PHONE_DIGITS:
@@ -162,7 +168,7 @@ def search_households(shelters: list[Shelter], query: str) -> QuerySet[Household
 
 
 def build_message_id(key: UUID) -> str:
-    """Return the `external_id` of the message that an alarming check-in note sends to the room."""
+    """Return the `external_id` of the message that alerts the room to an alarming check-in note."""
     return f"{MESSAGE_PREFIX}{key}"
 
 

@@ -173,7 +173,7 @@ def _list_contacts(message: Message) -> list[Contact]:
 
 
 def count_waiting_elsewhere(room: Room) -> int:
-    """Count the urgent or unread signals of the other real rooms of the same territory."""
+    """Count the urgent or unread signals in the territory's other real crises."""
     if is_exercise(room):
         return 0
     path = "room__situation__territory"

@@ -1,4 +1,4 @@
-"""Find the territory that has the phone number of an SMS sender on file."""
+"""Find the territory that already knows the phone number of an SMS's sender."""
 
 from collections.abc import Iterator
 
@@ -10,7 +10,7 @@ from boucle.foundation.territories.models import Territory
 
 
 def find_territory(number: str) -> Territory | None:
-    """Return the territory whose alert subscribers, register of vulnerable people or plan directory has the number."""
+    """Return the territory that knows this number as a subscriber, a vulnerable person or a plan contact."""
     subscribers = AlertSubscriber.objects.filter(destination=number, confirmed_at__isnull=False)
     if subscriber := subscribers.select_related("territory").last():
         return subscriber.territory

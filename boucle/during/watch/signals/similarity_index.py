@@ -1,4 +1,4 @@
-"""The stored token index of a room's signals: extract features, and load candidates for the grouping engine."""
+"""The stored index of a room's signals. It extracts features and loads the candidates for grouping."""
 
 import re
 from collections import defaultdict

@@ -1,4 +1,4 @@
-"""Find the signals that are similar enough to suggest a merge, but not to be merged automatically."""
+"""Find similar signals that staff may want to merge. They are not similar enough to be merged automatically."""
 
 from boucle.during.watch.models import Signal
 from boucle.during.watch.signals import similarity_index

@@ -23,7 +23,7 @@ STALE_AFTER = backoff.MAX_POLL_INTERVAL + timedelta(minutes=10)
 class Coverage:
     current: list[Source]
     failing: list[Source]  # unreadable, stale or never read
-    is_whole: bool  # a CAP source is watched for the whole territory, not only for a commune in it
+    is_whole: bool  # True if a CAP source covers the whole territory, and not only one commune
 
     @property
     def is_reliable(self) -> bool:
@@ -31,7 +31,7 @@ class Coverage:
 
 
 def get_coverage(territory: Territory) -> Coverage:
-    # A source that answered 410 was switched off by the worker, not by a person: it still counts as failing.
+    # The worker disables a source that answers 410. Such a source still counts as failing.
     watched = Source.objects.filter(Q(is_on=True) | ~Q(trouble=""), variety__in=WARNING_SOURCE_TYPES)
     watched = watched.filter(neighbour_site=None)  # a neighbouring site's feed is not an official source
     around = territories_queries.match_containing(territory.pk)

@@ -1,4 +1,4 @@
-"""Detect what a pasted URL is: a feed, CAP alerts, a Mastodon hashtag or account, or a page that links to a feed."""
+"""Detect what a pasted URL points to. It may be a feed, CAP alerts, a Mastodon timeline or a page with a feed."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

@@ -36,7 +36,7 @@ class CacheValidators:
 
 @dataclass(frozen=True)
 class FetchResult:
-    """What one poll fetched. `alerts` pairs each URL with its alert, or with None if it held nothing usable."""
+    """The result of one poll. `alerts` pairs each URL with its alert, or with None if the URL gave no usable alert."""
 
     title: str = ""
     entries: Sequence[Entry] = ()
@@ -49,7 +49,7 @@ class FetchResult:
     is_alerts: bool = False  # a news feed has turned out to list alerts
     is_unchanged: bool = False  # a 304 response
     versions: Mapping[str, str] = field(default_factory=dict)  # of the alerts fetched, by URL
-    listed: frozenset[str] | None = None  # URLs and identifiers of all the feed's alerts; None: not known
+    listed: frozenset[str] | None = None  # URLs and identifiers of all the feed's alerts, or None if they are not known
     headers: Mapping[str, str] = field(default_factory=dict)
 
 

@@ -14,7 +14,7 @@ DEFAULT_RADIUS_METRES = 2000.0  # the median French commune
 HULL_MARGIN_DEGREES = 0.03  # around the centres of a territory's communes
 # Without a border, a commune is assumed to extend this many radii from its centre, since few communes are round.
 REACH_RADII = 3
-DEFAULT_REACH_KM = 15.0  # for a commune of unknown area; merged Belgian communes are this wide
+DEFAULT_REACH_KM = 15.0  # for a commune of unknown area; some merged Belgian communes are this large
 COUNTRY_NAMES = {"FR": ("France",), "BE": ("Belgique", "Belgium", "België")}
 
 
@@ -73,7 +73,7 @@ def compute_digest(footprint: areas.Footprint) -> str:
 
 
 def load_shape(territory: Territory) -> base.BaseGeometry | None:
-    """Return the border, else a circle of the same area, else the hull of the communes inside."""
+    """Return the territory's border. Failing that, return a circle of the same area, or the hull of its communes."""
     border = Outline.objects.filter(territory=territory.pk).values_list("geometry", flat=True).first()
     if border:
         return shapely.make_valid(shapely.geometry.shape(border))

@@ -21,7 +21,7 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 ACTIVE_TYPES = ("Alert", "Update")
-IMMINENT = timedelta(hours=6)  # a warning that begins later ranks below those in force
+IMMINENT = timedelta(hours=6)  # a warning that starts later than this ranks below the warnings in force
 MAX_WARNINGS = 50
 SEVERITY_RANKS = {severity: rank for rank, severity in enumerate(CapSeverity.values)}  # most severe first
 
@@ -152,7 +152,7 @@ def list_sources(territory: Territory) -> list[Source]:
 
 
 def list_watched_territories(user: accounts_queries.AnyUser) -> list[Territory]:
-    """Return the member's territories that have an official source in or around them."""
+    """Return the member's territories that are covered, wholly or partly, by an official source."""
     scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.SEE), theme=None)
     official = Source.objects.filter(variety__in=OFFICIAL_SOURCE_TYPES)
     around = Exists(official.filter(territory__inward__inside=OuterRef("pk")))
@@ -161,7 +161,7 @@ def list_watched_territories(user: accounts_queries.AnyUser) -> list[Territory]:
 
 
 def list_unwatched_territories(user: accounts_queries.AnyUser) -> list[Territory]:
-    """Return the territories that have no official source yet, and where the member may switch one on."""
+    """Return the territories without an official source, if the member may add one there."""
     scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.DECIDE), theme=None)
     official = Source.objects.filter(variety__in=OFFICIAL_SOURCE_TYPES, territory__inward__inside=OuterRef("pk"))
     unwatched = Territory.objects.filter(

@@ -1,4 +1,4 @@
-"""Find the room that receives a territory's incoming items, which is the room of its latest real situation."""
+"""Find the room that receives a territory's incoming items. It is the room of the latest real situation."""
 
 from django.db.models import QuerySet
 

@@ -152,10 +152,11 @@ class Preview:
     has_gateway: bool
     gateway_error: ErrorType | None
     channels: Counter[str] = field(default_factory=Counter)
-    streets: dict[str, int] = field(default_factory=dict)  # subscribers in each; 0 may be a misspelling
+    # Number of subscribers in each street; 0 may mean a misspelt name.
+    streets: dict[str, int] = field(default_factory=dict)
     segments: int = 0  # billed SMS
     unlocated: int = 0
-    dropped: int = 0  # were in the area of the previous version, and are not sent this one
+    dropped: int = 0  # subscribers who were in the previous version's area but are not in this one
 
     @property
     def cost(self) -> Decimal:

@@ -7,7 +7,8 @@ from boucle.during.exchange.register import columns, parser
 from boucle.foundation.core import text
 from boucle.foundation.files.cells import scalars
 
-# These headers ask for consent only if some cell answers yes or no: “Inscrit le” and “Type d'alerte” do not.
+# Such a column is about consent only if one of its cells is a yes or a no. This excludes “Inscrit le” and “Type
+# d'alerte”.
 POSSIBLE_CONSENT = re.compile(
     r"\b(alert|inscri|abonn|adhe|sms|textos?|averti|prevenu|informe|contacte|particip|interess|diffusion|liste|ok\b"
     r"|reponse|choix)"
@@ -18,7 +19,7 @@ OPT_OUT_COLUMN = re.compile(
 )
 OTHER_SUBJECT = re.compile(r"^(?!.*\balert).*\b(bulletin|journal|magazine|papier|newsletter|photos?|image)\b")
 AFFIRMATIONS = frozenset("oui yes ja ok accepte accord souhaite autorise consens signe inscrit inscrite".split())
-# An answer with any other word may restrict or deny, so it is not a clear yes.
+# A clear yes may contain these words. Any other word may restrict or refuse the consent.
 NEUTRAL_WORDS = frozenset(
     "je j d l le la les des de a m etre suis veux bien sur merci volontiers svp recevoir alerte alertes inscrire"
     " commune mairie par sms please".split()

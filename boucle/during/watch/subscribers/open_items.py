@@ -1,4 +1,4 @@
-"""List as open items the alerts that still have people to phone."""
+"""Open items for the alerts that still have people to phone."""
 
 from datetime import timedelta
 from typing import Any

@@ -28,7 +28,7 @@ MANAGE_SIGNER = tokens.TokenSigner("boucle.alerts.manage")
 @dataclass(frozen=True)
 class Delivery:
     is_queueing: bool
-    sms: dict[str, int]  # by status, as are the next two
+    sms: dict[str, int]  # `sms` and the next two fields hold counts by status
     email: dict[str, int]
     push: dict[str, int]
     calls: dict[str, int]  # "waiting" and "reached"
@@ -135,6 +135,6 @@ def hash_destination(destination: str) -> str:
 
 
 def has_unsubscribed(destination: str) -> bool:
-    """Return whether this number or email address left the alerts, and has not signed up or been enrolled since."""
+    """Return whether this number or email address unsubscribed and has not subscribed again since."""
     has_left = Unsubscription.objects.filter(digest=hash_destination(destination)).exists()
     return has_left and not AlertSubscriber.objects.filter(destination=destination, confirmed_at__isnull=False).exists()

@@ -1,4 +1,4 @@
-"""Apply the refusals in an imported list to its other rows that have the same person or contact details."""
+"""Apply a refusal in an imported list to the other rows about the same person or contact details."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -14,9 +14,10 @@ Listed = Sequence[tuple[ListedPerson, Row]]
 
 
 class Refusals:
-    """The refusals of one file.
+    """The refusals found in one file.
 
-    A row on a sheet of former entries blocks that person but not their number, which a surviving spouse may use.
+    A row on a sheet of former entries blocks that person. It does not block their number, which a surviving spouse may
+    use.
     """
 
     def __init__(self, listed: Listed, former: Listed) -> None:

@@ -87,9 +87,9 @@ def parse_row(person: parser.ListedPerson, country: str, consent_columns: Sequen
 
 
 def _apply_consent(row: Row, answers: dict[str, str]) -> None:
-    """Mark the row as refused unless each answer is a clear yes.
+    """Mark the row as refused unless every answer is a clear yes.
 
-    If a column asks only about SMS or only about email, another answer may remove just that channel.
+    If a question is only about SMS or only about email, a refusal may remove just that channel.
     """
     accepted = [_normalize(column) for column, cell in answers.items() if consent.is_yes(cell)]
     has_yes, accepts_sms = bool(accepted), any(map(columns.SMS_COLUMN.search, accepted))
@@ -127,7 +127,7 @@ def describe_column(header: str, reading: str) -> str:
 
 
 def _is_remark(column: str, value: str, country: str) -> bool:
-    """Return whether a cell may help a caller. Dates, file numbers and the subscription's own details do not."""
+    """Return whether a cell is useful to staff who phone. Dates, file numbers and subscription details are not."""
     if columns.THIRD_PARTY.search(column) or phones.to_e164(value, country):
         return True
     is_tick = _normalize(value) in (*YES, *NO)

@@ -11,7 +11,7 @@ from boucle.foundation.core import text as core_text
 
 register = template.Library()
 
-# “ligne 12”, “lines 12, 14 and 15”, “signal n° 4”: both languages, whatever the active one.
+# Matches “ligne 12”, “lines 12, 14 and 15” and “signal n° 4”, in French and English alike.
 REFERENCE = re.compile(
     r"\b(lignes?|lines?|signalements?|signaux|signals?)(\s+(?:n°\s*)?)(\d{1,9}(?:(?:,\s*|\s+(?:et|and)\s+)\d{1,9})*)",
     re.I,

@@ -69,7 +69,10 @@ def signal_messages(task: Task) -> dict[str, list[str]]:
 
 @register.simple_tag
 def list_field_deliveries(task: Task, reader: User) -> list[tuple[Contact, OutgoingSms | None]]:
-    """Return a task's assignees who have no email, each with the latest SMS sent about the task. Logs the access."""
+    """Return the task's assignees who have no email, each with their latest SMS about the task.
+
+    The access is logged.
+    """
     contacts = list(Contact.objects.filter(entrusted__task=task, email=""))
     if not contacts:
         return []
@@ -82,16 +85,16 @@ def list_field_deliveries(task: Task, reader: User) -> list[tuple[Contact, Outgo
 
 @register.inclusion_tag("watch/shelters/callees.html")
 def sheltered_callees(campaign: Campaign, shown: Callee | Iterable[Callee]) -> dict[str, dict[Callee, Household]]:
-    """Point out the callees on a page who are still to be reached but seem to be in a shelter."""
+    """Point out the unreached callees on this page who seem to be in a shelter."""
     callees = [shown] if isinstance(shown, Callee) else shown
     return {"stays": vulnerable.find_current_stays((each for each in callees if not each.is_safe), campaign.territory)}
 
 
 @register.simple_tag
 def last_override_reason(room: Room, user: User) -> str:
-    """Return the text that prefills the user's reason for approving their own alert.
+    """Return a default reason for a user who approves their own alert.
 
-    This is their latest reason in this crisis. Without one, it says that nobody else can approve, if that is true.
+    This is their latest reason in this crisis. If they have given none and nobody else can approve, the text says so.
     """
     alerts = PublicAlert.objects.filter(room=room, approved_by=user).exclude(override_reason="").order_by("-sent_at")
     last = alerts.values_list("override_reason", flat=True).first()

@@ -36,7 +36,7 @@ class Evidence:
     first_hand: FirstHand | str = ""
     note: str = ""
     fact: str = ""  # replaces the title of a confirmed rumour
-    contradicted: Collection[Notice] = ()  # public denials that a confirmation suspends
+    contradicted: Collection[Notice] = ()  # the public denials that are suspended if the signal is confirmed
 
     @property
     def words(self) -> str:
@@ -149,7 +149,7 @@ def _check_evidence(
 
 @transaction.atomic
 def retract_decision(*, signal: Signal, user: User, reason: str, role: str = "") -> Signal:
-    """Retract the decision on a signal, retract the signal's notices, and claim the signal for the user.
+    """Retract the decision on a signal, along with its notices. The user then holds the claim on the signal.
 
     Raises NotAllowedError without a reason, or if nothing was decided.
     """
@@ -170,7 +170,7 @@ def retract_decision(*, signal: Signal, user: User, reason: str, role: str = "")
 def publish_replacing_notices(
     *, signal: Signal, user: User, content: dict[str, Any], replaced: Iterable[Notice], role: str = ""
 ) -> Notice:
-    """Publish a signal's notice, and withdraw the notices of other signals that it contradicts."""
+    """Publish a signal's notice, and withdraw the other signals' notices that contradict it."""
     notice = notices_actions.publish_notice(signal=signal, user=user, content=content, role=role)
     reason = _("Contradicted by “%(title)s”.") % {"title": notice.contribution.title}
     for other in [each.signal for each in replaced if each.signal]:

@@ -15,7 +15,10 @@ class MessageRef(NamedTuple):
 
 
 def group_by_source(messages: Iterable[MessageRef]) -> dict[int, int]:
-    """Map each message id to its source's lowest id. Messages with the same author or copied text share a source."""
+    """Map each message id to the lowest id from the same source.
+
+    Messages have the same source if they have the same author, or if one copies the other.
+    """
     parents: dict[int, int] = {}
     by_author: dict[str, int] = {}
     for message in messages:

@@ -15,7 +15,7 @@ MAX_ANSWER_LENGTH = 500
 
 
 def notify_reporters(*, signal: Signal, answer: str = "") -> int:
-    """Email the signal's verification result to each reporter who has not had it yet, and return how many.
+    """Email the verdict on a signal to the reporters who have not had it yet, and return how many.
 
     A retraction goes only to those who were sent the decision. Nothing is sent in an exercise.
     """

@@ -22,7 +22,7 @@ class VerificationState:
     is_held: bool
     is_mine: bool
     is_decided: bool
-    has_enough_sources: bool  # to confirm it without a first-hand source
+    has_enough_sources: bool  # True if it can be confirmed without a first-hand source
     levels: list[tuple[VerificationLevel, bool]]  # in order, each with whether it is current
     checks: list[Check]  # latest first
     public: Notice | None  # the published notice

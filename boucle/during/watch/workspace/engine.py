@@ -1,4 +1,4 @@
-"""Guess from a task's title whether an act, such as opening a shelter, completes the task."""
+"""Guess from a task's title whether an action, such as opening a shelter, completes the task."""
 
 import re
 from enum import Enum, auto

@@ -35,7 +35,8 @@ class KeyedForm(forms.Form):
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.fields["form_key"].show_hidden_initial = False  # Django adds one for a callable initial value
+        # Django would add a hidden copy, because the initial value is callable.
+        self.fields["form_key"].show_hidden_initial = False
 
     def clean_form_key(self) -> UUID:
         return self.cleaned_data["form_key"] or uuid4()
@@ -85,7 +86,7 @@ class StartForm(KeyedForm):
         planned = {each.template_id for each in scenarios}
         for key, event in self.events.items():
             if isinstance(event, Template) and event.pk in planned:
-                continue  # its scenario gives the same public instructions, and the plan's tasks too
+                continue  # skip it: a listed scenario already uses this template
             group = event.plan.name if isinstance(event, Scenario) else _("Without a scenario")
             groups.setdefault(group, []).append((key, str(event)))
         self.set_choices("event", [("", "—"), *groups.items(), (OTHER, _("Something else"))])

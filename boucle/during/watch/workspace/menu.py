@@ -32,10 +32,10 @@ ACTIVATION_VIEWS = "boucle.before.plans.activation.views"
 class Page:
     label: Any  # lazy
     route: str
-    views: tuple[str, ...]  # prefixes of the dotted paths of the views on which this page is current
-    arguments: tuple[str, ...] = ("situation",)  # of the route: keys of `_build_route_arguments`
+    views: tuple[str, ...]  # this page is highlighted for the views whose dotted path starts with one of these
+    arguments: tuple[str, ...] = ("situation",)  # the route's arguments, as keys of `_build_route_arguments`
     is_for_coordinators: bool = False
-    is_real_only: bool = False  # it shows real people, so an exercise hides it
+    is_real_only: bool = False  # hidden in an exercise, because the page shows real people
 
 
 @dataclass(frozen=True)

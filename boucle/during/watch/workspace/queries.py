@@ -55,7 +55,7 @@ def list_roles(room: Room) -> list[str]:
 
 
 def list_task_messages(task: Task) -> list[str]:
-    """Return the texts of the read messages in an open task's signals, urgent ones first.
+    """Return the texts of the messages behind an open task, urgent ones first. Unread messages are left out.
 
     The texts are not stored in the task, so that erasing a resident's report leaves no copy.
     """

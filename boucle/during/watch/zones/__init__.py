@@ -1,1 +1,1 @@
-"""The operational map: closed roads, flooded or evacuated zones and services that are down, with their impact."""
+"""The operational map. It shows closed roads, flooded or evacuated zones, service outages, and their impact."""

@@ -132,9 +132,9 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
 
 @transaction.atomic
 def start_calls(*, impact: Impact, script: str, with_unlocated: bool) -> Campaign:
-    """Start welfare calls to the zone's registered people, or add the missing ones to its running campaign.
+    """Start welfare calls to the registered people in the zone. If they have started, add the missing people.
 
-    Somebody still to be reached in another campaign of the crisis stays there, with their notes.
+    Anybody who is waiting for a call in another campaign of the crisis stays there, with their notes.
     """
     zone, people = impact.zone, impact.people.inside + (impact.people.unlocated if with_unlocated else [])
     situation = _lock_open_zone(zone).situation

@@ -42,7 +42,7 @@ def _list_houses(street: Street) -> list[tuple[int, float, float]]:
 
 
 def trace_streets(territory: Territory, box: tiles.Box) -> list[StreetLine]:
-    """Return the streets in the box that have the most houses, for maps without a basemap.
+    """Return the streets that have the most houses in the box. They are used on maps that have no basemap.
 
     Each street is drawn as a line through its houses.
     """
@@ -54,7 +54,7 @@ def trace_streets(territory: Territory, box: tiles.Box) -> list[StreetLine]:
 
 
 def locate_streets(territory: Territory, names: list[str]) -> tuple[engine.Shape | None, list[str]]:
-    """Return the houses of the named streets as one shape, and the names that match no single street."""
+    """Return one shape with the houses of the named streets. Also return the names that are unknown or ambiguous."""
     points, unknown = [], []
     for name in names if geocoder.has_addresses(territory) else ():
         found = geocoder.geocode(name, inside=territory).only

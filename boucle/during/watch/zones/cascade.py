@@ -1,4 +1,4 @@
-"""Compute which services a zone stops, and which others then fail according to the domino engine."""
+"""Compute which services a zone stops. The domino engine then finds the services that fail as a result."""
 
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -30,7 +30,7 @@ class Failure:
 @dataclass
 class Cascade:
     has_data: bool = False
-    is_partial: bool = False  # the user may not see the private services of a wider inventory
+    is_partial: bool = False  # True if the user may not see the private services of a wider territory's inventory
     failures: list[Failure] = field(default_factory=list)
     unlocated: int = 0
 
@@ -47,7 +47,10 @@ def select_services(territory: Territory, user: User) -> QuerySet[Service]:
 
 
 def compute_cascade(zone: Zone, user: User) -> Cascade:
-    """Return what fails, or fails sooner, because of this zone, given the other zones in force."""
+    """Return the services that fail, or fail sooner, because of this zone.
+
+    Other zones in force are taken into account.
+    """
     others = list(zone.room.zones.filter(ended_at=None).exclude(pk=zone.pk))
     origin = min(each.created_at for each in (zone, *others))
     horizon = _count_minutes(origin, zone.created_at) + HORIZON_HOURS * 60

@@ -20,9 +20,9 @@ Shape = Any  # shapely has no type hints
 
 
 def parse_drawing(text: str, *, is_line: bool) -> tuple[Shape, bool]:
-    """Parse "lat,lon lat,lon…" into a shape, and whether its outline crosses itself. Raise ValueError.
+    """Parse "lat,lon lat,lon…" into a shape. Also return whether its outline crosses itself.
 
-    A crossing outline keeps every part that it encloses.
+    A crossing outline keeps every part that it encloses. Raise ValueError if the drawing is invalid.
     """
     points = [(float(lon), float(lat)) for lat, lon in (pair.split(",") for pair in text.split())]
     is_on_earth = all(abs(lat) <= 85 and abs(lon) <= 180 for lon, lat in points)
@@ -85,7 +85,7 @@ def trace_street(houses: list[tuple[int, float, float]]) -> list[list[tuple[floa
 
 
 def format_path(shape: Shape) -> str:
-    """Return the SVG path of a projected shape. A point is a segment of no length, which round caps show as a dot."""
+    """Return the SVG path of a projected shape. A point becomes a zero-length line, which is drawn as a dot."""
     paths = []
     for part in shapely.get_parts(shape):
         is_area = part.geom_type == "Polygon"

@@ -53,7 +53,7 @@ class ZoneForm(KeyedForm):
     def clean_streets(self) -> list[str]:
         given = [*self.cleaned_data.get("known", ()), *re.split(r"[\n;]", self.cleaned_data["streets"])]
         lines = (text.clean_line(line)[:200] for line in given)
-        if self.territory.level == Level.COMMUNE:  # elsewhere a comma introduces the commune
+        if self.territory.level == Level.COMMUNE:  # in a wider territory, a comma separates the street from its commune
             lines = (part.strip() for line in lines for part in line.split(","))
         names = (personal_data.strip_house_number(line) for line in lines if re.search(r"[^\W\d]", line))
         return [name for name in dict.fromkeys(names) if name and text.fold(name) != text.fold(self.territory.name)]

@@ -101,7 +101,7 @@ class Impact:
 
     @cached_property
     def subscribers(self) -> Group[str]:
-        """The subscribers' distinct numbers, emails and devices. Each is inside if any of its street addresses is."""
+        """The subscribers' distinct numbers, emails and devices. Each is in the zone if any of its addresses is."""
         related = Q(territory__in=_select_inside([self.territory])) | Q(territory__in=_select_around([self.territory]))
         rows = AlertSubscriber.objects.filter(related, confirmed_at__isnull=False).order_by()
         verdicts: list[tuple[str, bool | None]] = []
@@ -134,7 +134,7 @@ class Impact:
         if position is None:
             return self._contains_place(address, territory.pk, None, None)
         is_inside = self._contains_place(address, territory.pk, position.lat, position.lon)
-        # The street enters the zone and the house is not in the base: it may be on either side of the outline.
+        # The street crosses the zone, but the house is not in the address base. It may be inside or outside.
         is_doubtful = not is_inside and not position.is_exact and position.street in (self.addresses or ())
         return None if is_doubtful else is_inside
 

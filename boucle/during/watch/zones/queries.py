@@ -13,7 +13,7 @@ STREET = re.compile(rf"{personal_data.STREET}\s[^\d,(]{{3,60}}(?=$|[,(])", re.IG
 
 
 def list_known_streets(room: Room) -> list[str]:
-    """Return the streets of the room's zones, then of its open signals, latest first."""
+    """Return the streets named in the room's zones, followed by those in its open signals. The latest come first."""
     zones = room.zones.filter(is_drawn=False).order_by("-pk").values_list("streets", flat=True)[:MAX_STREETS]
     places = room.signals.filter(queue.OPEN).exclude(place="").order_by("-pk").values_list("place", flat=True)
     matches = (STREET.match(personal_data.strip_house_number(place)) for place in places[:MAX_SIGNALS])

@@ -86,7 +86,7 @@ def street_lines(request: HttpRequest, number: int) -> HttpResponseBase:
 @require_http_methods(FORM_METHODS)
 @room_view
 def zone_detail(request: HttpRequest, number: int, zone_id: int) -> HttpResponseBase:
-    """Show who and what a zone affects, or turn that into tasks."""
+    """Show who and what a zone affects, or create the suggested tasks."""
     ctx = get_room_context(request, number)
     impact = Impact(get_object_or_404(ctx.room.zones, pk=zone_id), ctx.user)
     form = AssigneeForm(form_actions.get_post_data(request), initial={"role": ctx.role or _("Crisis team")})

@@ -18,7 +18,8 @@ from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock
 
 MAX_SIGN_IN_AGE = timedelta(minutes=30)
-TYPING_ALLOWANCE = timedelta(minutes=30)  # so that a form opened in time is not lost when it is submitted
+# Extra time to fill in a form that was opened before the sign-in became too old.
+TYPING_ALLOWANCE = timedelta(minutes=30)
 
 
 def check_administrator(request: HttpRequest) -> None:

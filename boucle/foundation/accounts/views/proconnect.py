@@ -1,4 +1,4 @@
-"""ProConnect (single sign-on for French public employees): its additions to standard OpenID Connect."""
+"""Support for ProConnect, the single sign-on of French public employees. It extends OpenID Connect."""
 
 from typing import Any
 from urllib.parse import urlencode
@@ -11,7 +11,7 @@ from django.conf import settings
 from django.http import HttpRequest
 from django.utils.crypto import get_random_string
 
-RANDOM_LENGTH = 48  # of `state` and `nonce`; ProConnect refuses fewer than 32 characters
+RANDOM_LENGTH = 48  # length of `state` and `nonce`; ProConnect refuses fewer than 32 characters
 NONCE_KEY, SIGN_OUT_KEY = "proconnect_nonce", "proconnect_sign_out"  # in the session
 CLOCK_TOLERANCE_SECONDS = 60
 

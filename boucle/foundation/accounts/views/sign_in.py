@@ -95,7 +95,7 @@ def finish_single_sign_on(request: HttpRequest, provider_id: str) -> Any:
 
 
 class SignOutView(LogoutView):  # type: ignore[misc]  # allauth has no types
-    """Sign out and clear the browser's drafts and offline plan (W3C Clear Site Data)."""
+    """Sign out. Also clear the drafts and the offline plan from the browser (W3C Clear Site Data)."""
 
     def post(self, *args: Any, **kwargs: Any) -> HttpResponse:
         url = proconnect.build_sign_out_url(self.request)

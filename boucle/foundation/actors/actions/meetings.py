@@ -19,10 +19,10 @@ from boucle.foundation.messages.enums import Template
 def request_meeting(
     *, asker: Actor, asked: Actor, words: str, by: Principal, form_key: UUID, answer: PathBuilder
 ) -> Meeting:
-    """Create a meeting request and email it, without disclosing either actor's address. Idempotent on `form_key`.
+    """Create a meeting request and email it, without disclosing either actor's address.
 
-    `answer` builds the response page's path from a secret. Raise NotAllowedError if a request between the two actors is
-    pending, or if an earlier request from this asker to this actor has not been purged yet.
+    Idempotent on `form_key`. `answer` builds the response page's path from a secret. Raise NotAllowedError if a request
+    between the two actors is pending. Also raise if the asker's earlier request to this actor is still stored.
     """
     existing = Meeting.objects.filter(form_key=form_key, asker=asker).first()
     if existing is not None:

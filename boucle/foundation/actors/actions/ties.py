@@ -18,10 +18,10 @@ CLOSED_STATUSES = (RequestStatus.DECLINED, RequestStatus.ENDED, RequestStatus.EX
 
 
 def request_tie(*, asker: Actor, asked: Actor, by: Principal, answer: PathBuilder, theme: Theme | None = None) -> Tie:
-    """Create a tie and ask the other actor to confirm it. `answer` builds the response page's path from a secret.
+    """Create a tie and ask the other actor to confirm it.
 
-    Raise NotAllowedError if a tie between the two actors is pending or accepted, or if an earlier request from this
-    asker to this actor has not been purged yet.
+    `answer` builds the response page's path from a secret. Raise NotAllowedError if a tie between the two actors is
+    pending or accepted. Also raise if the asker's earlier request to this actor is still stored.
     """
     rules.check_request(asker, asked, by, Tie)
     if Tie.objects.filter(asker=asker, asked=asked, answer__in=CLOSED_STATUSES).exists():

@@ -8,8 +8,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 
-OFFERED_POINTS, KNOWN_POINTS, SHARED_POINTS = 3, 2, 1  # per theme: sought and offered, sought and known, shared
-MAX_SHARED_THEMES = 3  # with more, two generalists would score higher than a need and its offer
+# Points for a theme that one seeks and the other offers, that one seeks and the other knows, and that both share.
+OFFERED_POINTS, KNOWN_POINTS, SHARED_POINTS = 3, 2, 1
+MAX_SHARED_THEMES = 3  # without this cap, two generalists would outscore a need matched with an offer
 SAME_PLACE_POINTS, NEAR_POINTS = 2, 1
 BRIDGE_POINTS = 2  # for pairing a researcher with a practitioner
 

@@ -19,7 +19,7 @@ Response = TypeVar("Response", bound=HttpResponseBase)
 class HasRevision(Protocol):
     """An object with a territory's id and revision.
 
-    Load it before the page's data, so that the page is never older than the revision under which it is cached.
+    Load it before the page's data. Otherwise an outdated page could be cached under a newer revision.
     """
 
     pk: Any

@@ -1,4 +1,4 @@
-"""Serve the last cached version of a public page while the database is down, with a banner that gives its date."""
+"""Serve the last cached version of a public page while the database is down. A banner gives the page's date."""
 
 import re
 from collections.abc import Iterable, Mapping

@@ -144,4 +144,4 @@ def _close(response: Iterable[bytes]) -> None:
 
 
 def _ignore_write(data: bytes) -> None:
-    """Stand-in for WSGI's legacy `write` callable, which Django does not use."""
+    """A stub for WSGI's legacy `write` callable, which Django does not use."""

@@ -48,7 +48,7 @@ def load_samples(path: Path) -> list[Sample]:
 
 def measure_quality(scores: np.ndarray, is_grave: np.ndarray) -> Quality:
     grave, calm = scores[is_grave], np.sort(scores[~is_grave])
-    # Each grave message counts the calm messages that score lower, plus half of those that score the same.
+    # For each grave message, count the calm messages that score lower. A tie counts as half.
     outranked = (np.searchsorted(calm, grave, "left") + np.searchsorted(calm, grave, "right")) / 2
     return Quality(
         recall=float(np.mean(grave > 0)) if grave.size else None,

@@ -12,8 +12,8 @@ from sklearn.svm import SVC
 from boucle.foundation.danger.engine import builtin, evaluation, lexicon, passages, semantic
 
 FOLDER = Path(__file__).parents[1] / "data" / "training"
-# Target rates of false alarms on the held-out calm messages. Many of those were written to look alarming, so
-# real messages are flagged less often.
+# Target false alarm rates on the held-out calm messages. Many of these were written to look alarming, so real messages
+# are flagged less often.
 BUILTIN_FALSE_ALARMS = 0.16
 UNION_FALSE_ALARMS = 0.19
 _BUILTIN_C = 6.0

@@ -7,7 +7,7 @@ from xml.etree.ElementTree import Element
 
 from boucle.foundation.figures.engine import shapes
 
-WIDTH, ROW_HEIGHT, MARKER_X = 460, 32, 292  # names end left of the markers, arcs start at them
+WIDTH, ROW_HEIGHT, MARKER_X = 460, 32, 292  # names are drawn to the left of the markers, and arcs to the right
 MAX_NAME_LENGTH = 30
 BULGE_PER_ROW = 30
 MAX_ARC_WIDTH = WIDTH - MARKER_X - 4
@@ -53,7 +53,10 @@ class ArcDiagram:
             shapes.add_text(svg, "e", shapes.truncate(node.name, MAX_NAME_LENGTH), x=MARKER_X - 14, y=y + 5)
 
     def order_nodes(self) -> list[int]:
-        """Order nodes breadth-first from the best connected, so that neighbours are close."""
+        """Order the nodes breadth-first, starting from the best connected one.
+
+        Linked nodes then end up close together.
+        """
         neighbours: defaultdict[int, set[int]] = defaultdict(set)
         for first, other in self.pairs:
             neighbours[first].add(other)

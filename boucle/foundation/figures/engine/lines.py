@@ -35,7 +35,7 @@ class LineChart:
             shapes.add_text(svg, "s m", label, x=x, y=HEIGHT - 8)
         box = {"viewBox": f"0 0 {PLOT_WIDTH} {HEIGHT}", "preserveAspectRatio": "none", "overflow": "visible"}
         plot = shapes.add_element(svg, "svg", "", width="100%", height=HEIGHT, **box)
-        # "h0" with a round cap shows an isolated point.
+        # The path command "h0" draws an isolated point, because the line has round caps.
         path = "".join(
             "M" + "L".join(f"{x * PLOT_WIDTH:.0f} {self._to_y(y):.1f}" for x, y in run) + "h0" for run in self.runs
         )

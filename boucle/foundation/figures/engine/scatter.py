@@ -17,7 +17,7 @@ GROUP_STYLES = (
     ("f-soft", "l-soft", "m-1-4h2v3h3v2h-3v3h-2v-3h-3v-2h3z"),
 )  # point class, outline class, marker path: circle, square, triangle, diamond, cross
 UNGROUPED_MARKER = "m-3 0h6"
-LABEL_BELOW_THRESHOLD = 1.1  # a group's label goes below it if its top and bottom y add up to more than this × HEIGHT
+LABEL_BELOW_THRESHOLD = 1.1  # a group's label goes below the group if the group is low enough in the plot
 MAX_LABEL_INSET = 80  # from the side of the plot
 
 Point = tuple[float, float]

@@ -1,5 +1,5 @@
-"""Pure parsers of cell text.
+"""Pure functions that parse the text of cells.
 
-Most return a `ParsedCell`: a `value`, and a `note` when something was inferred. For ambiguous formats, first inspect
-the whole column with `detect_decimal_separator` or `detect_date_order`.
+Most return a `ParsedCell`, which has a `value`, and a `note` if something was inferred. For ambiguous formats, first
+inspect the whole column with `detect_decimal_separator` or `detect_date_order`.
 """

@@ -37,7 +37,7 @@ NUMERIC_MONTH = re.compile(r"(\d{1,2})/(\d{4})|(\d{4})-(\d{1,2})")
 SERIAL = re.compile(r"(\d{5})(?:[.,]\d+)?")
 FIRST_SERIAL, LAST_SERIAL = 20_000, 80_000  # 1954 to 2119
 EPOCH = date(1899, 12, 30)  # day 0 of spreadsheets
-CENTURY_PIVOT = 70  # two-digit years from here on are 19xx
+CENTURY_PIVOT = 70  # a two-digit year from 70 upwards is read as 19xx
 
 SERIAL_NOTE = _("“%(cell)s” is how a spreadsheet counts days: read as %(day)s.")
 NO_DAY_NOTE = _("“%(cell)s” names no day: read as %(day)s.")

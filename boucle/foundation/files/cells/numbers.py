@@ -11,7 +11,7 @@ from boucle.foundation.files.cells.result import ParsedCell
 EMPTY_VALUES = frozenset("- -- – — / ? n/a #n/a na nc nd n.c. n.d. neant inconnu unknown".split()) | {""}
 THOUSANDS_SPACE = re.compile(r"(?<=\d)[\s\u00a0\u202f\u2009'’](?=\d{3}(?!\d))")  # 1 200, 1'200
 NUMBER = re.compile(r"[+-]?(?:\d+(?:[.,]\d*)*|[.,]\d+)(?:e[+-]?\d+)?", re.ASCII)
-GROUPED_NUMBER = re.compile(r"[+-]?[1-9]\d{0,2}(?:[.,]\d{3})+", re.ASCII)  # may be thousands
+GROUPED_NUMBER = re.compile(r"[+-]?[1-9]\d{0,2}(?:[.,]\d{3})+", re.ASCII)  # the separator may be a thousands separator
 APPROXIMATION = re.compile(
     r"^(?:environ|env\.?|a peu pres|autour de|pres de|plus de|moins de|about|around|approx\.?|approximately|ca\.?"
     r"|circa|over|more than|less than|[~≈±><])\s*|\s*(?:environ|env\.?|approx\.?|\(env\.?\))$"

@@ -141,7 +141,8 @@ def _parse_rules(folded: str) -> list[Rule]:
             builder.add_keyword(kind, value)
         index += 1
     rules = [rule for rule in [*builder.rules, builder.rule] if rule != Rule()]
-    if len({bool(rule.days) for rule in rules if rule.spans}) > 1 and rules[0].days:  # “9h-12h lundi et 14h-17h”
+    # Reject a text in which some hours have no day, such as “9h-12h lundi et 14h-17h”.
+    if len({bool(rule.days) for rule in rules if rule.spans}) > 1 and rules[0].days:
         raise weekly_hours.HoursError("unreadable")
     return rules
 
@@ -258,7 +259,8 @@ def _format_rules(rules: list[Rule]) -> str:
     otherwise, has_holidays = "", False
     timed_days = {day for rule in rules if rule.spans for day in rule.days}
     for rule in rules:
-        is_own_day = not rule.days <= timed_days  # “samedi sur rendez-vous” would lose its day
+        # The rule names a day that has no hours, as in “samedi sur rendez-vous”.
+        is_own_day = not rule.days <= timed_days
         if not rule.has_hours and (is_own_day or not rule.remark):
             raise weekly_hours.HoursError("unreadable")
         days = rule.days or set(range(7))

@@ -7,7 +7,7 @@ import itertools
 import re
 from collections.abc import Sequence
 
-Span = tuple[int, int]  # (opens, closes) in minutes, end excluded; above 1440 past midnight
+Span = tuple[int, int]  # (opens, closes) in minutes, end excluded; `closes` exceeds 1440 after midnight
 
 DAYS = ("Mo", "Tu", "We", "Th", "Fr", "Sa", "Su")
 MINUTES_PER_DAY = 24 * 60

@@ -54,7 +54,7 @@ def _resolve_ditto_marks(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row
 
 
 def _find_previous_day(row: Row, column: str) -> str:
-    """Return the previous weekday's cell, for a ditto mark in a weekday column.
+    """Return the value of a ditto mark in a weekday column, which is the previous day's cell.
 
     Return "" for other columns, and for a mark that refers to the row above, such as “ci-dessus”.
     """
@@ -70,7 +70,7 @@ def _list_dates(row: Row) -> list[tuple[str, re.Match[str]]]:
 
 
 def _put_day_first(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
-    """Rewrite month-first dates as day-first. A column whose order is ambiguous takes that of the other columns."""
+    """Rewrite month-first dates as day-first. An ambiguous column is read in the same order as the other columns."""
     rest = iter(rows)
     sample = list(islice(rest, DATE_SAMPLE_ROWS))
     day_first = set()

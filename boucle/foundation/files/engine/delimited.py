@@ -85,7 +85,7 @@ def _resolve_quotes(lines: list[str], delimiter: str, width: int, number: int, n
     if not is_broken and not (width > 2 and {first, *others} == {width}):
         return text, len(lines)
     if not is_broken and (text.count('"') > 2 or delimiter not in lines[0][opening:]):
-        # The line break is probably intended: the record has other quoted cells, or its first line loses no cell.
+        # The line break is probably intended. Either other cells are quoted too, or the quote swallows no delimiter.
         notes.append(Note("long cell", LONG_CELL_NOTE, {"line": number, "last": number + len(lines) - 1}))
         return text, len(lines)
     notes.append(Note("quote", STRAY_QUOTE_NOTE, {"line": number}))

@@ -18,7 +18,7 @@ from boucle.foundation.files.engine import encodings
 MAX_XML_BYTES = 64 * 1024 * 1024
 ZIP_MAGIC = b"PK\x03\x04"
 UNSUPPORTED_MAGIC = (b"%PDF", b"{\\rtf", b"\xd0\xcf\x11\xe0")  # PDF, RTF, legacy Word
-CHARACTERS_PER_CONTROL = 100  # a higher density of control characters means binary; strays are cleaned later
+CHARACTERS_PER_CONTROL = 100  # a file with more than one control character per 100 characters is treated as binary
 CONTROL_CHARACTER = re.compile("[\\x00-\\x08\\x0e-\\x1f]")
 NO_TEXT_MESSAGE = _(
     "This file holds no text that can be read. Open it where it was made, and save it as docx, odt or plain text."

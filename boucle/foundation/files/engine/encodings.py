@@ -23,9 +23,9 @@ LEGACY_ENCODINGS = ("mac_roman", "cp850")
 CHUNK_BYTES = 256 * 1024
 PLAUSIBLE_CHARACTERS = frozenset("éèàêçôûîâùëïüöäœæÉÈÀÊÇÔÎÂËÏÜÖŒßñáíóúãõ’‘“”«»°–—€…•·²³©®\u00a0")
 COMMON_CHARACTERS = frozenset("éèàêçôûîâùëïœ’«»° ")
-MIN_WINDOWS_SHARE = 0.8  # of non-ASCII bytes that must be plausible
+MIN_WINDOWS_SHARE = 0.8  # this share of the non-ASCII bytes must be plausible in Windows-1252
 STRAY_BYTE = re.compile("[\udc80-\udcff]")
-# Maps the lone surrogates that `surrogateescape` makes of invalid bytes to Windows-1252 characters.
+# `surrogateescape` turns invalid bytes into lone surrogates. This table maps them to Windows-1252 characters.
 FROM_WINDOWS = {0xDC00 + byte: bytes([byte]).decode(WINDOWS, "replace") for byte in range(0x80, 0x100)}
 
 

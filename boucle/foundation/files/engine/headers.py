@@ -48,7 +48,10 @@ def is_data_row(cells: Sequence[str], known: Container[str]) -> bool:
 
 
 def is_header(line: Line, known: Container[str]) -> bool:
-    """Return whether a line in the middle of a table is a header: it has no digit, and mostly known column names."""
+    """Return whether a line in the middle of a table is a header.
+
+    It must have no digit and mostly known column names.
+    """
     cells = [cell for cell in line.cells if cell]
     if any(sign.isdecimal() for cell in cells for sign in cell):
         return False
@@ -79,9 +82,10 @@ def name_columns(cells: Sequence[str]) -> list[str]:
 
 
 def match_columns(cells: Sequence[str], columns: Sequence[str], known: Container[str]) -> tuple[list[str], bool]:
-    """Return the names of a second table's columns, and whether the first table has them all.
+    """Match a second table's header with the first table's columns.
 
-    `Tél` matches `Téléphone`. An unknown first header, such as `Pharmacie`, matches the first column.
+    Return the column names, and whether they all matched. `Tél` matches `Téléphone`. An unknown first header, such as
+    `Pharmacie`, matches the first column.
     """
     free = {normalize_header(column): column for column in columns}
     names = []
@@ -100,7 +104,8 @@ def _is_subheader(header: Sequence[str], below: Line, known: Container[str]) -> 
     """
     width = max((index + 1 for cells in (header, below.cells) for index, cell in enumerate(cells) if cell), default=0)
     upper, lower = [[*cells, *[""] * width][:width] for cells in (header, below.cells)]
-    lower = ["" if cell == above else cell for above, cell in zip(upper, lower, strict=True)]  # merged downwards
+    # A cell merged across both lines appears twice.
+    lower = ["" if cell == above else cell for above, cell in zip(upper, lower, strict=True)]
     grouped = [not cell or (index + 1 < width and not upper[index + 1]) for index, cell in enumerate(upper)]
     if not any(cell and not above for above, cell in zip(upper, lower, strict=True)):
         return False

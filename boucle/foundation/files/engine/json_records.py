@@ -28,7 +28,7 @@ IGNORED_KEYS = frozenset(
 )
 HOURS_KEY = "openhours"  # GoGoCarto: hours by day
 LABEL_KEYS = ("name", "title", "label", "nom", "value")
-PENDING_CHANGE = -1  # GoGoCarto: the previous version stays published
+PENDING_CHANGE = -1  # GoGoCarto's status for a pending edit; the previous version stays published
 HIDDEN_VALUES = frozenset({"hidden", "private"})  # GoGoCarto's placeholders for an address
 
 

@@ -108,7 +108,7 @@ def _build_rows(
 
 def _skip_remarks(rows: Iterable[Row], width: int, notes: list[Note]) -> Iterator[Row]:
     """Yield the rows, skipping totals and trailing remarks."""
-    pending: list[Row] = []  # single-cell lines: remarks if no row follows
+    pending: list[Row] = []  # lines with a single cell, which count as remarks if no row follows
     last = 0
     for row in rows:
         if not row.problem and _is_non_data_row(row):

@@ -70,7 +70,7 @@ def _find_struck_styles(archive: ZipFile) -> set[str]:
 
 
 def _find_coloured_styles(archive: ZipFile) -> dict[str, str]:
-    """Map each xlsx style that has a fill or coloured text to a name for its colours."""
+    """Map each coloured xlsx style to a name for its colours. Both the fill and the text colour count."""
     colours: dict[str, list[str]] = {"fonts": [], "fills": []}
     for group in _iter_elements(archive, "xl/styles.xml", "fonts", "fills", "cellXfs"):
         name = group.tag.rpartition("}")[2]

@@ -25,7 +25,7 @@ from boucle.foundation.files.engine import (
 from boucle.foundation.files.engine.table import Note, Row, Table, UnreadableFileError
 
 MAX_FILE_BYTES = 256 * 1024 * 1024
-# JSON, XML and archives are held in memory, where each node takes many times its size in the file.
+# JSON, XML and archives are parsed in memory, where they take many times their size on disk.
 MAX_IN_MEMORY_BYTES, MAX_NODES = 96 * 1024 * 1024, 4_000_000
 ZIP_MAGIC, OLE_MAGIC = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
 STRAY_BYTE_NOTE = _(

@@ -20,7 +20,7 @@ from typing import Any
 import python_calamine as calamine
 
 MAX_MEMORY_BYTES, MAX_OUTPUT_CHARACTERS = 768 << 20, 128 << 20
-MAX_AREA = 2_000_000  # cells; beyond it, the empty rows and columns of an xlsx worksheet are removed first
+MAX_AREA = 2_000_000  # above this many cells, an xlsx worksheet's empty rows and columns are removed first
 SAMPLE_ROWS = 200
 WORKSHEET = re.compile(r"xl/worksheets/[^/]+\.xml")
 FILLED_CELL = re.compile(rb'<c [^>]*?\br="([A-Z]{1,3})(\d{1,7})"[^>]*(?<!/)>')
@@ -137,7 +137,7 @@ def _iter_lines(sheet: calamine.CalamineSheet) -> Iterator[tuple[int, list[str]]
     merged = {
         (first[0], first[1] - left): last[0] for first, last in sheet.merged_cell_ranges or () if last[0] > first[0]
     }
-    repeated: dict[int, tuple[int, str]] = {}  # column → last row, value
+    repeated: dict[int, tuple[int, str]] = {}  # column → (last row of the merged cell, its value)
     for index, row in enumerate(sheet.iter_rows()):
         cells = [_format_cell(cell) for cell in row]
         is_empty = not any(cells)

@@ -73,7 +73,7 @@ def read_marks(file: BinaryIO, sheet: str) -> dict[int, dict[str, str]] | None:
 
 def _is_encrypted(file: BinaryIO) -> bool:
     file.seek(0)
-    # Stream names do not span blocks.
+    # A stream name is never split between two blocks.
     return any(ENCRYPTION_MARKER in block for block in iter(lambda: file.read(1 << 20), b""))
 
 

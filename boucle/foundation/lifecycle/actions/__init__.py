@@ -16,8 +16,8 @@ from boucle.foundation.lifecycle.actions.contact import (
 )
 from boucle.foundation.lifecycle.actions.decide import publish, reject, return_to_author, verify
 from boucle.foundation.lifecycle.actions.erase import erase
-from boucle.foundation.lifecycle.actions.link import create_link
 from boucle.foundation.lifecycle.actions.propose import ProposalResult, propose
+from boucle.foundation.lifecycle.actions.relate import create_link
 from boucle.foundation.lifecycle.actions.revise import revise
 from boucle.foundation.lifecycle.actions.routing import set_assignee_and_deadline, set_first_assignee, set_next_assignee
 

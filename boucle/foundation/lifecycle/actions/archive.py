@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.actions import decide, record, routing
-from boucle.foundation.lifecycle.actions.link import create_link
+from boucle.foundation.lifecycle.actions.relate import create_link
 from boucle.foundation.lifecycle.enums import LinkType, Reason, Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution
 
@@ -67,7 +67,7 @@ def restore(
 
 @transaction.atomic
 def undo_archive(*, contribution: Contribution, since: datetime, note: str) -> bool:
-    """Undo an archiving caused by closing the situation, and return whether the contribution was restored.
+    """Restore a contribution that was archived when its situation closed. Return whether it was restored.
 
     The contribution returns to its previous state, bypassing the transition table. A proposal awaits moderation again.
     A published fiche keeps its review date, because nobody has checked it.

@@ -1,4 +1,4 @@
-"""Create many contributions with a few statements. The result is the same as `propose`, then `publish`, for each."""
+"""Create many contributions in a few SQL statements. The result is the same as calling `propose` and `publish`."""
 
 from collections import defaultdict
 from collections.abc import Sequence

@@ -34,7 +34,7 @@ def mark_verified(contribution: Contribution) -> None:
 def publish(
     *, contribution: Contribution, by: rules.Principal, note: str = "", seen: int | None = None
 ) -> Contribution:
-    """Publish a proposed contribution, or a published one's pending revision."""
+    """Publish a proposed contribution. If it is already published, publish its pending revision."""
     locked = record.lock(contribution, seen=seen)
     move, role = record.check(locked, Verb.PUBLISH, by)
     changed: list[str] = []

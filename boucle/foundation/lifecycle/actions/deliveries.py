@@ -13,7 +13,7 @@ MAX_BACKOFF_EXPONENT = 12  # 2¹² seconds exceeds the maximum delay
 
 
 def reset_skewed_deliveries() -> None:
-    """Reschedule to now the deliveries that a wrong clock scheduled too far ahead."""
+    """Make deliveries due now if a wrong clock scheduled them too far ahead."""
     skewed = Delivery.objects.filter(next_at__gt=clock.now() + timedelta(seconds=2 * MAX_DELAY_SECONDS))
     if skewed.exists():
         skewed.update(next_at=clock.now())

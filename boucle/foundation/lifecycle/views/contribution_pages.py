@@ -28,7 +28,7 @@ require_form_methods = method_decorator(require_http_methods(["GET", "HEAD", "PO
 
 
 class ContributionPages(ABC):
-    """Base class for a kind's submission page and private author pages.
+    """Base class for the pages of one kind: its submission form, and the author's private pages.
 
     Each kind subclasses it with its labels, form and templates. The default templates are in `lifecycle/`. In the
     methods, `own` is the contribution's row in the kind's table.

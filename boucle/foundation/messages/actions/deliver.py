@@ -28,7 +28,7 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms import queries as sms_queries
 
 CLAIM_DURATION = timedelta(minutes=30)  # outlasts EMAIL_TIMEOUT and backends.DATA_TIMEOUT_SECONDS
-SIZE_EXCEEDED = 552  # in reply to MAIL FROM, which declares the size
+SIZE_EXCEEDED = 552  # the reply to MAIL FROM when the declared size is too large
 
 
 def claim_next_email() -> OutgoingEmail | None:

@@ -203,7 +203,7 @@ def notify_decision(*, transition: Transition, template: Template) -> OutgoingEm
 
 @transaction.atomic
 def notify_assignees(*, contribution: Contribution) -> list[OutgoingEmail]:
-    """Email a contribution's assignees, once per escalation level."""
+    """Email the members assigned to a contribution, once per escalation level."""
     if contribution.asked_territory_id is None:
         return []
     people = accounts_queries.list_assignees(contribution.asked_territory_id, contribution.asked_theme_id)

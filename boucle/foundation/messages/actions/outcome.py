@@ -22,7 +22,7 @@ Params = ParamSpec("Params")
 
 class DeliveryFailure(NamedTuple):
     error_type: ErrorType
-    is_permanent: bool  # with ErrorType.CONNECTION: every email would fail
+    is_permanent: bool  # for ErrorType.CONNECTION, True means that every email would fail
     error: str  # type and code only: the server's text may contain the address
 
 
@@ -119,7 +119,7 @@ def release_claim(email: OutgoingEmail) -> None:
 
 
 def reset_skewed_emails() -> int:
-    """Reschedule to now the emails that a wrong clock scheduled too far ahead. Return the count."""
+    """Make emails due now if a wrong clock scheduled them too far ahead. Return the count."""
     return queries.list_skewed_emails().update(next_at=clock.now()) if queries.list_skewed_emails().exists() else 0
 
 

@@ -1,4 +1,4 @@
-"""Send queued messages by SMS to people without an email address, and email staff about gateway problems."""
+"""Deliver queued messages by SMS when the recipient has no email address. Email staff about gateway problems."""
 
 from typing import Any
 

@@ -141,7 +141,7 @@ def _process_subscription(subscription: Subscription) -> None:
 
 
 def reset_skewed_digests() -> None:
-    """Reschedule to now the digests that a wrong clock scheduled too far ahead."""
+    """Make digests due now if a wrong clock scheduled them too far ahead."""
     skewed = Subscription.objects.filter(next_at__gt=clock.now() + CLOCK_SKEW_THRESHOLD)
     if skewed.exists():
         skewed.update(next_at=clock.now())

@@ -19,7 +19,7 @@ def load_urlconf() -> None:
 
 def warm_up() -> None:
     """Load views, templates and catalogues by requesting a page per language, then close connections."""
-    gc.disable()  # nothing loaded here becomes garbage, and collecting would take a fifth of the time
+    gc.disable()  # nothing loaded here becomes garbage, so collecting would only slow down start-up
     application = get_wsgi_application()
     logging.getLogger("boucle.requests").disabled = True  # do not log the warm-up requests
     for code, _name in settings.LANGUAGES:
@@ -32,4 +32,4 @@ def warm_up() -> None:
     connections.close_all()
     gc.enable()
     gc.collect()
-    gc.freeze()  # the collector writes to what it scans, which defeats copy-on-write
+    gc.freeze()  # stop the collector from writing to these objects, so that forked processes keep sharing them

@@ -48,7 +48,8 @@ def _run_due_tasks(tasks: Iterable[registry.PeriodicTask]) -> int:
     done = 0
     for periodic in list(tasks):
         if periodic.is_irreversible and not is_clock_trusted:
-            pending_polls.discard(periodic.name)  # or the worker would busy-loop until the clock is confirmed
+            # Otherwise the worker would loop without sleeping until the clock is confirmed.
+            pending_polls.discard(periodic.name)
             continue
         if _claim_if_due(periodic, heartbeats.get(periodic.name)) and run_task(periodic):
             done += 1

@@ -1,4 +1,4 @@
-"""Run `collectstatic` only when a source changed: hashing and compressing add half a second to each start."""
+"""Run `collectstatic` only if a source file has changed. It would otherwise add half a second to each start."""
 
 import hashlib
 from pathlib import Path

@@ -2,7 +2,7 @@
 
 from django.db import connection
 
-ANALYSIS_LIMIT = 1000  # rows per index, enough according to SQLite's manual; milliseconds at any size
+ANALYSIS_LIMIT = 1000  # rows sampled per index; SQLite's manual says that this is enough
 
 
 def refresh_statistics() -> None:

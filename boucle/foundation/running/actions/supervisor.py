@@ -30,9 +30,9 @@ BACKLOG = 4096
 MAX_PORT = 65535
 GRACE_SECONDS = 9.0  # a worker needs at most eight seconds to finish
 PARENT_CHECK_SECONDS = 1.0
-SIGNAL_WINDOW_SECONDS = 0.3  # a group signal may reach this process after its children
+SIGNAL_WINDOW_SECONDS = 0.3  # a signal sent to the process group may reach the children first
 MAX_RESTART_DELAY_SECONDS = 30.0
-MAX_FAILURES = 8  # in a row, about two minutes; the server then exits, so that its supervisor notices
+MAX_FAILURES = 8  # after this many failures in a row (about two minutes), the server exits
 STABLE_UPTIME_SECONDS = 60.0  # resets the failure count
 
 
@@ -80,7 +80,7 @@ def is_port_free(host: str, port: int) -> bool:
 
 
 class WebServer(Granian):  # type: ignore[misc, valid-type]  # granian picks its server class at import
-    """Granian server that sets an event on the stop signal, so that nothing is restarted afterwards."""
+    """A Granian server that records the stop signal in an event, so that nothing is restarted afterwards."""
 
     def __init__(self, application: str, event: threading.Event, **options: Any) -> None:
         super().__init__(application, **options)
@@ -116,8 +116,8 @@ def serve(
             log_enabled=False,
         )
         started = time.monotonic()
-        # Granian exits with an error if a web process got the stop signal before it did; systemd would report a normal
-        # stop as a failure.
+        # Granian exits with an error if a web process gets the stop signal first. Hide that error, or systemd would
+        # report a normal stop as a failure.
         with suppress(SystemExit):
             server.serve(target_loader=_load_application)
         failures = 1 if time.monotonic() - started > STABLE_UPTIME_SECONDS else failures + 1
@@ -132,7 +132,7 @@ def serve(
 
 
 def reserve_connections() -> int:
-    """Raise the limit on open files as far as needed and allowed, and return how many connections it permits.
+    """Raise the limit on open files if possible, and return how many connections the limit allows.
 
     The default limit is often only 1,024.
     """

@@ -87,7 +87,10 @@ class Worker:
         return not any(worker_thread.thread.is_alive() for worker_thread in self.threads)
 
     def recover_and_listen(self) -> wakeup.CommitListener | None:
-        """Release a killed worker's claims and return a commit listener; None if the database is down."""
+        """Release the claims left by a killed worker, and return a commit listener.
+
+        Return None if the database is down.
+        """
         try:
             messages_actions.release_dead_claims()
             return wakeup.CommitListener()

@@ -64,7 +64,7 @@ def temporary_folder(parent: Path) -> Iterator[Path]:
 
 def delete_abandoned_folders(parent: Path) -> None:
     for folder in parent.glob(f"{TEMP_PREFIX}*"):
-        # An empty folder may be one that another process has yet to lock.
+        # An empty folder may belong to another process that has not locked it yet.
         with suppress(OSError):
             if any(folder.iterdir()):
                 with _lock_folder(folder) as is_locked:

@@ -25,7 +25,7 @@ def create_backup(*, target: Path) -> dict[str, Any]:
         engine = sqlite if connection.vendor == "sqlite" else postgresql
         facts = {"engine": connection.vendor, "made_at": clock.now().isoformat(), "version": metadata.version("boucle")}
         facts |= engine.dump_database(folder, names)
-        sharing.synchronize()  # this server may never have had the basemap
+        sharing.synchronize()  # this server may not have downloaded the basemap yet
         (folder / archive.KEY_FILE).write_text(settings.SECRET_KEY, encoding="utf-8")
         for name in (archive.SETTINGS_FILE, archive.BASEMAP_FILE):
             if (Path(settings.DATA) / name).exists():

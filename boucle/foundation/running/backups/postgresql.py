@@ -48,7 +48,7 @@ def _quote_names(columns: list[str]) -> str:
 def replace_database(folder: Path, manifest: dict[str, Any], on_table: ProgressCallback) -> None:
     """Replace all data in one transaction.
 
-    The source is the folder's SQLite file or, if there is none, its COPY files.
+    Read the folder's SQLite file if it has one, and otherwise its COPY files.
     """
     with transaction.atomic():
         if not tables.is_current_version(tables.get_applied_migrations()):

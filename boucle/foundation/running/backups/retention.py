@@ -31,7 +31,7 @@ RETENTION_RULES: tuple[tuple[int, Bucket], ...] = (
     (4, lambda at: at.strftime("%G-%V")),
     (12, lambda at: at.strftime("%Y-%m")),
 )
-MAX_SAFETY_BACKUPS = 3  # this many pre-upgrade backups are kept, and as many pre-restore backups
+MAX_SAFETY_BACKUPS = 3  # applies separately to pre-upgrade and pre-restore backups
 
 
 @dataclass(frozen=True)

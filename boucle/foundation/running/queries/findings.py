@@ -26,7 +26,7 @@ class Finding:
 
     @property
     def setup_path(self) -> str:
-        """Return the path of the set-up page that applies the remedy, or "" if only the server's shell can."""
+        """Return the path of the set-up page that fixes the problem. Return "" if it must be fixed from a shell."""
         return next((path for pattern, path in SETUP_PATHS.items() if re.search(pattern, self.mend)), "")
 
 

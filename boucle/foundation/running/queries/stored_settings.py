@@ -44,8 +44,8 @@ KEYS = {
         )
     },
 }
-# Secret → the settings that name the server it is sent to. If the environment sets the secret, those settings are
-# locked too. Otherwise an administrator could send the secret to another server.
+# For each secret, the settings that name the server which receives it. If the environment sets the secret, those
+# settings are locked too. Otherwise an administrator could send the secret to another server.
 DESTINATIONS = {
     "BOUCLE_SMTP_PASSWORD": ("BOUCLE_SMTP_HOST", SMTP_PORT, SMTP_TLS),
     "BOUCLE_SMS_KEY": ("BOUCLE_SMS", "BOUCLE_SMS_BACKEND"),
@@ -142,7 +142,7 @@ def _build_encryption_overlay(values: Mapping[str, str]) -> dict[str, Any]:
 
 
 class RefreshMiddleware:
-    """WSGI middleware that rereads the stored settings at most once a second, and calls `on_change` after a change."""
+    """WSGI middleware that rereads the stored settings, at most once a second. It calls `on_change` if they changed."""
 
     def __init__(self, application: Application, on_change: Callable[[], None]) -> None:
         self.application, self.on_change = application, on_change

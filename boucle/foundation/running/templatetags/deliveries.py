@@ -33,7 +33,7 @@ def mail_outage(otherwise: str = "") -> dict[str, object]:
 
 @register.inclusion_tag("running/sms_outage.html")
 def sms_outage() -> dict[str, object]:
-    """Show a warning if queued SMS cannot leave."""
+    """Show a warning if queued SMS cannot be sent."""
     return {"error": sms_queries.get_blocking_error() if sms_queries.has_gateway() else None}
 
 

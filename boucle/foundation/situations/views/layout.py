@@ -32,7 +32,7 @@ class PageTab:
 
 
 def build_tabs(request: HttpRequest, links: Sequence[tuple[Any, str]], default: str = "") -> list[PageTab]:
-    """Turn (label, URL) pairs into tabs. The current tab is the one whose URL best matches the start of the path."""
+    """Turn (label, URL) pairs into tabs. The current tab is the one whose URL is the longest prefix of the path."""
     current = max((url for _label, url in links if request.path.startswith(url)), key=len, default=default)
     return [PageTab(label, url, url == current) for label, url in links]
 

@@ -55,7 +55,7 @@ def enqueue_many(
 
 
 def replace_text(*, messages: QuerySet[OutgoingSms], text: str, territory: Territory | None) -> None:
-    """Change the text of those of the messages that are still queued."""
+    """Change the text of these messages, unless they are no longer queued."""
     text = prepare_text(text, territory)
     messages.filter(status=Status.QUEUED).update(text=text, segments=sms.measure_message(text).texts)
 

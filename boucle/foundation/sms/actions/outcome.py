@@ -51,7 +51,7 @@ def claim_messages(limit: int, *, only: OutgoingSms | None = None) -> list[Outgo
     """Postpone the next due messages so that no other worker takes them, and count them against the daily limit."""
     state, claimed = lock_gateway_state(), []
     due = queries.select_due().filter(pk=only.pk) if only else queries.select_due()
-    for message in due[: 1 if state.error else limit]:  # a single message probes a failing gateway
+    for message in due[: 1 if state.error else limit]:  # if the gateway is failing, try only one message
         if not _fits_limit(message, state):
             break
         state.segments_used += message.segments
@@ -116,7 +116,7 @@ def resume_sending(*, lifts_limit: bool = False) -> None:
 
 
 def report_problems() -> int:
-    """Send the `attention_needed` signal for each problem that blocks the queue or is about to. Return the count."""
+    """Send `attention_needed` for each problem that blocks the queue or soon will. Return the count."""
     state, error = queries.get_gateway_state(), queries.get_blocking_error()
     problems: list[str] = [events.NEAR_LIMIT] if queries.get_usage(state).is_near_limit else []
     is_brief = state.error_since is not None and clock.now() - state.error_since < REPORT_OUTAGE_AFTER

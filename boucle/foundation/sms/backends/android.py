@@ -39,7 +39,7 @@ class AndroidBackend(Backend):
         self._check_signature(request)
         event = parse_object(request.body)
         name, payload = event["event"], dict(event.get("payload") or {})
-        if name == "sms:received":  # `phoneNumber` is the field's name before 2026
+        if name == "sms:received":  # before 2026, the field was named `phoneNumber`
             return [Incoming(str(payload.get("sender") or payload["phoneNumber"]), payload["message"], event["id"])]
         return [Receipt(name == "sms:delivered", str(payload["messageId"]))] if name in EVENTS else []
 

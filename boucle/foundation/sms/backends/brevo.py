@@ -29,7 +29,7 @@ class BrevoBackend(Backend):
             "sender": self.config.sender,
             "recipient": message.number.removeprefix("+"),
             "content": message.text,
-            "type": "transactional",  # marketing is held back at night and on Sundays in France
+            "type": "transactional",  # in France, marketing SMS are held back at night and on Sundays
             "unicodeEnabled": bool(sms.measure_message(message.text).non_gsm),
             "webUrl": f"{self.config.webhook_url}?message={message.pk}",
         }

@@ -1,4 +1,4 @@
-"""Boucle's own minimal protocol, for an adapter in front of any other gateway."""
+"""Boucle's own minimal SMS protocol. A small adapter can connect it to any other gateway."""
 
 from contextlib import suppress
 

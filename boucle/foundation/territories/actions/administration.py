@@ -59,7 +59,7 @@ def _build_unique_code(slug: str) -> str:
 
 
 def _build_ancestor_links(basin: Territory, members: Sequence[int]) -> list[Within]:
-    """Build the Within rows that place a basin inside the territories that contain all of its communes.
+    """Build the Within rows of a basin. It lies inside each territory that contains all of its communes.
 
     A basin is never placed inside another basin.
     """

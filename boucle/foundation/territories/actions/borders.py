@@ -21,7 +21,7 @@ NAME_KEYS = ("nom", "name", "nom_com", "nom_fr", "libelle")
 @dataclass(frozen=True)
 class OutlineReport:
     drawn: tuple[str, ...]
-    repaired: tuple[str, ...]  # subset of `drawn` whose geometry was invalid
+    repaired: tuple[str, ...]  # the territories in `drawn` whose geometry had to be repaired
     unknown: tuple[str, ...]  # no territory has this code or name
     refused: tuple[str, ...]  # not a polygon in valid coordinates
     doubled: tuple[str, ...]  # duplicates; the first border wins

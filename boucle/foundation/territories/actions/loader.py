@@ -172,7 +172,7 @@ def _sync_rows(rows: QuerySet[Any], fields: tuple[str, str, str], wanted: set[An
 
 
 def _insert_rows(model: type[Model], columns: Sequence[str], rows: Sequence[Any]) -> None:
-    # Skipping model instances takes a quarter of the time of `bulk_create`.
+    # This is four times faster than `bulk_create`, because it builds no model instances.
     table, *quoted = (connection.ops.quote_name(name) for name in (model._meta.db_table, *columns))
     places = ", ".join(["%s"] * len(columns))
     with connection.cursor() as cursor:

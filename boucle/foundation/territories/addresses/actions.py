@@ -99,7 +99,7 @@ def _read_file(path: Path, content: ParsedAddresses, on_progress: ProgressCallba
 
 
 def _match_communes(content: ParsedAddresses, report: ImportReport) -> dict[CommuneKey, int]:
-    """Map the files' communes to territory ids. A commune that has since merged is matched by name, not by code."""
+    """Map the files' communes to territory ids. If a commune has since merged, it is matched by name."""
     communes = Territory.objects.filter(level=Level.COMMUNE)
     known = {(territory.country, territory.code): territory for territory in communes.only("code", "country", "name")}
     found: dict[CommuneKey, int] = {}
@@ -207,7 +207,7 @@ def _iter_street_rows(
 
 
 def _parse_houses(written: bytearray) -> Iterator[house_numbers.House]:
-    """Yield a street's houses, skipping those without a valid position, such as the 0,0 of Belgian BeSt files."""
+    """Yield a street's houses. Skip any without a valid position, such as those at 0,0 in Belgian BeSt files."""
     for line in written.decode().splitlines():
         number, lat, lon = line.split("\t")
         try:

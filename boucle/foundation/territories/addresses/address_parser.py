@@ -98,7 +98,10 @@ def parse_address(line: str) -> ParsedAddress:
 
 
 def _is_suffix(follows: list[str]) -> bool:
-    """Return whether a house number suffix comes next, as in `12 bis` or `12 b rue`, but not `12 b constant`."""
+    """Return whether the next word is a house number's suffix.
+
+    It is in `12 bis` and `12 b rue`, not `12 b constant`.
+    """
     if follows[0] in LATIN_SUFFIXES:
         return True
     after = follows[1] if len(follows) > 1 else ","

@@ -10,7 +10,7 @@ from boucle.foundation.territories.models import Street, Territory
 from boucle.foundation.territories.queries import revision_cache
 
 GOOD_SCORE = 0.9  # the search stops at a match with this score
-EXACT_SCORE = 0.94  # below it, corrected spellings of the input are tried too
+EXACT_SCORE = 0.94  # if the best score is lower, corrected spellings of the input are tried too
 MIN_REPAIR_GAIN = 0.03
 CONFIDENT_SCORE = 0.88
 MIN_SCORE = 0.7

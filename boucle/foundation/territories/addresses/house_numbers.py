@@ -71,7 +71,7 @@ def locate_house(packed: str, middle: tuple[float, float], number: int | None, s
         return gap + OTHER_SIDE_PENALTY * (gap % 2), match[2] not in suffixes, match[2]
 
     _, found, rest = f" {packed}".partition(f" {number},")
-    is_listed = found and not suffix  # the usual case, which spares ranking every house of the street
+    is_listed = found and not suffix  # the usual case, which avoids ranking every house of the street
     nearest = f"{number},{rest.partition(' ')[0]}" if is_listed else min(packed.split(" "), key=sort_key)
     _, north, east = nearest.split(",")
     is_exact = sort_key(nearest)[:2] == (0, False)

@@ -57,7 +57,7 @@ def _build_within_condition(column: str, inside: Territory | None) -> tuple[str,
 def list_communes(
     folded: Collection[str], postal_codes: Collection[str], inside: Territory | None
 ) -> list[tuple[int, str, str]]:
-    """Return id, folded name and postal code of the communes with one of these names or codes."""
+    """Return (id, folded name, postal code) for each commune that has one of these names or codes."""
     if not folded and not postal_codes:
         return []
     condition, values = _build_within_condition("p.territory_id", inside)
@@ -74,7 +74,7 @@ def list_communes(
 def list_streets(
     keywords: Collection[str], *, inside: Territory | None = None, communes: Collection[int] = ()
 ) -> list[StreetRow]:
-    """Return the streets that contain the most keywords, within `communes` or else within the territory `inside`.
+    """Return the streets that contain the most keywords. Search in `communes` if given, and otherwise in `inside`.
 
     If there are too many, prefer the streets whose commune's name also matches the keywords.
     """

@@ -1,4 +1,4 @@
-"""Rewrite an address that matched no street well: misplaced spaces, a misspelt street type, numbers in words."""
+"""Correct an address that matched no street well. Fixes cover spaces, the street type and numbers in words."""
 
 import re
 from collections.abc import Callable, Collection, Iterator, Sequence

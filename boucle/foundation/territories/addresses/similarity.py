@@ -10,7 +10,7 @@ from boucle.foundation.territories.addresses import tokens
 MIN_LENGTH_ONE_TYPO, MIN_LENGTH_TWO_TYPOS = 4, 8
 TYPO_PENALTY = 0.12
 PREFIX_SCORE = 0.85  # `gamb` for Gambetta, `v` for Victor
-INPUT_COVERAGE_WEIGHT = 0.65  # weight of matching the input's words; the rest is for matching the street's words
+INPUT_COVERAGE_WEIGHT = 0.65  # share of the score that comes from the input's words; the street's words give the rest
 
 
 @lru_cache(maxsize=65536)

@@ -17,8 +17,8 @@ MAX_TILE_BYTES = 15_000  # gzipped
 MIN_TOLERANCE = 1.5  # tile units, at the deepest zoom
 MAX_COARSENESS = 16
 MIN_SURFACE_SIZE = 24  # tile units; smaller surfaces are invisible
-TILE_BUFFER = 50  # tile units drawn past the edge: over half the widest road
-COVERAGE_ZOOM = 14  # a tile at this zoom counts as covered by the extract if it contains anything
+TILE_BUFFER = 50  # tile units drawn past the edge; more than half the width of the widest road
+COVERAGE_ZOOM = 14  # at this zoom, any tile that is not empty counts as covered by the extract
 
 Tile = tuple[int, int, int]
 RenderedTile = tuple[Tile, bytes]

@@ -67,7 +67,7 @@ class ShapeBuffer:
         try:
             self.shapes.append(draw(osm_object))
         except (RuntimeError, osmium.InvalidLocationError):
-            return  # its nodes are outside the extract, or all in one point
+            return  # the way's nodes are outside the extract, or all at the same point
         self.kinds.append(kind)
         self.names.append(name)
         if len(self.shapes) == BATCH_SIZE:

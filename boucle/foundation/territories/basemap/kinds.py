@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from enum import IntEnum
 from typing import Protocol
 
-ZOOMS = (8, 10, 12, 14, 16)  # the stored zoom levels; each is enlarged to serve the next level too
+ZOOMS = (8, 10, 12, 14, 16)  # the stored zoom levels; the levels in between use enlarged tiles
 MAX_ZOOM = 19
 TILE_SIZE = 2048  # tile units; one is 0.2 m at the deepest stored zoom
 

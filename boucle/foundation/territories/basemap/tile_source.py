@@ -1,4 +1,4 @@
-"""Choose the interactive map's tiles: this server's, or those of the server named in the settings."""
+"""Choose the tiles of the interactive map. They come from this server, or from the one named in the settings."""
 
 from urllib.parse import urlsplit
 
@@ -30,7 +30,10 @@ def get_tile_config() -> dict[str, object]:
 
 
 def has_tile_label(lat: float, lon: float) -> bool:
-    """Return whether the map tiles already label the town at this point. Local tiles do only where streets exist."""
+    """Return whether the map tiles already show the town's name here.
+
+    Local tiles do so only where streets are loaded.
+    """
     basemap = None if settings.BOUCLE["TILES_URL"] else tilefile.get_basemap()
     if basemap is None:
         return bool(settings.BOUCLE["TILES_URL"])

@@ -1,6 +1,6 @@
 """Map municipal districts, and Belgian communes merged in 2025, to their current commune."""
 
-# Each Belgian commune of 2025, with the communes of 2019 that merged into it (NIS codes, Statbel).
+# Maps each Belgian commune of 2025 to the communes of 2019 that merged into it (NIS codes, Statbel).
 MERGERS = {
     "23106": ["23023", "23024", "23032"],
     "37021": ["37018", "37012"],

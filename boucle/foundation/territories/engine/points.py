@@ -5,7 +5,8 @@ import re
 MAX_INPUT_LENGTH = 2000  # map URLs are long
 NUMBER = r"[-+−]?\d{1,3}(?:[.,]\d{1,15})?"
 DECIMAL = r"[-+−]?\d{1,3}[.,]\d{1,15}"
-# URLs of geo: (RFC 5870), OpenStreetMap, Google, Apple, Bing and Géoportail. A marker wins over the map's centre.
+# Patterns for geo: URIs (RFC 5870) and for OpenStreetMap, Google, Apple, Bing and Géoportail URLs. If a URL has a
+# marker, it is used instead of the map's centre.
 MAP_URL_PATTERNS = [
     re.compile(rf"^geo:({NUMBER}),({NUMBER})", re.IGNORECASE),
     re.compile(rf"[?&]mlat=({NUMBER})&mlon=({NUMBER})"),

@@ -49,7 +49,7 @@ def find_by_slug(slug: str) -> Territory | None:
 
 
 def find_by_code(code: str) -> Territory | None:
-    """Find a territory by its code. A pre-merger or district code gives the current commune."""
+    """Find a territory by its code. The code of a merged commune or of a district gives the current commune."""
     if not _is_printable_ascii(code):
         return None
     return fast_select.get_by_unique_field(Territory, "code", codes.resolve_current_code(code))

@@ -32,7 +32,10 @@ class Candidate:
 
     @property
     def label(self) -> str:
-        """An unambiguous label that `search_places` parses back: `Villeurbanne (69100)`, `Lyon (Rhône)`."""
+        """An unambiguous label, such as `Villeurbanne (69100)` or `Lyon (Rhône)`.
+
+        `search_places` accepts it as input.
+        """
         postal_code = self.postal_codes[0] if len(self.postal_codes) == 1 else self.department
         return f"{self.territory.name} ({postal_code})" if postal_code else self.territory.name
 
@@ -130,7 +133,7 @@ def _match_name_prefix(query: names.PlaceQuery) -> Q:
 
 
 def match_word_prefix(query: names.PlaceQuery) -> Q:
-    """Match the places that have a word of their name starting with the query's name."""
+    """Match the places in which any word of the name starts with the searched name."""
     coded = _match_name_prefix(dataclasses.replace(query, name=""))
     if query.postal_code:
         coded = Q(territory__in=PostalName.objects.filter(coded).values("territory"))

@@ -35,7 +35,7 @@ class Command(BaseCommand):
         if slug and not (situation and situation.is_closed and situation.nature in PUBLIC_NATURES):
             raise CommandError(_("“%(slug)s” is not a closed public situation of this territory.") % {"slug": slug})
         static_files.collect_if_changed()
-        logging.getLogger("boucle.requests").setLevel(logging.ERROR)  # else one line per page
+        logging.getLogger("boucle.requests").setLevel(logging.ERROR)  # otherwise each page would log a line
         try:
             with translation.override(settings.LANGUAGE_CODE):
                 changes = exports.export_site(territory, options["folder"], situation)

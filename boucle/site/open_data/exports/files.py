@@ -16,7 +16,7 @@ from boucle.site.open_data.engine import Dataset, Row, Summary
 
 ITEMS_PER_CHUNK = 100
 CHUNK_BYTES = 64 * 1024
-MAX_XLSX_ROWS = 20_000  # a workbook is built whole before its first byte is sent, in about 5 s at this size
+MAX_XLSX_ROWS = 20_000  # a workbook must be fully built before it is sent, which takes about 5 s at this size
 COLUMN_WIDTH = 22
 
 

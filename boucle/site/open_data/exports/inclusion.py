@@ -84,7 +84,7 @@ def list_services(territory: Territory) -> Iterator[Values]:
             "structure_id": service["id"],
             "description": text if len(text) >= MIN_DESCRIPTION_LENGTH else f"{service['nom']} : {text}",
             "thematiques": [theme] if theme else None,
-            "publics": audiences or None,  # no ticked audience does not mean “tous-publics”
+            "publics": audiences or None,  # an empty list of audiences does not mean “tous-publics”
             "modes_mobilisation": [mode for name, mode in CONTACT_MODES.items() if values[name]] or None,
             "lien_mobilisation": values["website"] or None,
         }

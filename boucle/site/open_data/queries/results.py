@@ -1,4 +1,4 @@
-"""The dataset of consultation results, with one row for each table cell of a closed consultation's report.
+"""The dataset of consultation results. Each row is one table cell from the report of a closed consultation.
 
 The cells come from the public reports, which already leave out groups that are too small to stay anonymous.
 """

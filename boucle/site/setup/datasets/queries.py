@@ -12,7 +12,7 @@ from boucle.foundation.territories.enums import Dataset, Level, LoadStatus
 from boucle.foundation.territories.models import DatasetLoad, KnownRisk, Outline, Street, Territory
 from boucle.site.setup.datasets import publishers
 
-INTERRUPTED_AFTER = timedelta(minutes=10)  # without progress
+INTERRUPTED_AFTER = timedelta(minutes=10)  # a load that makes no progress for this long counts as interrupted
 UPLOAD_FORMATS = {
     Dataset.BORDERS: "GeoJSON",
     Dataset.RISKS: "GASPAR (risq_gaspar.csv)",

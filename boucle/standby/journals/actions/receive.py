@@ -105,7 +105,7 @@ def _save_conflicts(receipt: Receipt, merge: rows.Merge, refused: list[Change]) 
         group = next((group_of[key] for _field, key in change.list_references() if key in group_of), None)
         if group is None:
             if change.old is None and change.policy.is_bookkeeping:
-                continue  # the site has deleted the row that it refers to
+                continue  # skip a new bookkeeping row whose parent the site has deleted
             groups.append(group := [])
         group.append(change)
         if change.old is None:
@@ -122,7 +122,7 @@ def _save_conflicts(receipt: Receipt, merge: rows.Merge, refused: list[Change]) 
 
 
 def _extend_earlier_conflict(receipt: Receipt, group: list[Change]) -> bool:
-    """Update the open conflict about the same row with the laptop's latest version. Return False if there is none."""
+    """Update the row's open conflict with the laptop's latest version. Return False if the row has no open conflict."""
     latest = group[0]
     for conflict in Conflict.objects.filter(receipt__takeover=receipt.takeover, settled_at=None):
         earlier = changes.parse_change(conflict.changes[0])

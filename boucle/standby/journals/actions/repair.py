@@ -1,4 +1,4 @@
-"""Recompute counters, histories, indexes and caches after a merge, which writes rows without running actions."""
+"""Recompute counters, histories, indexes and caches after a merge. A merge bypasses the actions that do this."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -56,7 +56,10 @@ def repair_derived_data(merge: Merge) -> None:
 
 
 def _load_affected(merge: Merge, model: Any, sources: dict[Any, str]) -> Iterable[Any]:
-    """Load the `model` rows that the merge affected. `sources` maps each changed model to the column with their id."""
+    """Load the `model` rows that the merge affected.
+
+    `sources` maps each changed model to its column that holds the id of a `model` row.
+    """
     ids = {change.row[sources[change.model]] for change in merge.applied if change.model in sources}
     return list(model.objects.in_bulk(sorted(ids)).values())
 
@@ -84,7 +87,7 @@ def _repair_contribution(contribution: Contribution) -> None:
 
 
 def _repair_signal(signal: Signal, known_messages: int) -> None:
-    """Reopen a signal that was closed or merged on one side (site or laptop) while it got a message on the other."""
+    """Reopen a signal if one side (site or laptop) closed or merged it while the other side got a new message."""
     has_news = signal.messages.count() != known_messages or signal.messages.filter(is_unread=True).exists()
     latest = signal.messages.order_by("is_unread", "id").last()
     merged, signal = signal, _resolve_merged_signal(signal)
@@ -96,7 +99,7 @@ def _repair_signal(signal: Signal, known_messages: int) -> None:
 
 
 def _reopen_corrected_messages(merge: Merge) -> None:
-    """Mark as unread each message that its author corrected on one side while staff handled it on the other."""
+    """Mark a message as unread if its author corrected it on one side while staff handled it on the other."""
     texts = {pk: row["text"] for (label, pk), row in merge.contested.items() if label == "watch.Message"}
     for message in Message.objects.in_bulk(texts).values():
         if message.text != texts[message.pk]:
@@ -131,14 +134,14 @@ def _repair_shelter(shelter: Shelter, *, is_contested: bool) -> None:
 
 
 def _archive_duplicate_shelter(kept: Shelter, duplicate: Shelter) -> None:
-    duplicate.closed_at = clock.now()  # never saved: this only archives its public fiche
+    duplicate.closed_at = clock.now()  # this value is not saved; it only makes `sync_fiche` archive the public fiche
     publication.sync_fiche(duplicate)
     text = _("Also opened on the standby laptop. The registers are merged; check the capacity and the phone number.")
     register.log(kept, text, None)
 
 
 def _flag_similar_households(merge: Merge) -> None:
-    """Mark as possible duplicates the laptop's new households that resemble a household on the site."""
+    """Flag the laptop's new households that may duplicate a household on the site."""
     new = [change.pk for change in merge.applied if change.model is Household and change.old is None]
     flagged = set()
     for household in Household.objects.select_related("shelter__room__situation__territory").in_bulk(new).values():

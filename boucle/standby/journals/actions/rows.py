@@ -1,4 +1,7 @@
-"""Apply the laptop's changes to the site's tables, comparing each row's original, laptop and site versions."""
+"""Apply the laptop's changes to the site's tables.
+
+Three versions of each row are compared: the original, the laptop's and the site's.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -36,14 +39,14 @@ class Merge:
 
     def __init__(self, mapping: dict[str, Any], *, chosen: Key | None = None) -> None:
         self.mapping = dict(mapping)
-        self.chosen = chosen  # the row for which a coordinator has preferred the laptop's version
+        self.chosen = chosen  # a row for which a coordinator chose the laptop's version
         self.applied: list[Change] = []
         self.twins: list[tuple[Shelter, Shelter]] = []  # (site's shelter, laptop's unsaved duplicate)
-        self.contested: dict[Key, Row] = {}  # rows that both sides changed, as they were before
+        self.contested: dict[Key, Row] = {}  # the earlier state of the rows that both sides changed
         self.renumbered: dict[int, list[tuple[int, int]]] = defaultdict(list)  # by room: laptop's and site's numbers
         self.waiting: set[Key] = set()  # new rows that are not written yet
         self.present: set[Key] = set()
-        self.published: set[Key] = set()  # drafts that the laptop changed and the site has published
+        self.published: set[Key] = set()  # drafts changed on the laptop but already published on the site
         self.renumbered_reports: list[tuple[int, int, int]] = []  # room, laptop's number, site's number
 
     def apply_all(self, journal: Iterable[Change]) -> list[Change]:
@@ -67,7 +70,7 @@ class Merge:
         return pending
 
     def _protect_publications(self, journal: list[Change]) -> list[Change]:
-        """Drop the deletion of a draft that the site has published, and any change to that draft's communes."""
+        """Protect the drafts that the site has published. The laptop may not delete them or change their communes."""
         self.published = {change.key for change in journal if changes.is_draft_published_on_site(change)}
         return [
             change
@@ -94,7 +97,7 @@ class Merge:
         """Return the change with the site's ids and numbers. Raise NotAppliedError if a row it needs is missing."""
         old, new = (row and self._translate_row(change.model, row) for row in (change.old, change.new))
         if old and self.mapping.get(_format_key(change.key), 0) is None:
-            raise NotAppliedError  # its creation is in conflict, and the site may use its id for something else
+            raise NotAppliedError  # the row was never created here, so its id may belong to another row
         for field, key in Change(change.model, None, new).list_references():
             if new and not (old and old[field.attname] == key[1]) and not self._exists(field.related_model, key):
                 is_optional = field.remote_field.on_delete is models.SET_NULL or field.related_model is User
@@ -168,7 +171,10 @@ class Merge:
         self._record_applied(change, getattr(instance, "number", None))
 
     def _map_duplicate_shelter(self, shelter: Shelter) -> bool:
-        """Map the laptop's new shelter to the site's, if both opened the same place. Return whether they did."""
+        """Map the laptop's new shelter to the site's shelter, if both sides opened the same place.
+
+        Return True if so.
+        """
         twin = find_duplicate_shelter(shelter) if shelter.closed_at is None else None
         if twin is None or any(change.key == ("watch.Shelter", twin.pk) and not change.old for change in self.applied):
             return False
@@ -227,7 +233,7 @@ class Merge:
         self.applied.append(change)
 
     def _map_duplicate(self, change: Change) -> bool:
-        """Map the laptop's new row to the site's duplicate, if the table's policy allows it. Return whether it did."""
+        """Map the laptop's new row to its duplicate on the site, if the table's policy allows it. Return True if so."""
         is_same = change.policy.is_duplicate_same or change.policy.is_bookkeeping
         duplicate = changes.find_duplicate(change) if is_same else None
         if duplicate is not None:
@@ -244,7 +250,7 @@ def _list_changed(old: Row, new: Row, names: Iterable[str]) -> set[str]:
 
 
 def _combine(change: Change, current: Row) -> Row:
-    """Return the combined value of each column that the laptop changed and that has a rule other than `keep_site`."""
+    """Return the combined values of the columns that the laptop changed. Columns with `keep_site` are left out."""
     return {
         name: combine(current[name], change.row[name])
         for name, combine in change.policy.combined.items()
@@ -265,7 +271,10 @@ def _get_next_number(last: Any) -> int:
 
 
 def advance_sequence(model: Any, *, at_least: int = 0, gap: int = 0) -> None:
-    """Set the table's id sequence to `gap` above the highest id used so far, or above `at_least` if that is higher."""
+    """Advance the table's id sequence, leaving `gap` unused ids.
+
+    The gap starts at the highest id used so far, or at `at_least` if that is higher.
+    """
     table = model._meta.db_table
     last = max(at_least, model._base_manager.aggregate(last=Max("pk"))["last"] or 0)
     with connection.cursor() as cursor:

@@ -1,4 +1,4 @@
-"""Count the offline submissions that phones sent after the laptop stopped accepting them, in marker files."""
+"""Count the offline forms that arrived after the laptop stopped accepting them. Each leaves a marker file."""
 
 from pathlib import Path
 from uuid import UUID

@@ -167,7 +167,7 @@ def resume() -> None:
 
 
 def return_to_standby(*, returned: State) -> None:
-    """Switch to standby after a hand-back, unless the laptop was resumed since the state `returned` was read."""
+    """Switch to standby after a hand-back. Do nothing if the laptop has been resumed since `returned` was read."""
     with state.lock("mode"):
         current = state.load()
         if (current.mode, current.takeover, current.number) == (Mode.RETURNING, returned.takeover, returned.number):
@@ -186,5 +186,5 @@ def upgrade_database() -> None:
             _("This laptop holds data entered with another version of Boucle. Reinstall it, hand back, then upgrade.")
         )
     if current.mode == Mode.RETURNING:
-        state.change(mode=Mode.STANDBY, copy={})  # that copy is older than the takeover
+        state.change(mode=Mode.STANDBY, copy={})  # discard the copy, which is older than the takeover
     call_command("migrate", verbosity=0, interactive=False)

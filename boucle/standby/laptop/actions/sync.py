@@ -46,7 +46,7 @@ def synchronize() -> None:
         with state.lock("sync"), modes.report_disk_errors():
             _hand_back_and_refresh(site["version"])
     except StandbyError as error:
-        with suppress(OSError):  # the disk is full
+        with suppress(OSError):  # saving the error fails if the disk is full
             state.change(error=str(error))
         raise
 

@@ -17,7 +17,7 @@ def save_consultation_content(contribution: Contribution, content: dict[str, Any
 
 
 def create_statement_if_missing(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Do nothing for a later revision, because a statement never moves to another consultation."""
+    """Create the Statement row for a first revision. A later revision never moves it to another consultation."""
     if not Statement.objects.filter(pk=contribution.pk).exists():
         consultation = Consultation.objects.get(contribution__reference=content["consultation"])
         Statement.objects.create(contribution=contribution, consultation=consultation)

@@ -85,7 +85,7 @@ def find_previous_answer(participant: Participant, item: Item, round_: Round) ->
 
 
 def list_own_source_answers(participant: Participant, item: Item) -> list[str]:
-    """Return the open answers that this participant wrote and from which the item was derived."""
+    """Return the participant's own open answers that were used to write this item."""
     answers = Answer.objects.filter(sheet__voice=participant, sheet__is_sent=True, codings__code__items=item)
     return [str(value) for value in answers.order_by("item__number").distinct().values_list("value", flat=True)]
 

@@ -1,4 +1,4 @@
-"""Receipts are hashes that prove that a ballot was counted, without revealing its content."""
+"""Ballot receipts. A receipt is a hash that proves that a ballot was counted, without revealing its content."""
 
 import hashlib
 from dataclasses import dataclass

@@ -107,7 +107,7 @@ def _find_error(consultation: Consultation, ballot: PaperBallot) -> str:
 def import_ballots(
     *, round_: Round, user: User, ballots: Sequence[PaperBallot], is_totals: bool = False, is_repeat: bool = False
 ) -> None:
-    """Save all the ballots or none. Ballots identical to an earlier import are refused unless `is_repeat` is true."""
+    """Save all the ballots or none. A repeat of an earlier import is refused, unless `is_repeat` is true."""
     consultation = setup_consultation.lock_consultation(round_.consultation)
     rules.check_facilitate(consultation, user)
     validators.require_open_round(Round.objects.get(pk=round_.pk))

@@ -24,7 +24,7 @@ class OptionRow:
     votes: str
     parents: list[str]
     is_winner: bool
-    shares: list[float]  # relative to the top option's points: online, then paper
+    shares: list[float]  # online points, then paper points, each as a share of the top option's total
     styles: tuple[str, str]
 
 
@@ -188,7 +188,7 @@ def build_paper_online_legend(budget_results: results.BudgetResults, minimum: in
 
 
 def list_wins_by_rule(budget_results: results.BudgetResults) -> list[ComparedOption]:
-    """Return the options that win under at least one rule, each with one win flag per rule."""
+    """Return the options that win under at least one rule. Each has one flag per rule, saying whether it wins."""
     return [
         ComparedOption(
             f"{line.item.number}. {line.item.text}", [rule in line.winning_rules for rule in budget_results.rules]

@@ -50,7 +50,7 @@ class BallotBox:
 
     @property
     def has_money(self) -> bool:
-        """Whether options cost money, as opposed to competing for a fixed number of winning places."""
+        """Whether the options have a cost. If not, they compete for a fixed number of winning places."""
         return self.rule.get("allocation") != "most-votes" and any(item.cost for item in self.options)
 
     def costs(self) -> dict[str, int]:
@@ -74,7 +74,7 @@ def select_projects(consultation: Consultation, *, with_drafts: bool = False) ->
 
 
 def load_ballot_box(consultation: Consultation) -> BallotBox:
-    round_ = lookups.find_counted_round(consultation)
+    round_ = lookups.find_round_for_results(consultation)
     if round_ is None:
         return BallotBox(consultation.rule, [], [])
     asked_items = round_.asked.filter(item__is_withdrawn=False, item__type=ItemType.OPTION).order_by("position", "id")

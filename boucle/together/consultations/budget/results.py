@@ -156,7 +156,10 @@ def build_recompute_command(consultation: Consultation, budget_results: BudgetRe
 
 @dataclass(frozen=True)
 class GroupVotes:
-    """A stakeholder group's number of voters and of supporters per option. Both are None if the group is too small."""
+    """The number of voters in a stakeholder group, and how many support each option.
+
+    Both are None for a small group.
+    """
 
     group_id: int | None
     voters: int | None

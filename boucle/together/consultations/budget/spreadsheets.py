@@ -126,7 +126,7 @@ def _parse_whole_number(cell: str) -> int | None:
 
 
 def find_item(items: Sequence[Item], label: str) -> Item | None:
-    """Find an item by its title, or by its number alone or followed by its title."""
+    """Find an item by its title, by its number, or by its number followed by its title."""
     words = text.tokenize(label)
     numbered = words[1:] if words and words[0] in (*NUMBER_WORDS, "projet", "project") else words
     by_title = (item for item in items if text.tokenize(item.text) == words)
@@ -137,7 +137,7 @@ def find_item(items: Sequence[Item], label: str) -> Item | None:
 
 
 def parse_ballots(file: BinaryIO, items: Sequence[Item]) -> list[PaperBallot]:
-    """Parse a row per ballot, with a column per project and optionally one for the access code."""
+    """Parse a sheet with one row per ballot and one column per project. A column of access codes is optional."""
     known = [*(files.normalize_header(item.text) for item in items), "code", "bulletin", "ballot"]
     columns, rows = read_rows(file, MAX_BALLOTS, known)
     by_column = {column: item for column in columns if (item := find_item(items, column))}
@@ -170,7 +170,7 @@ def _format_not_a_number(line: int, cell: str) -> str:
 
 
 def parse_totals(file: BinaryIO, items: Sequence[Item]) -> dict[Item, int]:
-    """Parse a row per project, with its title or number and its votes."""
+    """Parse a sheet with one row per project. Each row gives the project's title or number, and its votes."""
     columns, rows = read_rows(file, MAX_PROJECTS, [word for words in TOTALS_WORDS.values() for word in words])
     matched = match_columns(columns, TOTALS_WORDS)
     if "votes" not in matched or len(matched) < 2:

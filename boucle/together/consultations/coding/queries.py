@@ -73,7 +73,7 @@ def list_codable_answers(consultation: Consultation) -> QuerySet[Answer]:
 
 
 def list_codes(consultation: Consultation) -> QuerySet[Code]:
-    """Return codes annotated with `answers` (answers coded) and `made` (items derived)."""
+    """Return the codes. Each is annotated with its number of `answers`, and the number of items `made` from it."""
     codes = consultation.codes.exclude(label=EMPTY_CODE_LABEL)
     return codes.annotate(answers=Count("codings__answer", distinct=True), made=Count("items", distinct=True)).order_by(
         "facet", "label", "id"
@@ -125,7 +125,7 @@ def assign_coder_letters(coding: consultations_coding.CodingAgreement, coder: Us
 
 
 def list_quote_candidates(item: Item) -> list[QuoteCandidate]:
-    """Return the quotable reasons given for the item, and the quotable open answers from which it was derived."""
+    """Return the answers that may be quoted with an item: the reasons given for it, and its source answers."""
     allowed = Answer.objects.filter(may_quote=True, sheet__is_sent=True, sheet__round__closed_at__isnull=False)
     coded = Q(pk__in=Coding.objects.filter(code__items=item).values("answer"))
     answers = allowed.filter(coded | (Q(item=item) & ~Q(reason=""))).select_related("item", "sheet__voice__group")

@@ -1,4 +1,4 @@
-"""The themes of a Delphi: how many people raised each code, by group, with its published quotes."""
+"""The themes of a Delphi. Each theme is a code, with its published quotes and how many people raised it."""
 
 from collections import defaultdict
 from dataclasses import dataclass

@@ -9,7 +9,7 @@ from boucle.together.consultations.vote import results
 
 @dataclass(frozen=True)
 class ResponseCounts:
-    """Response counts at the objections step. `needed` is the quorum, or 0 if there is no invited panel."""
+    """How many people responded at the objections step. `needed` is the quorum, or 0 if there is no invited panel."""
 
     responded: int
     panel: int

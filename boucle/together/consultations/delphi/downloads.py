@@ -1,4 +1,4 @@
-"""Downloads of a Delphi's pseudonymized answers and of any method's rule, for independent recomputation."""
+"""Downloads for recomputing results: a Delphi's pseudonymized answers, and the rule of any consultation."""
 
 from typing import Any
 
@@ -37,7 +37,7 @@ def _serialize_rule(consultation: Consultation) -> bytes:
 
 
 def _serialize_answers(answers: DelphiAnswers) -> dict[str, Any]:
-    """Serialize the items, rounds, answers other than free text, and quotable reasons."""
+    """Serialize the items, the rounds, the answers and the quotable reasons. Free-text answers are left out."""
     items = {item.number: item for item in answers.items}
     consultation = answers.consultation
     return {

@@ -100,10 +100,7 @@ class Origin:
 
 @dataclass(frozen=True)
 class Lineage:
-    """Where an item comes from, and which items were derived from it.
-
-    `answers` is the number of open answers behind the item.
-    """
+    """An item's sources, and the items derived from it. `answers` is the number of open answers behind the item."""
 
     origins: tuple[Origin, ...]
     answers: int

@@ -13,9 +13,9 @@ from boucle.together.consultations.models import Item, Round
 
 @dataclass(frozen=True)
 class GroupStats:
-    """The quartiles of a stakeholder group, or of an estimate's low, best or high value.
+    """The quartiles of one set of answers. The figures are None if `is_hidden` is true.
 
-    The figures are None if `is_hidden` is true.
+    The set is a stakeholder group, or the low, best or high values of an estimate.
     """
 
     name: str

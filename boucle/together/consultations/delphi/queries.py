@@ -23,9 +23,9 @@ MAX_INTEGER_SPAN = 20
 
 
 def parse_rule(consultation: Consultation) -> Rule:
-    """Parse the locked rule, applying the stricter of the two minimum cell sizes.
+    """Parse the locked rule. Raise TranslatableError if it is invalid.
 
-    Raise TranslatableError if it is invalid.
+    The rule and the consultation each set a minimum group size, and the stricter one applies.
     """
     parsed = delphi_rule.parse(consultation.rule)
     stated = parsed.minimum_cell if consultation.rule.get("minimum_cell") else 0
@@ -88,7 +88,7 @@ class DelphiAnswers:
     rule: Rule
     rounds: tuple[Round, ...]
     items: tuple[Item, ...]
-    asked: dict[int, tuple[int, ...]]  # by item number, the rounds in which it was asked and answered
+    asked: dict[int, tuple[int, ...]]  # for each item number, the rounds in which the item was asked and answered
     submitted: tuple[SubmittedAnswer, ...]
 
     @cached_property
@@ -99,7 +99,7 @@ class DelphiAnswers:
 
     @property
     def is_hidden(self) -> bool:
-        """Whether so few answered that any statistic would reveal someone's answer."""
+        """Whether so few people answered that any statistic would reveal someone's answer."""
         return self.participant_count < self.rule.minimum_cell
 
     @cached_property

@@ -1,4 +1,4 @@
-"""Compute each item's verdict by round, and whether counting the dropouts would change it."""
+"""Compute each item's verdict in each round. Also check whether counting the dropouts would change it."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""Verdict chart: shares of low and high ratings by round, with and without dropouts."""
+"""Chart of the shares of low and high ratings in each round, with and without the dropouts."""
 
 from collections.abc import Iterable, Iterator
 

@@ -17,8 +17,8 @@ from boucle.together.consultations.engine import errors, sortition
 from boucle.together.consultations.enums import DrawState
 from boucle.together.consultations.models import Consultation, Draw
 
-LEASE = timedelta(seconds=60)  # another worker may claim a draw that has had no heartbeat for this long
-NAMES_RETENTION = timedelta(days=7)  # time to invite those who were drawn
+LEASE = timedelta(seconds=60)  # another worker may claim a draw that has sent no heartbeat for this long
+NAMES_RETENTION = timedelta(days=7)  # long enough to invite the people who were drawn
 
 
 @transaction.atomic
@@ -61,7 +61,7 @@ def renew_lease(draw: Draw) -> None:
 
 @transaction.atomic
 def finish_draw(*, draw: Draw, drawn_panel: sortition.DrawnPanel) -> None:
-    """Save the result and the names of those drawn; erase the rest of the pool."""
+    """Save the result and the names of the people drawn. Erase the rest of the pool."""
     people = {name: draw.people[name] for name in drawn_panel.panel}
     result = {**asdict(drawn_panel), "seats": draw_files.count_seats(draw, drawn_panel)}
     until = clock.now() + NAMES_RETENTION
@@ -70,7 +70,7 @@ def finish_draw(*, draw: Draw, drawn_panel: sortition.DrawnPanel) -> None:
 
 @transaction.atomic
 def _fail_draw(*, draw: Draw, error: errors.TranslatableError) -> None:
-    """Save why the draw is infeasible, untranslated so that each reader sees it in their language."""
+    """Save why the draw is impossible. The message is stored untranslated, and translated for each reader."""
     _finish_if_running(draw, state=DrawState.IMPOSSIBLE, refusal=[error.message, error.values], people={})
 
 

@@ -1,4 +1,4 @@
-"""Parse a draw's pool and quota files, convert them to and from a Draw row, and present the draw's result."""
+"""Parse the pool and quota files of a draw, store them in a Draw row, and present the result."""
 
 import hashlib
 import io
@@ -44,7 +44,7 @@ class QuotaSeat:
 
 @dataclass(frozen=True)
 class DrawResult:
-    """A finished draw. `people` is a CSV (name, email, group) of those drawn, empty once their names are purged."""
+    """A finished draw. `people` is a CSV of the people drawn (name, email, group), or empty after the purge."""
 
     draw: Draw
     found: sortition.DrawnPanel

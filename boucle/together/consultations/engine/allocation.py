@@ -70,7 +70,7 @@ class Problem:
     budget: int
     threshold: int = 0
     incompatible: tuple[tuple[str, str], ...] = ()
-    counts_repeats: bool = False  # a ballot that approves a project twice is two votes
+    counts_repeats: bool = False  # if True, a ballot that approves a project twice counts as two votes
 
     @cached_property
     def votes(self) -> list[int]:
@@ -165,7 +165,7 @@ def greedy(asked: Problem, *, skips: bool = True) -> Allocation:
 def fund_in_order(
     asked: Problem, funded: dict[int, Reason], left: int, *, code: str, skips: bool = True
 ) -> dict[int, Reason]:
-    """Spend `left` greedily on the projects not yet in `funded`, and return every project's Reason by index."""
+    """Spend `left` greedily on the projects that are not in `funded`. Return each project's Reason, by index."""
     explained = dict(funded)
     winners = set(funded)
     stopper: int | None = None

@@ -17,7 +17,7 @@ INTERVAL_PERCENTILES = (5, 95)
 
 @dataclass(frozen=True)
 class Stability:
-    """Adjusted Rand index between the groups and those of the resamples: mean and 90% interval."""
+    """How closely the resampled groups match the real ones: the mean adjusted Rand index and its 90% interval."""
 
     mean: float
     low: float

@@ -52,7 +52,7 @@ def compute_consensus(counts: Counts, way: str = representative.AGREE) -> NDArra
 
 
 def bridges(counts: Counts, shown: int = representative.MAX_SHOWN) -> list[Bridge]:
-    """Return the statements on which every group's majority votes alike, best first. A single group gives none."""
+    """Return the statements on which the majority is the same in every group, best first. This needs two groups."""
     candidates = []
     for way in (representative.AGREE, representative.DISAGREE):
         least = _compute_shares(counts, way).min(axis=0, initial=1)

@@ -1,7 +1,8 @@
-"""Cluster participants on the opinion plane with k-means, choosing the smallest k with a near-best silhouette.
+"""Cluster the participants of an opinion map with k-means.
 
-Silhouette: Rousseeuw, Journal of Computational and Applied Mathematics 20 (1987). Below 0.25 there is no substantial
-structure: Kaufman & Rousseeuw, "Finding Groups in Data" (1990).
+The smallest number of groups with a nearly best silhouette is chosen. Silhouette: Rousseeuw, Journal of Computational
+and Applied Mathematics 20 (1987). Below 0.25 there is no substantial structure: Kaufman & Rousseeuw, "Finding Groups in
+Data" (1990).
 """
 
 import hashlib
@@ -40,9 +41,10 @@ def sample_indexes(ids: Sequence[votes.Id], size: int, seed: int) -> NDArray[np.
 def find_best_clustering(
     points: NDArray[np.float64], sample: NDArray[np.int64], *, most: int, smallest: int, margin: float, seed: int
 ) -> Clustering | None:
-    """Return the clustering with the fewest groups (2 to `most`) whose silhouette is within `margin` of the best.
+    """Return the best clustering into 2 to `most` groups.
 
-    Return None if the points cannot form two groups of at least `smallest` people.
+    If several silhouettes are within `margin` of the best, the one with the fewest groups wins. Return None if the
+    points cannot form two groups of at least `smallest` people.
     """
     from sklearn import metrics
 

@@ -16,7 +16,7 @@ CodesByAnswer = Mapping[str, Collection[str]]  # an answer that was read but not
 class CodeAgreement:
     name: str
     answers: int  # read by at least two coders
-    uses: dict[str, int]  # per coder, on those answers
+    uses: dict[str, int]  # how many of those answers each coder gave this code
     percent: float | None  # share of agreeing coder pairs, 0 to 1; None without such answers
     kappa: float | None  # Cohen's; None unless there are exactly two coders and some variation
     alpha: float | None  # Krippendorff's, nominal; None without variation

@@ -103,7 +103,8 @@ class Histogram:
     labels: Sequence[str]  # one per rating
     half: QuartileRow  # the whole panel's quartiles; the label goes above the shaded range
     own: float | None
-    markers: tuple[str, str, str]  # labels for the reader's answer, the group's median, and the two when they coincide
+    # Three labels: the reader's answer, the group's median, and both at the same position.
+    markers: tuple[str, str, str]
     bands: Bands
 
     def draw(self, svg: Element) -> None:

@@ -1,4 +1,4 @@
-"""Small-cell suppression: hide groups whose answers could be inferred, directly or by subtraction."""
+"""Hide the groups that are so small that their answers could be inferred, directly or by subtraction."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

@@ -11,7 +11,7 @@ class Verdict(StrEnum):
 
     AGREED = "agreed"  # agreement and consensus
     REJECTED = "rejected"  # disagreement and consensus
-    UNDECIDED = "undecided"  # consensus, on neither side
+    UNDECIDED = "undecided"  # consensus, but neither agreement nor disagreement
     NO_CONSENSUS = "no_consensus"
     TOO_FEW = "too_few"  # fewer opinions than the rule's minimum
 

@@ -42,7 +42,7 @@ def is_settled(found: Verdict, rule: Rule) -> bool:
 def ending(rounds_done: int, open_items_stable: Collection[bool | None], rule: Rule) -> Ending | None:
     """Return why the Delphi stops after `rounds_done` rounds, or None if it continues.
 
-    `open_items_stable` holds the stability of each unsettled item, None if not yet known.
+    `open_items_stable` says whether each unsettled item is stable. A value of None means that this is not known yet.
     """
     if rounds_done and not open_items_stable:
         return Ending.SETTLED

@@ -34,7 +34,7 @@ def get_zone_bounds(rule: Rule) -> ZoneBounds:
 
 
 def get_required_share(rule: Rule) -> float | None:
-    """Return the share of high ratings that agreement needs, which is ½ if the rule has only a median threshold."""
+    """Return the share of high ratings needed for agreement. It is ½ if the rule has only a median threshold."""
     if rule.seventy_fifteen is not None:
         return rule.seventy_fifteen.in_at_least
     return 0.5 if rule.median_at_least is not None else None

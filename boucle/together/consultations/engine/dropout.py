@@ -15,21 +15,21 @@ from boucle.together.consultations.engine.stability import AnswersByParticipant
 
 @dataclass(frozen=True)
 class Cohort:
-    """The previous round's statistics for the people who stayed, or for those who left.
+    """Statistics of one cohort in the previous round. A cohort is either the stayers or the leavers.
 
     `median` and `dissenting` are None if the cohort is hidden or empty.
     """
 
     n: int  # people who had an opinion in the previous round
     median: float | None
-    dissenting: int | None  # outside the overall interquartile range
+    dissenting: int | None  # people whose rating was outside the overall interquartile range
 
 
 @dataclass(frozen=True)
 class Dropout:
     stayers: Cohort
     leavers: Cohort
-    difference: float | None  # leavers' median minus stayers', in scale units
+    difference: float | None  # the leavers' median minus the stayers' median, in scale units
     is_hidden: bool  # one of the two cohorts is too small to stay anonymous
 
 
@@ -48,10 +48,10 @@ def compare_panels(before: Iterable[str], after: Iterable[str]) -> PanelChange:
 
 
 def dropout(before: AnswersByParticipant, after: AnswersByParticipant, method: str, minimum_cell: int = 1) -> Dropout:
-    """Compare the previous ratings of the people who answered the item again with those of the people who did not.
+    """Compare two cohorts by their previous ratings: the stayers and the leavers.
 
-    "No opinion" counts as an answer. `method` is the quantile method. If either cohort has members, but fewer than
-    `minimum_cell`, the statistics of both are hidden.
+    Stayers answered the item again, and leavers did not. "No opinion" counts as an answer. `method` is the quantile
+    method. If a cohort is not empty but has fewer than `minimum_cell` people, the statistics of both are hidden.
     """
     stayed = quantiles.sort_opinions(value for name, value in before.items() if name in after)
     left = quantiles.sort_opinions(value for name, value in before.items() if name not in after)

@@ -18,7 +18,7 @@ Profile = Mapping[str, float]  # by statement number, a string as in JSON
 
 MIN_SIMILARITY = 0.6
 PSEUDO_VOTES = 2
-MIN_COVERAGE = 0.5  # share of a named profile's squared norm that the new map must cover
+MIN_COVERAGE = 0.5  # the new map must cover this share of a named profile's squared norm
 DIGITS = 3
 
 
@@ -29,7 +29,7 @@ class Name:
 
 
 def compute_profiles(counts: Counts, statements: Sequence[int]) -> list[dict[str, float]]:
-    """Return each group's profile from (group, statement) counts, omitting statements it has not seen."""
+    """Return each group's profile, given the vote counts by group and statement. Unseen statements are omitted."""
     net_votes = counts.agree - counts.disagree
     everybody, seen_by_all = net_votes.sum(axis=0), counts.seen.sum(axis=0)
     return [
@@ -59,9 +59,10 @@ def compute_similarity(named: Profile, group: Profile) -> float:
 
 
 def match_names(named: Sequence[Profile], groups: Sequence[Profile]) -> dict[int, int]:
-    """Match groups one-to-one with the profiles in `named`, greedily by similarity, and return {group: name index}.
+    """Match each group with at most one profile in `named`, and return {group: name index}.
 
-    Pairs under MIN_SIMILARITY stay unmatched. Ties go to the first name, then the first group.
+    The most similar pairs are matched first. Pairs under MIN_SIMILARITY stay unmatched. Ties go to the first name, then
+    the first group.
     """
     pairs = [
         (compute_similarity(profile, group), index, group_index)

@@ -124,9 +124,10 @@ def _solve_master_problem(
 
 
 def _find_relaxation(problem: PanelProblem) -> Iterator[quotas.Relaxation]:
-    """Yield the smallest changes to the quotas' bounds that make a panel feasible, found by an integer program.
+    """Yield the smallest changes to the quotas that make a panel feasible.
 
-    Its variables are the number of people of each type, then each minimum's decrease, then each maximum's increase.
+    An integer program finds them. Its variables are the number of people of each type, then each minimum's decrease,
+    then each maximum's increase.
     """
     types, number = len(problem.members), len(problem.asked)
     least = np.array([quota.least for quota in problem.asked], dtype=float)

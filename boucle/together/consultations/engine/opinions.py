@@ -18,7 +18,7 @@ from boucle.together.consultations.engine.votes import Votes
 class Why(StrEnum):
     FEW_PEOPLE = "few-people"  # too few eligible voters for two groups of the minimum size
     SAME_VOTES = "same-votes"  # everybody voted alike
-    SMALL_GROUPS = "small-groups"  # those who differ are too few to show
+    SMALL_GROUPS = "small-groups"  # the people who vote differently are too few to show
     NOT_APART = "not-apart"  # a single cloud: any split would be arbitrary
     NOT_STABLE = "not-stable"  # resampling gives different groups
 
@@ -31,20 +31,21 @@ class Limits:
     smallest: int = 3  # minimum group size; two people could infer each other's votes
     most: int = 5  # maximum number of groups
     people_each: int = 12  # participants needed for each group beyond two
-    margin: float = 0.05  # silhouettes this close are equivalent: fewer groups win
+    margin: float = 0.05  # if two silhouettes are this close, the one with fewer groups wins
     silhouette: float = 0.25  # Kaufman & Rousseeuw (1990): under it, no substantial structure
     stability: float = 0.6  # random votes by 20 or more people score under 0.5; see recompute-opinions.md
     sample: int = 500  # people used for pairwise distances and resampling
     resamples: int = 60  # 0: stability is neither measured nor required
-    redrawn: int = 12_500  # the most people drawn over all resamples, so large samples get fewer resamples
+    redrawn: int = 12_500  # limit on the people drawn over all resamples; large samples therefore get fewer resamples
     seed: int = 0
 
 
 @dataclass(frozen=True)
 class Map:
-    """An opinion map. `people` lists the vote matrix rows on the map, and `places` and `labels` follow that order.
+    """An opinion map.
 
-    If no groups were found, `count` is 0, every label is -1 and `why` gives the reason.
+    `people` lists the rows of the vote matrix that appear on the map. `places` and `labels` are in the same order. If
+    no groups were found, `count` is 0, every label is -1 and `why` gives the reason.
     """
 
     people: NDArray[np.int64]

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 
 
 def split_totals(totals: Mapping[int, int], ballots: int, weights: Mapping[int, int]) -> list[dict[int, int]]:
-    """Return `ballots` ballots whose votes add up to `totals`, spreading the votes as evenly as possible.
+    """Invent a number of ballots (`ballots`) whose votes add up to `totals`. The votes are spread evenly.
 
     `weights` gives the weight of one vote for each option: the option's cost on a knapsack ballot, and otherwise 1.
     """

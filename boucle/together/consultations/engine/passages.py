@@ -24,7 +24,7 @@ def merge_spans(spans: Iterable[Span]) -> list[list[int]]:
 
 
 def split_text(text: str, spans: Iterable[Span]) -> list[tuple[str, bool]]:
-    """Cut the text into consecutive pieces, each with whether it is inside a span."""
+    """Cut the text into consecutive pieces. Each piece comes with whether it is inside a span."""
     cuts = [0, *(offset for span in merge_spans(spans) for offset in span), len(text)]
     return [(text[cuts[index] : cuts[index + 1]], index % 2 == 1) for index in range(len(cuts) - 1)]
 

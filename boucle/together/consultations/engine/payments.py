@@ -78,7 +78,7 @@ class SharesProblem:
 
 
 class FundedPrefix:
-    """A cache of the first projects funded, as long as every supporter can pay their full part.
+    """A cache of the first funded projects, those for which every supporter could pay in full.
 
     A larger share per voter funds these projects with the same payments, so each new count starts after them.
     """
@@ -134,7 +134,7 @@ def simulate_payments(count: SharesProblem, amount: float, prefix: FundedPrefix 
             paid = np.minimum(state.left[supporters.who], rho * supporters.worth)
             _apply_payment(count, state, Payment(index, rho, paid))
             continue
-        # Balances only decrease, so an earlier rho is a lower bound, and an unaffordable project stays unaffordable.
+        # Balances only decrease. An earlier rho is therefore a lower bound, and an unaffordable project stays so.
         rho, exact = _find_min_rho(supporters, state.left[supporters.who], rho, queue[0][0] if queue else np.inf)
         if rho < np.inf:
             fresh[index] = (len(state.payments) if exact else -1, rho)

@@ -106,6 +106,6 @@ def _compute_top_eigenpairs(cov: NDArray[np.float64]) -> tuple[NDArray[np.float6
 
 
 def _orient_axis(axis: NDArray[np.float64]) -> NDArray[np.float64]:
-    """Flip the axis so that its largest loading is positive. Loadings are rounded so that noise cannot decide."""
+    """Flip the axis so that its largest loading is positive. Loadings are rounded first, to ignore noise."""
     heaviest = np.argmax(np.round(np.abs(axis), 6))
     return axis if axis[heaviest] > 0 else -axis

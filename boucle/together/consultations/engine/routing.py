@@ -1,4 +1,4 @@
-"""Choose the next statement to show, favouring new, divisive and rarely passed ones.
+"""Choose the next statement to show. Statements are favoured if they are new, divisive or rarely skipped.
 
 Source: Small et al., "Polis: Scaling Deliberation by Mapping High Dimensional Opinion Spaces", Recerca 26 (2021).
 """

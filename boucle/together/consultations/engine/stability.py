@@ -1,4 +1,4 @@
-"""Measure how stable the same people's answers are between two rounds.
+"""Measure how much people's answers change between two rounds.
 
 Only people with an opinion in both rounds count, so that dropping out is not mistaken for a change of mind (see
 `dropout`). `Stability.stable` uses the rule's thresholds and not the p-values, because a test on a small panel is
@@ -28,7 +28,7 @@ class Stability:
     histogram: float | None  # net share that moved to another rating, 0 to 1; None without pairs
     kappa: float | None  # weighted, −1 to 1; None without pairs, or if all stayed on one rating
     wilcoxon_p: float | None  # None where nobody changed
-    mcnemar_p: float | None  # tests agreeing against not agreeing; None without a threshold, or if nobody switched
+    mcnemar_p: float | None  # tests switches to or from agreement; None without a threshold, or if nobody switched
     coefficient_change: float | None  # change in sd / mean; None if either is undefined
     stable: bool | None  # by the rule's thresholds; None with too few answers, or if no measure can be computed
 

@@ -26,7 +26,7 @@ Labels = NDArray[np.int64]
 
 @dataclass(frozen=True)
 class GroupCountScore:
-    """How well k groups fit: the clustering's silhouette, and the share of resamples that reproduce the clustering."""
+    """How well k groups fit. This is the clustering's silhouette, and the share of resamples that reproduce it."""
 
     count: int
     silhouette: float | None

@@ -17,7 +17,7 @@ NOT_SEEN = -128
 LENGTH_MISMATCH = errors.gettext_noop("Every vote has a participant, a statement, a value and a timestamp.")
 INVALID_VALUE = errors.gettext_noop("Vote %(number)s is “%(value)s”: a vote is 1, 0 or -1.")
 INVALID_TIMESTAMP = errors.gettext_noop("The timestamp of vote %(number)s is not a number.")
-MAX_ID_SPARSITY = 8  # ids spread more thinly than this are sorted, instead of indexed in a table
+MAX_ID_SPARSITY = 8  # if the ids are sparser than this, they are sorted instead of put in a lookup table
 
 Id: TypeAlias = int | str
 Numbers: TypeAlias = Sequence[float] | NDArray[Any]
@@ -91,7 +91,7 @@ def _validate_columns(values: NDArray[Any], timestamps: NDArray[Any]) -> None:
 
 
 def factorize(ids: Ids, more: Sequence[Id] = ()) -> tuple[list[Id], NDArray[np.int64]]:
-    """Return the sorted distinct ids of `ids` and `more`, and the index in that list of each element of `ids`."""
+    """Return the distinct ids in `ids` and `more`, sorted. Also return the position of each element of `ids`."""
     array = np.asarray(ids)
     if len(ids) == 0 or more or array.dtype.kind not in "iu":
         return _factorize_generic(ids, more)

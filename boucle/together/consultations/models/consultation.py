@@ -23,13 +23,15 @@ class Consultation(models.Model):
     rule_hash = models.CharField(max_length=64, blank=True)  # SHA-256 of the rule as it was locked
     rule_locked_at = models.DateTimeField(null=True, blank=True)
     is_anonymous = models.BooleanField(default=True)  # no column links participants to panellists; irreversible
-    # Secret of an anonymous Delphi, erased at its close: see `participants.derive_participant_id`.
+    # The secret key of an anonymous Delphi. It is erased at the close. See `participants.derive_participant_id`.
     link_key = models.UUIDField(null=True, blank=True, editable=False)
     is_hidden = models.BooleanField(default=True)  # results stay hidden until the close
-    is_fast = models.BooleanField(default=False)  # crisis mode: one session and two short rounds
+    # True in a crisis: the consultation is one session with two short rounds.
+    is_fast = models.BooleanField(default=False)
     minimum_cell = models.PositiveSmallIntegerField(default=5)  # people; smaller groups are hidden everywhere
     quorum = models.PositiveIntegerField(null=True, blank=True)  # minimum number of participants
-    population = models.PositiveIntegerField(null=True, blank=True)  # people concerned, if not the whole territory
+    # Number of people concerned, if they are not the whole territory.
+    population = models.PositiveIntegerField(null=True, blank=True)
     seed = models.PositiveIntegerField(default=1)  # public; seeds every random draw
     is_open_to_statements = models.BooleanField(default=False)  # participants may submit their own statements
     facilitator = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")

@@ -1,4 +1,4 @@
-"""Panel draws, computed in the background and stored with everyone's selection probability."""
+"""Panel draws. Each is computed in the background, and stores everyone's chance of being selected."""
 
 from django.conf import settings
 from django.db import models

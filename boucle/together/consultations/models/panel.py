@@ -25,7 +25,8 @@ class Panellist(models.Model):
     came_on = models.DateField(null=True, blank=True)  # first opened the private link
     reminded_on = models.DateField(null=True, blank=True)  # cleared when the round closes, if anonymous
     left_on = models.DateField(null=True, blank=True)  # opted out or was removed
-    has_said = models.BooleanField(default=False)  # gave at least one answer that counts, in any round
+    # True once the panellist has given an answer that counts, in any round.
+    has_said = models.BooleanField(default=False)
     is_struck = models.BooleanField(default=False)  # removed by the facilitator, as opposed to having opted out
 
     class Meta:

@@ -67,7 +67,7 @@ class Item(models.Model):
     )  # the submitted statement
     verdict = models.CharField(max_length=14, blank=True)  # set at the close of the round that settled it
     settled_in = models.ForeignKey(Round, models.SET_NULL, null=True, blank=True, related_name="settled")
-    # Withdrawn by moderation: no longer asked. Its votes still count on an opinion map, but in no other results.
+    # True if moderators withdrew the item. It is no longer asked, and its votes count only on an opinion map.
     is_withdrawn = models.BooleanField(default=False)
 
     class Meta:
@@ -104,7 +104,7 @@ class PaperImport(models.Model):
     round = models.ForeignKey(Round, models.CASCADE, related_name="paper_imports")
     digest = models.CharField(max_length=64)
     ballots = models.PositiveIntegerField()
-    is_totals = models.BooleanField()  # the file gave a total per project, and its ballots were reconstructed
+    is_totals = models.BooleanField()  # True if the file gave only totals, from which ballots were reconstructed
 
     class Meta:
         ordering = ["id"]

@@ -20,7 +20,7 @@ from boucle.together.consultations.queries import formatting
 
 GROUP_LETTERS = "ABCDE"
 MAX_POINTS = 2000  # more would make the page heavier without showing more
-SCALE_PERCENTILE = 99  # of distances from the centre; points beyond it are clipped to the edge
+SCALE_PERCENTILE = 99  # points further from the centre than this percentile are drawn at the edge
 MAX_STATEMENTS_PER_GROUP = 2
 MAX_SHARED_STATEMENTS = 6
 

@@ -1,4 +1,4 @@
-"""Match the stored names of opinion groups to the current map."""
+"""Match the stored group names to the groups of the current opinion map."""
 
 import dataclasses
 from dataclasses import dataclass

@@ -28,7 +28,7 @@ LOCK_TIMEOUT_SECONDS = 600  # another computation may start after this
 COOLDOWN_FACTOR = 10  # pause between computations, as a multiple of the last one's duration
 MIN_COOLDOWN_SECONDS = 10
 MIN_GROUP_SIZE = 3
-SETTLE_DELAY = timedelta(minutes=1)  # this long after the close, every vote has been committed
+SETTLE_DELAY = timedelta(minutes=1)  # by this long after the close, every vote has been committed
 
 
 @dataclass(frozen=True)

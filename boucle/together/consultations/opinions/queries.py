@@ -45,10 +45,7 @@ class VoteLog:
     last: int
 
     def ranks(self) -> NDArray[np.int64]:
-        """Number each person's votes on each statement, starting at 1.
-
-        Exports give these numbers instead of timestamps.
-        """
+        """Number each person's successive votes on a statement, from 1. Exports use these numbers instead of times."""
         order = np.lexsort((np.arange(len(self.participants)), self.statements, self.participants))
         who, what = self.participants[order], self.statements[order]
         is_first = np.ones(len(order), bool)

@@ -1,4 +1,4 @@
-"""Chart of the share of bootstrap resamples that reproduce each number of groups."""
+"""Chart that shows, for each number of groups, how many bootstrap resamples reproduce it."""
 
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext

@@ -24,7 +24,7 @@ from boucle.together.consultations.setup.actions import consultation as setup_co
 
 @dataclass(frozen=True)
 class Invitation:
-    """A panellist and their plain access code. Only its hash is stored, so the code must be emailed or printed now."""
+    """A panellist and their access code. Only the code's hash is stored, so the code must be emailed or printed now."""
 
     panellist: Panellist
     code: str

@@ -121,7 +121,7 @@ def send_reminders(people: Iterable[Panellist], round_: Round) -> None:
 
 @transaction.atomic
 def resend_links(*, email: str) -> None:
-    """Send a new link for each running consultation that this address is invited to; earlier links remain valid.
+    """Email this address a new link for each of its running consultations. Earlier links remain valid.
 
     Return nothing, so that the response does not reveal whether the address is known.
     """

@@ -27,7 +27,7 @@ WITHDRAWAL = re.compile(
     r"\bne (veut|souhaite|peut) (plus|pas) (participer|etre)|\bne (plus|pas) (inviter|contacter|solliciter)"
     r"|\b(desiste|demissionn)|^(a )?refuse?$"
 )
-# Under these headers, a column of yes and no answers decides who may be invited.
+# A yes/no column with one of these headers says who may be invited.
 OPT_IN_COLUMN = re.compile(r"^(e ?)?mail$|^courriel$|\b(accord|accept|consent|autoris|rgpd|par (e ?)?(mail|courriel))")
 OPT_OUT_COLUMN = re.compile(r"\b(ne (pas|plus) (inviter|contacter|solliciter)|refus|desist|desinscri|opposition)")
 PERSON_WORDS = re.compile(
@@ -144,7 +144,7 @@ def _list_row_errors(row: files.Row, person: ListedPerson) -> Iterator[str]:
         yield _("This row has more cells than the first line has columns.")
     if row.problem == "table":
         yield _(files.OTHER_TABLE_ERROR)
-    if row.is_withdrawn:  # there is no preview, and an invitation cannot be taken back
+    if row.is_withdrawn:  # skip a hidden or struck-through row, because an invitation cannot be taken back
         yield _("This row is hidden or struck through in the workbook.")
     for column, cell in row.cells.items():
         is_refusal = CONSENT_COLUMN.search(files.normalize_header(column)) and REFUSAL.match(text.fold(cell))

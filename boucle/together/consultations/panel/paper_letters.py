@@ -102,10 +102,10 @@ def _log_contact_access(people: list[Panellist], user: User) -> None:
 
 
 def _get_default_selection(consultation: Consultation, candidates: list[Panellist]) -> set[int]:
-    """Return the ids of the panellists to preselect for printing: those who have never used their access code.
+    """Return the ids of the panellists to preselect for printing.
 
-    An anonymous consultation must not reveal who has used a code, so it preselects everybody before the first round and
-    nobody afterwards.
+    These are normally the people who have never used their access code. An anonymous consultation must not reveal who
+    they are, so it preselects everybody before the first round and nobody afterwards.
     """
     if consultation.is_anonymous:
         return {panellist.pk for panellist in candidates} if consultation.opened_at is None else set()

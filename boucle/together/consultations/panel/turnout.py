@@ -1,4 +1,4 @@
-"""Panel turnout counts, with small-cell suppression for anonymous consultations."""
+"""Count a panel's turnout. In an anonymous consultation, small counts are hidden."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -76,7 +76,7 @@ def _build_turnout_line(group: Group | None, row: Counts) -> TurnoutLine:
 
 
 def _count_respondents(consultation: Consultation, round_: Round | None) -> tuple[int, int]:
-    """Return the number of participants with a countable answer in the round, and how many were on paper."""
+    """Return how many participants have an answer that counts in the round, and how many answered on paper."""
     participants = consultation.voices.all()
     if consultation.method == Method.OPINIONS:
         # One index lookup per participant is faster than scanning all votes.
@@ -115,7 +115,7 @@ def list_letter_recipients(consultation: Consultation) -> QuerySet[Panellist]:
     return panellists.filter(left_on=None, has_said=False)
 
 
-DisplayCount = int | str  # a count, or text that masks it
+DisplayCount = int | str  # a count, or a text shown instead to hide it
 REMAINDER_KEY = -1
 
 
@@ -214,7 +214,7 @@ def _mask_small_count(count: int, minimum: int) -> DisplayCount:
 
 
 def format_nonrespondent_count(consultation: Consultation) -> str:
-    """Return a sentence on how many panellists have not answered the open round, or "" if that does not apply.
+    """Return a sentence that says how many panellists have not answered the open round, or "" if none applies.
 
     In an anonymous consultation, zero is masked like any small count.
     """

@@ -19,7 +19,8 @@ from boucle.together.consultations.models import (
 )
 
 MIN_PANEL_SIZE = 2  # the answers of a panel of one could not stay anonymous
-COUNTED_STEPS = (ConsentStep.OBJECT, ConsentStep.DECIDE)  # consent steps at which each person counts once
+# The steps of a consent process at which each person is counted only once.
+COUNTED_STEPS = (ConsentStep.OBJECT, ConsentStep.DECIDE)
 
 
 def select_consultations() -> QuerySet[Consultation]:
@@ -53,7 +54,7 @@ def find_last_round(consultation: Consultation) -> Round | None:
     return consultation.rounds.filter(opened_at__isnull=False).order_by("-number").first()
 
 
-def find_counted_round(consultation: Consultation) -> Round | None:
+def find_round_for_results(consultation: Consultation) -> Round | None:
     """Return the round whose results are shown.
 
     This is the last round with a submitted ballot or, if there is none, the last round opened.
@@ -92,7 +93,7 @@ def find_ballot(participant: Participant, round_: Round) -> Ballot | None:
     return Ballot.objects.filter(voice=participant, round=round_).prefetch_related("answers").first()
 
 
-def has_answered(panellist: Panellist) -> bool:
+def has_answered_open_round(panellist: Panellist) -> bool:
     """Return whether a panellist has answered the open round with any of their access codes.
 
     On an opinion map, opening the map counts as answering. In a consent process, only the COUNTED_STEPS count.

@@ -14,7 +14,7 @@ from boucle.together.consultations.queries import lookups, small_cells
 
 @dataclass(frozen=True)
 class PublicGroup:
-    """Turnout of a stakeholder group; `answered` is None if hidden or unknown, and a text if masked."""
+    """The turnout of a stakeholder group. `answered` is None if hidden or unknown, and a text if it is masked."""
 
     group: Group
     invited: int

@@ -23,7 +23,7 @@ def select_visible_groups(sizes: Mapping[Key, int], minimum: int) -> frozenset[K
 
 
 def mask_high_counts(counts: Mapping[Key, int], invited: Mapping[Key, int], minimum: int) -> dict[Key, int | str]:
-    """Mask the counts that would show that all or nearly all the people invited in a group took part."""
+    """Mask a group's count if it shows that nearly everybody in the group took part."""
     absent = {key: invited[key] - count for key, count in counts.items() if 0 < count <= invited.get(key, 0)}
     shown: dict[Key, int | str] = dict(counts)
     for key in absent.keys() - select_visible_groups(absent, minimum):

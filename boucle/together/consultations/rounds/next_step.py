@@ -58,7 +58,7 @@ def get_next_step(consultation: Consultation, rounds: Sequence[Round]) -> Facili
 
 
 def _can_notify_participants(consultation: Consultation) -> bool:
-    """Return False for a public consultation without a panel, which has no email addresses."""
+    """Return False if there is nobody to email, as in a public consultation without a panel."""
     return consultation.access != Access.PUBLIC or consultation.panel.exists()
 
 

@@ -52,7 +52,7 @@ class ChoiceResult:
 
 
 def list_cast_votes(consultation: Consultation) -> list[CastVote]:
-    round_ = lookups.find_counted_round(consultation)
+    round_ = lookups.find_round_for_results(consultation)
     if round_ is None:
         return []
     answers = Answer.objects.filter(sheet__round=round_, sheet__is_sent=True, item__is_withdrawn=False)
@@ -68,7 +68,7 @@ def list_cast_votes(consultation: Consultation) -> list[CastVote]:
 
 
 def compute_results(consultation: Consultation, cast: list[CastVote]) -> list[ProposalResult | ChoiceResult]:
-    round_ = lookups.find_counted_round(consultation)
+    round_ = lookups.find_round_for_results(consultation)
     if round_ is None:
         return []
     panel = count_electorate(consultation)
@@ -85,7 +85,7 @@ def compute_results(consultation: Consultation, cast: list[CastVote]) -> list[Pr
 def count_electorate(consultation: Consultation) -> int:
     """Return the number of people on which the quorum is based.
 
-    These are the people invited or, without a panel, the population concerned.
+    This is the size of the panel if there is one, and otherwise the population concerned.
     """
     if consultation.access == Access.PANEL:
         return consultation.panel.filter(invited_on__isnull=False).count()

@@ -39,7 +39,10 @@ def _build_context(consultation: Consultation) -> dict[str, Any]:
 
 
 def render_votes_csv(cast: list[CastVote]) -> Iterator[str]:
-    """Yield one CSV row per ballot. A cell is 1 (yes), 0 (neither), -1 (no), or the chosen options' 0-based indexes."""
+    """Yield one CSV row per ballot.
+
+    A cell holds 1 (yes), 0 (neither) or -1 (no). For a choice, it holds the indexes of the chosen options, from 0.
+    """
     numbers = sorted({number for cast_vote in cast for number in cast_vote.answers})
     yield csv_writer.format_rows([["ballot", *numbers]])
     for line, cast_vote in enumerate(cast, start=1):

@@ -1,4 +1,4 @@
-"""Moderation panel that shows a pending actor's consents."""
+"""The moderation panel that shows what a pending actor has consented to."""
 
 from boucle.foundation.actors.queries import fields
 from boucle.foundation.lifecycle.models import Contribution

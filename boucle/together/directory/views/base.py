@@ -24,7 +24,7 @@ def get_visible_actor(request: HttpRequest, reference: str) -> Actor:
 
 
 def record_submission(request: HttpRequest) -> tuple[guard_rules.Visitor, QueryDict | None]:
-    """Record a POST in the rate limit of the visitor's network, and return the visitor and the form data."""
+    """Count a POST towards the rate limit of the visitor's network. Return the visitor and the form data."""
     visitor = guard_rules.get_visitor(request)
     if request.method == "POST":
         guard_actions.record_submission(network=visitor.network)

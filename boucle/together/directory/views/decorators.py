@@ -1,4 +1,4 @@
-"""A decorator for the views in which an actor uses their private link to contact another actor."""
+"""A decorator for the views in which one actor contacts another."""
 
 import functools
 from collections.abc import Callable
@@ -14,7 +14,7 @@ View = Callable[[HttpRequest, Actor, Actor, rules.Principal, str], HttpResponseB
 
 
 def with_other_actor(view: View) -> Callable[..., HttpResponseBase]:
-    """Decorate a view so that it receives the private link's actor and the public actor named by `reference`."""
+    """Decorate a view so that it receives two actors: the owner of the private link, and the one in `reference`."""
 
     @functools.wraps(view)
     def wrapper(request: HttpRequest, secret: str, reference: str) -> HttpResponseBase:

@@ -108,7 +108,7 @@ class ModelSheetForm(ConcurrentEditForm):
         criteria = {f"text_{index}": name for index, name in enumerate(card.step.lanes or [_("Model sheet")])}
         texts = dict(zip(criteria, card.sheet, strict=False))
         super().__init__(data, files, initial={"name": card.text, "quotes": [quote.pk for quote in chosen], **texts})
-        # A quote is listed under its theme and under the items derived from it, but is offered once.
+        # A quote may be listed under both its theme and the theme's items. Offer it only once.
         taken = {(quote.answer_id, quote.text) for quote in chosen}
         others = {key: quote for quote in quotes if (key := (quote.answer_id, quote.text)) not in taken}.values()
         self.criteria, self.quotes = list(criteria), {quote.pk: quote for quote in [*chosen, *others]}

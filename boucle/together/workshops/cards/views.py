@@ -121,7 +121,7 @@ def draft_project(request: HttpRequest, code: str, number: int) -> HttpResponseB
 
 
 def _find_project_step(request: HttpRequest, board: Board, card_id: int) -> tuple[Step | None, Card | None]:
-    """Return the project step named by `?step=`, or else the card's own, and the sheet or card to start from."""
+    """Return the project step and the card to start from. `?step=` selects the step; the default is the card's step."""
     card = board.cards.get(card_id)
     if card_id and (card is None or card.is_aside):
         raise Http404

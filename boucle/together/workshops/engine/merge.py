@@ -2,7 +2,7 @@
 
 
 def merge_text(base: str, current: str, edited: str, separator: str = "\n") -> str:
-    """Three-way merge by line of `current` and `edited`, two edits of `base`.
+    """Merge `current` and `edited` line by line. Both are edits of `base`.
 
     If both changed the same line, both versions of the line are kept.
     """

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class Selection:
-    """The certain winners, and the options that are tied for the `places` that remain."""
+    """The result of a vote: the clear winners, and the options that are tied for the remaining `places`."""
 
     winners: list[int]
     tied: list[int]

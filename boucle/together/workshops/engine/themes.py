@@ -14,7 +14,7 @@ from boucle.together.workshops.engine import similarity
 
 MIN_KEYWORD_LENGTH = 3
 MAX_KEYWORD_SHARE = 0.5  # a word on most cards is the subject of the whole board
-SMALL_BOARD = 6  # cards; a keyword on this many is never too common
+SMALL_BOARD = 6  # a keyword that appears on at most this many cards is never too common
 MIN_COSINE = 0.35  # between centred sentence vectors
 # Words that frame a question or a proposal without saying what it is about.
 FRAME_WORDS = (

@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.together.workshops.formats import liege
 
-TOPIC = 0  # in `FormatStep.takes`: the table's question, or else the cards that its breakout step takes
+TOPIC = 0  # a special value in `FormatStep.takes`: the table's question, or else the breakout step's input cards
 
 
 @dataclass(frozen=True)
@@ -25,7 +25,7 @@ class FormatStep:
     settings: dict[str, Any] = field(default_factory=dict)
     models: tuple[tuple[Any, ...], ...] = ()  # a name, then a text per criterion
     tables: tuple[tuple[Any, str], ...] = ()  # a name, and the code of a table format
-    question: Any = ""  # of each of those tables
+    question: Any = ""  # the question given to each table in `tables`
 
 
 @dataclass(frozen=True)

@@ -69,7 +69,7 @@ def propose_plan_change(
 
 
 def notify_plan_decision(sender: object, note: Note, **options: Any) -> None:
-    """Email the decision on a proposed plan change to the participants of the workshop that proposed it."""
+    """Email the decision on a proposed plan change. It goes to the participants of the workshop that proposed it."""
     for workshop in Workshop.objects.filter(steps__cards__became=note.pk).distinct():
         emails.notify_participants(
             workshop,

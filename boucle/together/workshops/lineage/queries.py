@@ -1,4 +1,4 @@
-"""The themes and quotes that a workshop can take from consultations, and the plan changes that its cards led to."""
+"""Queries that link a workshop to its sources (consultation themes and quotes) and to its plan changes."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -99,7 +99,7 @@ def list_plan_changes(workshop: Workshop) -> list[PlanChange]:
 
 
 def build_section_panel(notes: Sequence[Note]) -> Panel | None:
-    """Build the panel of a plan section that lists the changes proposed by workshops, and the cards behind them."""
+    """Build the panel shown on a plan section. It lists the changes that workshops proposed, with their cards."""
     rows = []
     for change in _list_changes(Q(contribution__in=[note.pk for note in notes if note.variety == NoteType.CHANGE])):
         workshop = change.card.step.workshop

@@ -154,7 +154,7 @@ def leave_workshop(*, participant: Participant) -> None:
 
 @transaction.atomic
 def merge_participants(*, duplicate: Participant, into: Participant, user: User) -> None:
-    """Merge somebody who joined twice. Where both voted in a step, only the votes of `into` count."""
+    """Merge the two participants of a person who joined twice. If both voted in a step, the votes of `into` count."""
     workshop = base.lock_workshop(into.workshop, user)
     if duplicate == into:
         raise NotAllowedError(_("Choose two different participants."))

@@ -50,7 +50,7 @@ def _find_seat(board: Board, participant: Participant) -> Table | None:
 
 
 def _list_scopes(board: Board, step: Step | None) -> list[str]:
-    """List the live-event scopes that make the page reload. They include changes to the cards of the source steps."""
+    """List the scopes of the live events that reload this page. Changes to the source steps' cards are included."""
     if step is None:
         return []
     scopes = [

@@ -11,7 +11,7 @@ MAX_AGE_SECONDS = 90 * 24 * 60 * 60  # long enough to reach the next meeting
 
 
 def resume_from_cookie(request: HttpRequest, workshop: Workshop) -> Participant | None:
-    """Return the participant that the request's cookie identifies, marking them present again, or None if unknown."""
+    """Return the participant whom the request's cookie identifies, or None. Also mark them as present again."""
     return actions.resume_participant(workshop, request.COOKIES.get(_get_cookie_name(workshop), ""))
 
 

@@ -1,4 +1,4 @@
-"""What the contribution registry needs for workshops: content, field labels and open data columns."""
+"""Lifecycle hooks for workshops: content, field labels and open data columns."""
 
 from operator import attrgetter
 from typing import Any

@@ -46,7 +46,7 @@ def render_odt(result: Result, url: str) -> bytes:
     document.body.clear()
     document.body.append(Header(1, result.board.workshop.contribution.title))
     for number, block in enumerate(_list_blocks(result, url)):
-        if block.kind != "plane":  # its figures follow in a table
+        if block.kind != "plane":  # skip the chart, because a table with its figures follows
             document.body.append(_build_element(document, block, f"block{number}"))
     buffer = io.BytesIO()
     document.save(buffer)
@@ -78,7 +78,7 @@ def _serialize(block: report.Block) -> dict[str, Any]:
 
 
 def _allow_breaks(value: Any) -> Any:
-    """Put zero-width spaces in long words, such as URLs, which Typst would otherwise run off the page."""
+    """Insert zero-width spaces in long words such as URLs. Otherwise they would run off the page in Typst."""
     if isinstance(value, dict):
         return {key: item if key in ("href", "file") else _allow_breaks(item) for key, item in value.items()}
     if isinstance(value, list):

@@ -121,5 +121,5 @@ def _render_csv(columns: tuple[str, ...], records: list[dict[str, Any]]) -> byte
 
 
 def _format_cell(value: Any) -> Any:
-    # This export was released with full timestamps and with "True" and "False".
+    # Keep the released format of this export: full timestamps, and "True" and "False".
     return value.isoformat() if hasattr(value, "isoformat") else str(value) if isinstance(value, bool) else value

@@ -1,4 +1,4 @@
-"""List what each of a participant's cards led to."""
+"""List what became of each card that a participant wrote."""
 
 from collections import defaultdict
 from dataclasses import dataclass

@@ -135,7 +135,7 @@ def _build_project(sheet: ProjectSheet) -> Iterator[Block]:
         (_("Progress"), sheet.status),
     ]
     rows = [[[str(label)], text.split("\n")] for label, text in [*facts, *sheet.lines] if text]
-    # The table's question is the heading of its own section.
+    # Leave out the table's question, which already appears as the heading of the table's section.
     lineage = [line for line in sheet.lineage if table is None or [card.pk for card in line] != [table.topic_id]]
     if lineage:
         origins = [f"{line[0].step.title} → {' / '.join(card.text for card in line)}" for line in lineage]
@@ -203,7 +203,7 @@ def _build_cards(result: StepResult, skipped: set[int]) -> Iterator[Block]:
 def _build_item(result: StepResult, entry: Entry, skipped: set[int]) -> list[str]:
     card = entry.card
     if result.step.way == StepType.GROUP and not entry.members and skipped:
-        return []  # listed in its own step, or in a vote
+        return []  # the card is already listed under its own step or under a vote
     details = [*map(_format_card, entry.members), *map(_format_quote, entry.quotes)]
     if result.step.way == StepType.REWRITE and result.step.table is None:
         details += [f"← {origin.text}" for line in result.board.list_lineage(card)[-2:-1] for origin in line]
@@ -226,7 +226,7 @@ def _format_quote(quote: Quote) -> str:
 def _build_vote(result: StepResult) -> Iterator[Block]:
     count, step = result.count, result.step
     voters = ngettext("%(number)d online voter", "%(number)d online voters", count.voters)
-    if step.way in (StepType.CONSENT, StepType.PLANE):  # their paper ballots are entered one by one
+    if step.way in (StepType.CONSENT, StepType.PLANE):  # for these steps, paper ballots are entered one by one
         voters = ngettext("%(number)d voter, online or on paper", "%(number)d voters, online or on paper", count.voters)
     facts = [voters % {"number": count.voters}]
     if step.way == StepType.DOTS:

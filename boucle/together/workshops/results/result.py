@@ -131,7 +131,10 @@ class StepResult:
 
     @cached_property
     def comparisons(self) -> list["StepResult"]:
-        """For a summary step, the tables' closed two-axis votes, and the tables' grids that are not in `grids`."""
+        """The comparisons to show separately in a summary step.
+
+        These are the tables' closed votes on two axes, and any of their grids that is not in `grids`.
+        """
         results = [StepResult(self.board, step) for table in self.tables for step in table.steps]
         merged = [grid.step for grid in self.grids]
         return [
@@ -143,8 +146,9 @@ class StepResult:
 
     @cached_property
     def grids(self) -> list["StepResult"]:
-        """For a summary step, the tables' model grids that have the same criteria and are shown as one. Empty if fewer
-        than 2.
+        """The tables' grids that a summary step shows as a single grid.
+
+        They must compare models on the same criteria. The list is empty unless at least two grids qualify.
         """
         steps = [step for table in self.tables for step in table.steps] if self.step.way == StepType.SUMMARY else []
         grids = [grid for step in steps if step.way == StepType.GRID and (grid := StepResult(self.board, step)).sheets]

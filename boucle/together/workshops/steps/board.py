@@ -25,7 +25,7 @@ class Board:
 
     @cached_property
     def steps(self) -> list[Step]:
-        """All steps in programme order, those of the tables after their breakout step."""
+        """All steps in programme order. The steps of each table come after its breakout step."""
         steps = list(self.workshop.steps.select_related("table__breakout"))
         return sorted(
             steps,
@@ -93,9 +93,7 @@ class Board:
         return [step for step in self.steps if step.table_id == table_id]
 
     def list_tables(self, step: Step) -> list[Table]:
-        """Return the tables of `step` if it is a breakout step, and otherwise those of the last breakout step before
-        it.
-        """
+        """Return the tables of the latest breakout step, up to and including `step`."""
         before = [one.pk for one in self.steps[: self.steps.index(step) + 1] if one.way == StepType.BREAKOUT]
         return [table for table in self.tables if table.breakout_id in before[-1:]]
 
@@ -117,9 +115,7 @@ class Board:
         return [one for one in earlier if one.pk == step.source_id or one.number in step.other_sources]
 
     def list_inputs(self, step: Step) -> list[Card]:
-        """Return the cards that a step works on. If a source is the table's breakout step, it provides the table's
-        topic.
-        """
+        """Return the cards that a step works on. For a table's step, the breakout step provides the table's topic."""
         cards: list[Card] = []
         for source in self.list_sources(step):
             if step.table is None or source.pk != step.table.breakout_id:
@@ -169,7 +165,10 @@ class Board:
         return self._counts[step.pk]
 
     def find_ballot_card(self, step: Step, card_id: int) -> Card | None:
-        """Return the card if it is on the ballot, or else its enclosing group that is on the ballot, or None."""
+        """Return the card that stands for this one on the ballot: the card itself, or its group.
+
+        Return None if neither.
+        """
         ballot, card = self.list_inputs(step), self.cards.get(card_id)
         while card is not None and card not in ballot:
             card = None if card.is_aside else self.cards.get(card.group_id or 0)
@@ -192,7 +191,7 @@ class Board:
 
     def _list_table_inputs(self, step: Step, breakout: Step) -> list[Card]:
         topic, inputs = self.cards.get(step.table.topic_id or 0) if step.table else None, self.list_inputs(breakout)
-        # A question entered for the table guides its comparison of the models, and does not replace them.
+        # When a table compares models, the models stay its input even if the table has its own question.
         is_comparison = step.way in (StepType.GRID, StepType.PLANE) and any(
             card.step.way == StepType.MODELS for card in inputs
         )
@@ -255,6 +254,6 @@ def load_board(workshop: Workshop, step: Step | None = None) -> Board:
 
 
 def limit_to_table(board: Board, step: Step) -> None:
-    """Skip the other tables' cards and votes, unless there are several breakout steps, which may feed each other."""
+    """Skip the cards and votes of the other tables. With several breakout steps, everything must still be loaded."""
     if sum(one.way == StepType.BREAKOUT for one in board.steps) == 1:
         board.only_table = step.table_id

@@ -65,7 +65,7 @@ Handler = Callable[[Command], str | None]
 def run(
     request: HttpRequest, workshop: Workshop, user: rules.Leader, handler: Handler | None, get_url: Callable[[int], str]
 ) -> HttpResponseBase:
-    """Run a command, then redirect to the URL of the step to display, with the command's message or error."""
+    """Run a command, then redirect to the step to display. The command's message or error is shown there."""
     if handler is None:
         raise Http404
     command = Command(request, workshop, user, get_post_int(request, "on"))

@@ -29,7 +29,7 @@ class Tally:
     paper: int = 0
     rank: int = 0  # shared by equal scores; 0 without dots
     is_chosen: bool = False
-    is_tied: bool = False  # for the last places, whether or not the tie is settled
+    is_tied: bool = False  # True if tied for the last winning places, even once the tie is settled
     yes: int = 0
     no_objection: int = 0
     objections: list[Mark] = field(default_factory=list)

@@ -132,7 +132,7 @@ def run_command(request: HttpRequest, reference: str, command: str) -> HttpRespo
     workshop, user = access.get_facilitated_or_404(request, reference)
 
     def get_url(number: int) -> str:
-        if not rules.can_facilitate(workshop, user):  # they have just handed it over
+        if not rules.can_facilitate(workshop, user):  # the user has just handed the workshop over to somebody else
             return reverse("accounts:space")
         if command in ("share", "unshare"):
             return reverse("workshops:settings", args=[reference])

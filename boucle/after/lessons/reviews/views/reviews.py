@@ -82,7 +82,7 @@ def review_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 @require_safe
 def review_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
-    """Show a review and the lessons it raised. Managers can create a lesson from each line of its findings."""
+    """Show a review and its lessons. Managers can create a lesson from each line of the findings."""
     place = layout.enter_territory(request, slug)
     review = queries.find_review(place, number)
     if review is None:

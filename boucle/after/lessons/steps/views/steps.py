@@ -241,7 +241,10 @@ def create_change(request: HttpRequest, reference: str) -> HttpResponseBase:
 @require_POST
 @base.private_login_required
 def finish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Mark a lesson as done and ready to be verified."""
+    """Return the events whose statistics the user may read.
+
+    If the user does not manage `place`, only the events of the user's own territories are returned.
+    """
     lesson, user = base.get_managed_lesson(request, reference)
     message = _("All actions are complete: their effectiveness still needs checking.")
     return _run_step_and_redirect(request, lesson, message, lambda: changes.mark_done(lesson=lesson, user=user))
@@ -250,7 +253,7 @@ def finish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
 @require_http_methods(["GET", "HEAD", "POST"])
 @base.private_login_required
 def verify_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Record whether a lesson's change holds, which closes the lesson or sends it back to its tasks."""
+    """Record whether a lesson's change works. The lesson is then closed, or sent back to its tasks."""
     lesson, _user = base.get_managed_lesson(request, reference)
     form = CheckForm(form_actions.get_post_data(request), events=lookups.list_events(lesson.contribution.territory))
     labels = (_("Is it effective?"), _("A lesson can only be closed with evidence."), _("Save verification"))

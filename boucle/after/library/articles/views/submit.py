@@ -75,7 +75,7 @@ def create_article(request: HttpRequest, slug: str) -> HttpResponseBase:
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def create_reuse(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Submit a report on reproducing an article's practice. The form is prefilled from that article."""
+    """Submit an article about reusing a practice. The form is prefilled from the original article."""
     original = base.get_readable_article(request, reference)
     if not original.contribution.is_public:
         raise Http404

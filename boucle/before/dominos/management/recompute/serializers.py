@@ -16,7 +16,7 @@ from boucle.before.dominos.engine.table_reader import Problem
 from boucle.before.dominos.engine.timeline import NEVER, NOBODY, Losses
 
 HOUR = 60
-MAX_PAIRED_SERVICES = 30  # pairs are formed among this many services, those that cost the most when lost alone
+MAX_PAIRED_SERVICES = 30  # only this many of the costliest services are tested in pairs
 
 
 def serialize_run(town: Model, plan: Plan, losses: Losses) -> dict[str, Any]:

@@ -29,8 +29,8 @@ from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
 
 ALLOWED_NATURES = (Nature.EXERCISE, Nature.REAL, Nature.PLANNED)
-MILESTONE_NATURES = (Nature.EXERCISE, Nature.REAL)  # a real activation counts as an exercise in every regime
-MAX_START_OFFSET = timedelta(days=365)  # between now and the start
+MILESTONE_NATURES = (Nature.EXERCISE, Nature.REAL)  # for legal deadlines, a real activation counts as an exercise
+MAX_START_OFFSET = timedelta(days=365)  # largest gap between now and the start time
 
 
 def lock_scenario(scenario: Scenario) -> Scenario:
@@ -62,7 +62,7 @@ def activate_scenario(
     """
     plan = scenario.plan
     rules.check_manage(plan, user)
-    lock_scenario(scenario)  # serialises a double submission
+    lock_scenario(scenario)  # a form submitted twice waits here
     result = queries.find_activation_by_key(form_key)
     if result is not None:
         return result
@@ -187,7 +187,7 @@ def end_activation(
     for task in tasks_queries.list_situation_tasks(locked.situation).open().filter(pk__in=list(dropped)):
         tasks_actions.drop_task(task=task, by=user, reason=reason)
     call_out.cancel_unsent(locked)
-    # If cancelled before its start, it ends at its start time.
+    # An activation that is cancelled before it starts gets its start time as its end time.
     locked.ended_at, locked.ended_by = max(clock.now(), locked.started_at), user
     locked.save(update_fields=["ended_at", "ended_by"])
     stand_down.send_stand_down(activation=locked, user=user)

@@ -51,7 +51,8 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
             recipient.email = _assign_and_alert(recipient, email_context, own_tasks[recipient.pk])
         elif recipient.user != by:
             if recipient.contact and recipient.contact.email.casefold() not in ("", recipient.user.email.casefold()):
-                _assign_and_alert(recipient, email_context, own_tasks[recipient.pk])  # they may read either mailbox
+                # Also email the directory's address: the person may read either mailbox.
+                _assign_and_alert(recipient, email_context, own_tasks[recipient.pk])
             pages = {"private_path": reverse("plans:board", args=[activation.pk])}
             pages |= {"pack_path": reverse("plans:papers", args=[plan.slug])} if plan else {}
             recipient.email = _send_alert(
@@ -59,7 +60,7 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
             )
     Recipient.objects.bulk_update(recipients, ["email", "call_at", "stands_in_for", "answer", "arrives_at"])
     call_out.advance_call_out(activation)
-    if mail_server.is_unconfigured():  # staff must see at once whom to phone, without waiting for the first attempt
+    if mail_server.is_unconfigured():  # tell staff at once whom to phone, without waiting for the emails to fail
         emails = OutgoingEmail.objects.filter(dedupe__startswith=f"activated:{activation.pk}:", sent_at=None)
         emails.update(trouble=ErrorType.CONNECTION)
 
@@ -67,7 +68,10 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
 def _create_recipients(
     activation: Activation, plan: Plan | None, measure_tasks: MeasureTasks, by: User
 ) -> tuple[list[Recipient], list[tuple[ListedPerson, Recipient]]]:
-    """Create one recipient per person. Return (all recipients, (person, recipient) pairs for the plan's contacts)."""
+    """Create one recipient per person.
+
+    Return the list of all recipients, and a list of (person, recipient) pairs for the plan's contacts.
+    """
     territory = activation.situation.territory
     call_at = None if activation.situation.nature == Nature.PLANNED else max(activation.started_at, clock.now())
     members = {
@@ -85,7 +89,8 @@ def _create_recipients(
             recipient.contact, recipient.function = person.contact, person.function
             recipient.service_phone, recipient.roles = person.service_phone, roles
             if index not in accounts and score_match(person.identify(territory.country), starter) > MAILBOX_ONLY:
-                recipient.reached_at, recipient.reached_by = clock.now(), by  # another entry of the same person
+                # This is the user who started the activation.
+                recipient.reached_at, recipient.reached_by = clock.now(), by
             elif (roles or person.is_on_call_list) and recipient.user != by:
                 recipient.call_at = call_at
             listed.append((person, recipient))

@@ -136,7 +136,7 @@ def _send_sms(recipient: Recipient, message: str, key: str) -> None:
 
 
 def carry_over_answers(activation: Activation, recipients: Sequence[Recipient]) -> None:
-    """Mark as coming the recipients who are already mobilised for another real crisis in the same territory.
+    """Find the recipients who are already mobilised for another real crisis in the territory. Mark them as coming.
 
     They get an SMS about the new crisis and need not reply. The caller saves the recipients.
     """
@@ -173,7 +173,7 @@ def _is_same_person(one: Recipient, other: Recipient, country: str) -> bool:
 
 
 def _release_deputies(recipient: Recipient) -> None:
-    """Cancel the calls to the recipient's deputies who have not answered, because the recipient is now coming."""
+    """Cancel the unanswered calls to the recipient's deputies, because the recipient is now coming."""
     waiting = recipient.deputies.filter(
         answer="", reached_at=None, reply="", call_at__gt=recipient.call_at or clock.now()
     )
@@ -210,9 +210,9 @@ def _format_call(recipient: Recipient, replaced: Recipient | None, mobiles: list
 
 
 def _hand_over_tasks(deputy: Recipient, replaced: Recipient, message: str, key: str) -> None:
-    """Give a deputy the tasks of the person they replace, and email the deputy.
+    """Give the absent person's tasks to their deputy, and email the deputy.
 
-    The replaced person also keeps the tasks, in case they turn up.
+    The absent person also keeps the tasks, in case they turn up.
     """
     situation = deputy.activation.situation
     deputy.took_over_at, deputy.roles = clock.now(), sorted({*deputy.roles, *replaced.roles})
@@ -276,7 +276,7 @@ def record_sms_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
         )
         return False
     if reply == replies.Reply(True) and not _get_last_batch(message.number).startswith("activated:"):
-        return False  # a bare "OK" may acknowledge an alert that came after it
+        return False  # a bare "OK" may be the reply to a later SMS, such as an alert
     for recipient in same_person:
         record_answer(recipient=recipient, is_coming=reply.is_coming, minutes=reply.minutes)
     return True

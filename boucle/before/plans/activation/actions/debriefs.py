@@ -45,7 +45,7 @@ def save_debrief(*, activation: Activation, user: User, seen: str | None = None,
         )
     _validate_debrief(locked, debrief)
     debrief.written_at, debrief.written_by = clock.now(), user
-    debrief.is_open = False  # the new text has not been previewed
+    debrief.is_open = False  # unpublish the debrief, because nobody has previewed the new text
     debrief.save()
     if locked.plan:
         actions.invalidate_pages(locked.plan)

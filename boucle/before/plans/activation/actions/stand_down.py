@@ -1,4 +1,4 @@
-"""Tell the people who were called out that the crisis team is no longer needed (the "stand-down")."""
+"""The "stand-down": tell the crisis team that it is no longer needed."""
 
 from django.conf import settings
 from django.db.models import Q
@@ -22,7 +22,7 @@ from boucle.foundation.tasks.enums import TaskStatus
 
 
 def send_stand_down(*, activation: Activation, user: User) -> None:
-    """Queue an SMS and an email for each person who got the call-out and did not decline it, except `user`."""
+    """Queue an SMS and an email for everybody who was called out, except `user` and those who declined."""
     called = Recipient.objects.exclude(call_at=None).select_related("user", "contact", "email", "activation__situation")
     expected = called.exclude(answer__in=(CallOutAnswer.UNAVAILABLE, CallOutAnswer.OFF_DUTY))
     own = expected.filter(activation=activation).exclude(user=user).prefetch_related("sms")
@@ -93,7 +93,7 @@ def _notify_recipient(recipient: Recipient, activation: Activation, elsewhere: l
 
 
 def _format_release(activation: Activation, recipient: Recipient) -> str:
-    """Return the sentence that tells the recipient whether to stop, or to continue with a task or another crisis."""
+    """Return the stand-down sentence. It tells the recipient to stop, unless a task or another crisis needs them."""
     if count := _count_open_tasks(activation, recipient):
         return _("Your tasks under way or urgent: %(count)d. Carry on until you are relieved.") % {"count": count}
     others = Situation.objects.running().filter(territory=activation.situation.territory_id, nature=Nature.REAL)

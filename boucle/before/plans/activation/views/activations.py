@@ -95,7 +95,7 @@ def _build_live_board_context(
 @require_POST
 @current_user.require_sign_in
 def mark_reached(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Record that a person was notified of the activation by phone, or is unavailable, or undo it."""
+    """Mark a person as reached by phone or as unavailable, or clear that mark."""
     activation = _get_activation_or_404(request, number)
     activation_rules.check_staff(activation, request.user)
     recipient = get_object_or_404(activation.recipients, pk=parse_int(request.GET.get("recipient"), 0))
@@ -132,7 +132,7 @@ def end_activation(request: HttpRequest, number: int) -> HttpResponseBase:
 @require_safe
 @never_cache
 def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Show a debrief to the public, once published, and to staff without access to the crisis room."""
+    """Show a published debrief to the public. Staff who cannot enter the crisis room also read it here."""
     activation = _get_activation_or_404(request, number)
     activation_rules.check_read_debrief(activation, request.user)
     is_published = hasattr(activation, "debrief") and activation.debrief.is_open
@@ -176,7 +176,7 @@ def blank_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def get_staff_plan(request: HttpRequest, slug: str, *, must_manage: bool = False) -> Plan:
-    """Return the plan; the user must be on its staff or, with `must_manage`, manage it."""
+    """Return the plan if the user is on its staff. With `must_manage`, the user must also manage the plan."""
     plan = get_object_or_404(Plan.objects.select_related("territory"), slug=slug)
     (rules.check_manage if must_manage else rules.check_staff)(plan, request.user)
     layout.set_nearest_page_context(request, plan.territory)

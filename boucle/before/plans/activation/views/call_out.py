@@ -27,11 +27,11 @@ class AnswerForm(forms.Form):
         )
 
 
-@csrf_exempt  # the signed URL authenticates, and a messaging app's browser may keep no cookies
+@csrf_exempt  # the signed URL authenticates the user, whose browser may not keep cookies
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def answer_call_out(request: HttpRequest, token: str) -> HttpResponseBase:
-    """Let a called-out person answer whether and when they are coming, and show their tasks."""
+    """Let a member of the crisis team say whether and when they are coming, and show their tasks."""
     recipients = Recipient.objects.select_related("activation__situation__territory", "stands_in_for", "contact")
     recipient = get_object_or_404(recipients, pk=call_out.ANSWER_SIGNER.unsign(token) or 0)
     activation, situation = recipient.activation, recipient.activation.situation

@@ -175,7 +175,7 @@ def _get_exercise_initial(plan: Plan, requested: list[PastLesson], newest: list[
 @require_safe
 @current_user.require_sign_in
 def choose_exercise_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Choose the plan in which to exercise a territory's lessons. Redirects if there is only one."""
+    """Choose the plan in which to test a territory's lessons. Redirects if there is only one plan."""
     place = or_404(territories_queries.find_by_slug(slug))
     managed = queries.list_managed_plans(place, request.user)
     query = f"?{request.GET.urlencode()}" if request.GET else ""

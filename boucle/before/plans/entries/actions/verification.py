@@ -57,7 +57,7 @@ def _list_contacts(entries: list[Entry]) -> list[Contact]:
 
 @transaction.atomic
 def add_contacts_verified_milestone(*, plan: Plan, user: User) -> Milestone:
-    """Add a "contacts verified" milestone, dated on the last verification.
+    """Add a "contacts verified" milestone, with the date of the last verification.
 
     Raises if the user does not manage the plan or a directory entry is unverified.
     """

@@ -1,4 +1,4 @@
-"""GeoJSON and CSV downloads of entries, and the page of means pooled by neighbouring plans."""
+"""Downloads of entries as GeoJSON and CSV. Also the page of resources shared by neighbouring plans."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any

@@ -90,7 +90,8 @@ class EntryImport(ImportWizard[str]):
     section: Section
     user: User
     type: EntryType
-    workbook_notes: list[files.Note] = field(default_factory=list)  # known only at the first preview
+    # Available only at the first preview, before the workbook becomes CSV.
+    workbook_notes: list[files.Note] = field(default_factory=list)
     upload_template = "import"
     preview_template = "import_preview"
 
@@ -150,7 +151,7 @@ class EntryImport(ImportWizard[str]):
         return detail.redirect_to_entries(self.section)
 
     def list_cancelled_ticks(self, report: ImportReport) -> list[str]:
-        """Return a warning if rows ticked for publication have changed since the preview, and so stay private."""
+        """Return a warning if any row ticked for publication has changed since the preview. Such rows stay private."""
         count = len(set(self.request.POST.getlist("public")) - {offer.token for offer in report.offers})
         warning = _(
             "Ticks cancelled because the rows changed since the preview: %(count)s. These rows are not published."

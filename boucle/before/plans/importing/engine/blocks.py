@@ -20,10 +20,10 @@ class Run(NamedTuple):
 @dataclass(frozen=True)
 class Paragraph:
     runs: Sequence[Run]
-    level: int = 0  # of its heading style; 0 without one
+    level: int = 0  # heading level; 0 if the paragraph has no heading style
     list_depth: int = 0  # 0 outside lists
-    is_numbered: bool = False  # by the word processor, so the number is not in the text
-    is_aside: bool = False  # a note, page header or line of the table of contents: never a heading
+    is_numbered: bool = False  # numbered automatically, so the number is not in the text
+    is_aside: bool = False  # True for a note, a page header or a contents line, which cannot be a heading
 
     @property
     def text(self) -> str:
@@ -76,7 +76,7 @@ def build_table(rows: Sequence[Sequence[Sequence[Block]]]) -> Iterator[Block]:
         yield from (block for row in rows for cell in row for block in cell)
         return
     while len(rows) > 2 and sum(map(bool, rows[0])) == 1 < sum(map(bool, rows[1])) and rows[0][0]:
-        yield from rows[0][0]  # a title across the table
+        yield from rows[0][0]  # this row is a title that spans the table
         rows = rows[1:]
     yield Table([["\n".join(list_texts(cell)) for cell in row] for row in rows])
 

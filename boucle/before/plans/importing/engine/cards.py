@@ -13,7 +13,7 @@ MAX_STEPS = 30
 MAX_STEP_LENGTH = 300
 CARD_TITLE = re.compile(r"\bfiches? (de |d )?(reflexe|action|mission|role|poste|tache)s?\b|^fiches?\b")
 FILLER = re.compile(r"\b(d|de|des|du|l|la|le|les|a|et|m|mme|monsieur|madame|n|no|\d+|cellule|pole|responsable)\b")
-# What a heading may call each role of the model plan, without filler words.
+# The names that a heading may use for each role of the model plan. Filler words are omitted.
 ROLE_NAMES = {
     "director": r"((maire|bourgmestre|dos|directeur operations( secours)?) ?)+",
     "coordinator": r"((rac|actions communales|coordinateur( planification urgence)?|planu) ?)+",
@@ -32,7 +32,7 @@ class CardDraft:
 
 
 def find_cards(chapters: Sequence[Chapter]) -> dict[Chapter, CardDraft | None]:
-    """Map each chapter that looks like an action card to its draft, or to None if its role or steps are unclear."""
+    """Return a draft for each chapter that looks like an action card. The draft is None if the card is unclear."""
     found: dict[Chapter, CardDraft | None] = {}
     above: list[str] = []
     for chapter in chapters:

@@ -12,7 +12,7 @@ HEADING_STYLE = re.compile(r"(?:heading|titre) ?(\d)")
 MARGIN_PART = re.compile(r"word/(header\d*|footer\d*|comments)\.xml")
 BODY_OUTLINE_LEVEL = 9
 CHARACTERS = {"tab": " ", "ptab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
-# Properties, tracked deletions, and the duplicate of each text box that is kept for old versions of Word.
+# Skip formatting properties, tracked deletions, and the copies of text boxes that Word keeps for old versions.
 SKIPPED = {"pPr", "rPr", "sdtPr", "del", "moveFrom", "Fallback"}
 IMAGES = {"blip", "imagedata", "chart", "relIds"}
 

@@ -52,7 +52,7 @@ class _Reader:
 
     def read_table(self, table: Element) -> Iterator[Block]:
         rows: list[list[list[Block]]] = []
-        spanned: dict[tuple[int, int], list[Block]] = {}  # cells merged with the one above repeat it
+        spanned: dict[tuple[int, int], list[Block]] = {}  # a vertically merged cell is repeated on each of its rows
         for number, row in enumerate(_find_rows(table)):
             cells: list[list[Block]] = []
             for cell in (each for each in row if each.tag in CELLS):

@@ -1,4 +1,4 @@
-"""Split a document into chapters at its headings, whether they use heading styles or only look like headings."""
+"""Split a document into chapters. A heading is recognised by its style or by its appearance."""
 
 import re
 from collections import Counter

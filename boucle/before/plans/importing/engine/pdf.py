@@ -79,7 +79,7 @@ def _read_page(page: pypdf.PageObject, deadline: float) -> list[Run]:
 
 
 def _build_line_run(line: str, source: Paragraph | None) -> Run:
-    """Return the line with its font. Spaces between separately positioned fragments get a tab, to mark a column."""
+    """Return the line with its font. A gap between two separately placed fragments becomes a tab, marking a column."""
     line = PUNCTUATION_GAP.sub(" ", line.replace("\t", " "))
     if source is None:
         return Run(line)

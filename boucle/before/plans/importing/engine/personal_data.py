@@ -16,7 +16,7 @@ FULL_NAME = re.compile(
 
 
 def has_personal_data(text: str, names: Set[str]) -> bool:
-    """Return whether the text seems to contain a name or contact details. `names` holds the words of known names."""
+    """Return whether the text seems to contain a name or contact details. Any word in `names` counts as a name."""
     text = text.replace("*", "")
     if CONTACT.search(text) or TITLED_NAME.search(text) or FULL_NAME.search(text):
         return True

@@ -1,7 +1,7 @@
 """Email reminders of upcoming and overdue deadlines.
 
-A legal deadline is announced 60 days ahead, 14 days ahead and once it is late. An exercise is announced only ahead,
-and a section review only when late. Each run sends a person at most one email.
+A legal deadline gets a reminder 60 days before, 14 days before, and once it has passed. An exercise gets reminders only
+beforehand, and a section review only once it is late. Each run sends a person at most one email.
 """
 
 from collections import defaultdict
@@ -99,7 +99,7 @@ def _list_recipients(due: DueItem) -> list[User]:
 
 
 def find_coordinators(territory_id: int) -> list[User]:
-    """Return the coordinators of the nearest territory that has any who are not absent.
+    """Return the available coordinators of the nearest territory that has any.
 
     Deputies are returned only if no regular coordinator is available.
     """

@@ -1,4 +1,4 @@
-"""Document downloads: public versions for everyone, full versions for crisis staff with contact access logged."""
+"""Document downloads. Everyone gets the public versions. Crisis staff get the full versions, and this is logged."""
 
 from collections.abc import Iterable
 

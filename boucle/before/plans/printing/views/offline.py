@@ -1,4 +1,4 @@
-"""Offline copy of a plan: its install page and the copy itself."""
+"""The offline copy of a plan, and the page that saves it on a device."""
 
 from datetime import timedelta
 

@@ -86,7 +86,7 @@ def _get_plan_initial(plan: Plan) -> dict[str, Any]:
 @require_http_methods(["GET", "HEAD", "POST"])
 @current_user.require_sign_in
 def open_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Make a plan's published sections public, and publish the reviewed drafts that are ticked."""
+    """Open a plan to the public, and publish the reviewed drafts that the user ticked."""
     plan, user = views.get_managed_plan(request, slug)
     reviewed = queries.list_sections().filter(plan=plan, contribution__state=State.PROPOSED).exclude(reviewed_on=None)
     if request.method != "POST":

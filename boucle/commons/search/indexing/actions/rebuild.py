@@ -20,10 +20,11 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories import actions as territories_actions
 
-REBUILD_HASH_SIZE, DEFAULT_HASH_SIZE = 64 << 20, 1 << 20  # bytes of postings buffered before a write
+REBUILD_HASH_SIZE, DEFAULT_HASH_SIZE = 64 << 20, 1 << 20  # how many bytes of index data FTS5 buffers before it writes
 MERGE_PAGES = 500  # per transaction; blocks writers for a few milliseconds
 MAX_MERGE_STEPS = 10_000
-MIN_MERGE_CHANGES = 2  # fewer means nothing was merged (https://sqlite.org/fts5.html, merge command)
+# If a merge step changes fewer rows, it merged nothing (https://sqlite.org/fts5.html, merge command).
+MIN_MERGE_CHANGES = 2
 FILL_FTS_SQL = """
 INSERT INTO search_words (rowid, words)
 SELECT -contribution_id, title || ' ' || body || ' ' || names || ' ' || shelf

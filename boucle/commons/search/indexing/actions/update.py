@@ -114,7 +114,7 @@ class IndexLookup:
 
 @transaction.atomic
 def index_contributions(*, ids: Collection[int]) -> int:
-    """Reindex these contributions, bump the affected territories' revisions and return how many are public."""
+    """Reindex these contributions and return how many are public. Also bump their territories' revisions."""
     kinds = _lock_contributions(ids)
     affected = _remove_from_index(ids)
     contributions = list(iter_published(ids, kinds))

@@ -1,4 +1,4 @@
-"""`boucle closeness`: report whether related texts are found by stems alone or with local embeddings too."""
+"""`boucle closeness`: report whether the search for related texts uses a local embedding model."""
 
 from typing import Any
 

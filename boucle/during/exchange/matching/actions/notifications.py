@@ -1,4 +1,4 @@
-"""Notify requesters and volunteers. A notification that no email or SMS delivers is listed as a callback."""
+"""Notify requesters and volunteers. If neither email nor SMS reaches them, staff are asked to phone them."""
 
 from datetime import timedelta
 
@@ -28,7 +28,7 @@ RESUMED_MARK = "resumed-"
 
 
 def send_receipt(*, contribution: Contribution, path: str) -> None:
-    """Confirm to its author that a need or an offer was received.
+    """Tell the author that their need or offer was received.
 
     The generic receipt is not used, because it announces a publication.
     """
@@ -85,7 +85,7 @@ def remind_weekly_visit(match: Match) -> None:
 
 
 def warn_former_requester(match: Match) -> None:
-    """Warn the requester of a past match that its volunteer, who knows their address, has been suspended."""
+    """Warn a requester that their former volunteer has been suspended. That volunteer knows their address."""
     if match.notifications.filter(event=Event.PAUSED, is_for_helper=False, is_obsolete=False).exists():
         return
     notify_match(match, Event.PAUSED, to_helper=False, mark=clock.now().isoformat())
@@ -126,7 +126,7 @@ def dismiss_callbacks(need: Need, *, for_helper: bool, events: tuple[Event, ...]
 
 
 def dismiss_after_closing(need: Need) -> None:
-    """Remove a closed need's notifications to its requester from the list of calls to make.
+    """Remove the requester of a closed need from the list of calls to make.
 
     Safety warnings stay on the list. If the need ended as referred or unmet, the notice that the volunteer will not
     come also stays.
@@ -139,7 +139,7 @@ def dismiss_after_closing(need: Need) -> None:
 
 
 def reword_undelivered(notifications: QuerySet[Notification]) -> None:
-    """Update the text of undelivered notifications and their queued emails to the match's current state."""
+    """Reword the undelivered notifications, and their queued emails, to reflect the current state of the match."""
     pending = notifications.filter(match__isnull=False, letter__sent_at=None, called_at=None, is_obsolete=False)
     for each in pending.select_related(*wording.RELATED):
         text = wording.format_current_text(each)

@@ -23,7 +23,7 @@ ANSWERS = {"oui": True, "yes": True, "ok": True, "d accord": True, "non": False,
 
 
 def attach_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
-    """Attach an SMS to each open need that involves its sender, and return whether there was such a need.
+    """Attach an SMS to the sender's open needs, and return whether there were any.
 
     If the SMS is a plain yes or no to a proposal, it is recorded as the sender's answer instead.
     """

@@ -269,7 +269,8 @@ def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = ""
         raise NotAllowedError(_("Enter the service the request is handed over to."))
     if user and locked.is_urgent:
         lower_urgency(need=locked, user=user)
-    is_withdrawn = not locked.is_open  # an abuser may have withdrawn it, and must not learn that a service is coming
+    # An abuser may have withdrawn the need, and must not learn that a service is coming.
+    is_withdrawn = not locked.is_open
     service = service if stage == Stage.REFERRED else ""
     save_need_fields(locked, stage=stage, ended_at=clock.now(), service=service, outcome=outcome, attention_at=None)
     notifications.dismiss_after_closing(locked)

@@ -1,4 +1,4 @@
-"""Ask staff, through the log, to update an alert that is out of date or has two conflicting versions."""
+"""Ask staff to update an alert that is out of date or has two conflicting versions. The request goes in the log."""
 
 from collections import Counter
 from uuid import UUID, uuid5
@@ -16,7 +16,7 @@ from boucle.foundation.core import clock
 
 
 def review_alerts(shelter: Shelter) -> None:
-    """Correct the queued messages of the alerts that name the shelter.
+    """Update the queued messages of every alert that names this shelter.
 
     If the shelter is full or closed, also ask staff to update those alerts.
     """
@@ -32,7 +32,7 @@ def review_alerts(shelter: Shelter) -> None:
 
 
 def review_after_zone(zone: Zone) -> None:
-    """Ask staff to update each alert in force that names the ended zone or one of its streets."""
+    """Ask staff to update the alerts in force that name this ended zone or one of its streets."""
     for alert in filter(queries.is_in_force, queries.list_room_alerts(zone.room)):
         text = alert.texts[0]
         if changes.list_named_places(alert, zone):
@@ -43,7 +43,7 @@ def review_after_zone(zone: Zone) -> None:
 
 
 def review_diverging_versions(room: Room) -> None:
-    """Ask staff to review an alert that both the site and the standby laptop updated or lifted."""
+    """Ask staff to review an alert that was changed both on the site and on the standby laptop."""
     latest = room.alerts.filter(~Exists(queries.SENT_SUCCESSORS), sent_at__isnull=False, follows__isnull=False)
     versions = Counter(map(queries.find_first_version, latest))
     for alert in filter(queries.is_in_force, latest):
@@ -91,5 +91,5 @@ def _build_zone_uid(alert: PublicAlert, zone_id: int) -> UUID:
 
 
 def _build_shelter_uid(alert: PublicAlert, shelter: Shelter, *, is_closed: bool) -> UUID:
-    """Return a deterministic uid, so that a shelter that hovers around its capacity raises one question."""
+    """Return a deterministic uid, so that staff are asked only once even if the shelter fills up repeatedly."""
     return uuid5(alert.uid, f"shelter {shelter.pk} {'closed' if is_closed else 'full'}")

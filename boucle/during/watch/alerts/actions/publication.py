@@ -57,7 +57,7 @@ class AlertDraft:
     expires_at: datetime
     event: str = phrases.OTHER_EVENT  # a code in data/alert_words.json
     steps: Sequence[str] = ()  # codes of preset steps
-    communes: Sequence[Territory] = ()  # with a circle or a polygon: the communes it intersects
+    communes: Sequence[Territory] = ()  # for a circle or a polygon, the communes that it intersects
     circle: str = ""
     centre: str = ""
     polygon: str = ""
@@ -190,7 +190,7 @@ def _request_approval(alert: PublicAlert) -> PublicAlert:
 
 
 def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
-    """Log the alert's publication, and settle the renewal reminder of the alert that it replaces."""
+    """Log that the alert was published. If it replaces another alert, settle that alert's renewal reminder."""
     settled = queries.find_reminder(alert.follows) if alert.follows else None
     if alert.override_reason:
         text = _("Published without a second approval: %(what)s") % {"what": alert.texts[0]["headline"]}

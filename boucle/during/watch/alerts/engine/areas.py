@@ -41,7 +41,8 @@ def parse_polygon(text: str) -> shapely.Polygon:
     if not 3 <= len(set(points)) <= MAX_POINTS or any(abs(lat) > 90 or abs(lon) > 180 for lon, lat in points):
         raise ValueError(text)
     drawn = shapely.Polygon(points)
-    shape = drawn if drawn.is_valid else drawn.convex_hull  # if lines cross, cover too much rather than too little
+    # If the outline crosses itself, cover too much rather than too little.
+    shape = drawn if drawn.is_valid else drawn.convex_hull
     if not isinstance(shape, shapely.Polygon) or not shape.area:
         raise ValueError(text)
     return shape

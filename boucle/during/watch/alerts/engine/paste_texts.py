@@ -1,4 +1,4 @@
-"""Compose the texts that an authority pastes into its alerting systems, with their size.
+"""Compose the texts that an authority pastes into its alerting systems, and measure their size.
 
 The order is: danger, sender, area, instructions, link.
 """

@@ -35,7 +35,7 @@ def extract_coordinates(message: str) -> list[str]:
 def extract_streets(message: str) -> list[str]:
     """Return the possible street addresses in a message, such as `12 rue du port`.
 
-    The end of a street name is unknown, so each address is also returned with its last words removed one by one.
+    It is not clear where a street name ends, so shorter versions of each address are returned too.
     """
     tokens = [text.fold(token) for token in TOKEN.findall(message[:MAX_CHARACTERS])]
     found: list[str] = []
@@ -70,7 +70,10 @@ def _find_house_number(tokens: list[str], start: int, end: int) -> str:
 
 
 def extract_commune_names(message: str) -> list[str]:
-    """Return normalised phrases that are capitalised mid-sentence or follow `à`, `vers`, `near`…"""
+    """Return the phrases that may name a commune, normalised.
+
+    These are capitalised in mid-sentence, or follow a word such as `à`, `vers` or `near`.
+    """
     return _extract_names(message, with_capitals=not message.isupper())
 
 

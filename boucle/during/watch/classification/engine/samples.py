@@ -31,7 +31,7 @@ TWEET_CLASSES = {"Sympathy and support": "noise", "Infrastructure and utilities"
 NEWS_WEIGHT = 0.5  # a news excerpt, relative to a direct message
 TWEET_WEIGHT = 0.3
 NATIVE_WEIGHT = 1.0
-DUPLICATE_THRESHOLD = 0.7  # share of the shorter text's word trigrams
+DUPLICATE_THRESHOLD = 0.7  # share of the shorter text's word trigrams that must be in both texts
 
 
 @dataclass(frozen=True)

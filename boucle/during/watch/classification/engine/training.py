@@ -12,7 +12,7 @@ from boucle.during.watch.classification.engine.linear_model import LinearModel
 from boucle.during.watch.classification.engine.samples import Sample
 
 INVERSE_REGULARISATION = 1.5
-MIN_SAMPLES = 5  # positive and negative, to train a class at all
+MIN_SAMPLES = 5  # a class is trained only if it has this many positive and negative samples
 QUANTISATION_STEPS = 127  # on each side of zero
 
 

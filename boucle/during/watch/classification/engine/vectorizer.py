@@ -13,7 +13,7 @@ from zlib import crc32
 from boucle.foundation.core import text
 
 FEATURE_COUNT = 1 << 16  # rows of the weight table
-# Scale of each feature type: lower for the more numerous ones.
+# The weight of each type of feature. Types that yield many features get a lower weight.
 WORD_SCALE, PAIR_SCALE, CONCEPT_SCALE = 0.3, 1.0, 0.25
 LEXICON_PATH = Path(__file__).parents[2] / "data" / "words.txt"
 TOKEN = re.compile(r"[^\W\d_]+|\d+|[?!]|[\u2190-\U0001faff]")

@@ -11,9 +11,10 @@ from boucle.foundation.lifecycle.models import Contact
 
 @transaction.atomic
 def update_retention_holds() -> int:
-    """Suspend the purge of residents' contacts while their reports in closed situations are unresolved.
+    """Keep residents' contact details from being purged while their reports are unresolved.
 
-    Once a report is resolved, its contact gets a purge date again. Returns how many contacts changed.
+    This applies to closed situations. Once a report is resolved, its contact gets a purge date again. Returns how many
+    contacts changed.
     """
     signals = Signal.objects.filter(queue.OPEN, room__situation__closed_at__isnull=False)
     unresolved = Message.objects.filter(signal__in=signals, contribution__isnull=False).values("contribution")

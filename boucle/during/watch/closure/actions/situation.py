@@ -26,7 +26,7 @@ from boucle.foundation.tasks import actions as tasks_actions
 
 @dataclass(frozen=True)
 class ClosingChoices:
-    """The items to end on closing. Each is listed explicitly, so that one created after the preview is left open."""
+    """The items to end at closing. They are listed one by one, so that an item created after the preview stays open."""
 
     alert_ids: frozenset[int] = frozenset()
     notice_ids: frozenset[int] = frozenset()
@@ -71,7 +71,7 @@ def with_matched_offers(situation: Situation, choices: ClosingChoices) -> HandOv
 
 
 def without_settled_questions(inventory: queries.Inventory, choices: ClosingChoices) -> queries.Inventory:
-    """Return the inventory without the log questions that will be settled when the chosen alerts end."""
+    """Return the open items, minus the questions that ending the chosen alerts will settle."""
     count = sum(
         len(outdated.list_open_questions(alert)) + (alerts_queries.find_reminder(alert) is not None)
         for alert in inventory.alerts

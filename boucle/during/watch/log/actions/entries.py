@@ -19,7 +19,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 
 ONE_DAY = timedelta(days=1)
-MAX_CLOCK_SKEW = timedelta(hours=2)  # a time further in the future is read as the previous day
+MAX_CLOCK_SKEW = timedelta(hours=2)  # a time further in the future than this is taken to mean the previous day
 
 
 @dataclass(frozen=True)
@@ -44,7 +44,7 @@ class EntryDraft:
 
 
 def build_internal_draft(text: str, **fields: Any) -> EntryDraft:
-    """Build an entry addressed to the crisis team itself. Situation reports do not suggest quoting such entries."""
+    """Build an entry meant only for the crisis team. Such entries are never suggested for situation reports."""
     return EntryDraft(text, recipient=_("the crisis team"), **fields)
 
 

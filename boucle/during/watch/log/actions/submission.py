@@ -12,7 +12,7 @@ from boucle.during.watch.signals.actions import ingest
 from boucle.foundation.accounts.models import User
 from boucle.foundation.danger import detector
 
-# "Ellé à 3,60 m": a river's name and its height, and nothing else.
+# Matches a text that holds only a river's name and height, such as "Ellé à 3,60 m".
 GAUGE_READING = re.compile(r"(?:l[ae] |l['’])?[^\W\d][\w-]* ?(?:à|at|:) ?\d{1,2}[.,]\d{1,2} ?m\.?", re.IGNORECASE)
 WATER = re.compile(r"\b(?:eaux?|water)\b", re.IGNORECASE)  # "eau à 1,20 m" may describe a flooded home
 

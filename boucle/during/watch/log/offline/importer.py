@@ -21,7 +21,7 @@ from boucle.foundation.files.cells import dates, datetimes
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_ROWS = 2000
-# For each field, the exported column name, then other common names, all normalised.
+# The accepted column names of each field, normalised. The first is the name that exports use.
 COLUMN_ALIASES = {
     "day": ("date", "jour", "day"),
     "happened_at": ("heure", "when", "time", "hour", "date heure", "date et heure", "quand"),
@@ -45,7 +45,7 @@ COLUMN_ALIASES = {
     "struck": ("barre car", "struck out because"),
     "corrected_by": ("corrige par", "corrected by"),
 }
-# Left out of a row's identity, so that a spreadsheet imported by an earlier release is still recognised.
+# These fields are left out of a row's hash, so that rows imported by an earlier release are still recognised.
 UNHASHED_FIELDS = ("uid", "number", "author", "struck", "corrected_by")
 CHOICES: dict[str, Any] = {"kind": EntryKind, "direction": Direction, "channel": Channel, "priority": Priority}
 

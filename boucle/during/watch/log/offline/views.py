@@ -1,4 +1,4 @@
-"""Views that import log entries from a file, and give the session status to log pages cached by older releases."""
+"""Views to import log entries from a file. Also serves the session status to pages cached by older releases."""
 
 import io
 

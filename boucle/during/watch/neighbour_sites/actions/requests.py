@@ -69,7 +69,7 @@ def create_request(
 def take_step(
     *, request: ResourceRequest, room: Room | None, user: User, kind: str, quantity: int | None, note: str
 ) -> None:
-    """Accept, refuse, withdraw or end a request. A request that has no room is attached to `room`."""
+    """Accept, refuse, withdraw or end a request. If the request has no room yet, attach it to `room`."""
     sources.check_manage_sources(request.neighbour.territory, user)
     request = ResourceRequest.objects.select_for_update().get(pk=request.pk)
     if kind not in queries.list_next_kinds(request):
@@ -84,7 +84,7 @@ def take_step(
 
 @transaction.atomic
 def receive_step(*, neighbour: NeighbourSite, message: Message) -> None:
-    """Record a step sent by the other site, ignoring repeats. Raise NotAllowedError if that site may not take it."""
+    """Record a step sent by the other site. Ignore a repeated step, and raise NotAllowedError for a forbidden one."""
     # Locked, because a retry may overtake the first attempt.
     NeighbourSite.objects.select_for_update(no_key=True).only("pk").get(pk=neighbour.pk)
     request = neighbour.requests.select_for_update().filter(uid=message.uid).first()
@@ -112,7 +112,7 @@ def _add_step(request: ResourceRequest, step: RequestStep, user: User | None) ->
 
 
 def _find_room(request: ResourceRequest) -> Room | None:
-    """Return the territory's latest open room: an exercise room for an exercise request, otherwise a real one."""
+    """Return the territory's latest open room. An exercise request gets an exercise room, and others a real room."""
     running = Situation.objects.running().filter(territory=request.neighbour.territory_id)
     select = running.exclude if request.is_exercise else running.filter
     situation = select(nature__in=PUBLIC_NATURES).order_by("-activated_at", "-id").first()
@@ -141,7 +141,7 @@ def _log_step(request: ResourceRequest, step: RequestStep, user: User | None, *,
 
 
 def deliver_next_step() -> bool:
-    """Send one step that is due, after the earlier steps of its request."""
+    """Send one step that is due. A request's steps are sent in order."""
     waiting = RequestStep.objects.filter(next_at__isnull=False)
     earlier = waiting.filter(request=OuterRef("request"), pk__lt=OuterRef("pk"))
     due = waiting.filter(~Exists(earlier), next_at__lte=clock.now(), request__neighbour__is_on=True)
@@ -149,7 +149,8 @@ def deliver_next_step() -> bool:
     if step is None:
         return False
     row = waiting.filter(pk=step.pk)
-    if row.filter(next_at=step.next_at).update(next_at=clock.now() + RETRY_INTERVAL):  # else another worker has it
+    # If no row matches, another worker has claimed the step.
+    if row.filter(next_at=step.next_at).update(next_at=clock.now() + RETRY_INTERVAL):
         error = _post_step(step)
         with transaction.atomic():
             request = ResourceRequest.objects.select_for_update().get(pk=step.request_id)

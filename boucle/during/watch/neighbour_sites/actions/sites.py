@@ -45,7 +45,8 @@ def poll_next_site() -> bool:
     if site is None:
         return False
     row = NeighbourSite.objects.filter(pk=site.pk, url=site.url, is_on=True)
-    if row.filter(next_at=site.next_at).update(next_at=clock.now() + POLL_INTERVAL):  # else another worker has it
+    # If no row matches, another worker has claimed the site.
+    if row.filter(next_at=site.next_at).update(next_at=clock.now() + POLL_INTERVAL):
         try:
             datasets = {
                 key: engine.parse_rows(fetchers.fetch_url(f"{site.url}data/{key}.json").content, site.url)

@@ -1,4 +1,4 @@
-"""Notify staff of unattended items, starting with the closest members and widening to everybody responsible."""
+"""Notify staff of unattended items. The closest members are told first, then everybody responsible."""
 
 import hashlib
 from collections import Counter, defaultdict
@@ -73,11 +73,11 @@ def _list_due(*, urgent_only: bool) -> list[DueItem]:
         previous = known.get(item.key)
         rounds = previous.rounds if previous and previous.covers(item) else 0
         delays = URGENT_DELAYS if item.is_urgent else DELAYS
-        # Ignore a time in the future: it was written by a wrong clock, and must not silence reminders.
+        # Ignore a notification time in the future. It came from a wrong clock, and must not stop the reminders.
         if previous and rounds and now - delays[min(rounds, len(delays)) - 1] < previous.notified_at <= now:
             continue
-        # The urgent-only pass sends first notices. Reminders wait for the general pass, since each email restarts
-        # the batch window.
+        # The urgent-only pass sends only first notifications. Reminders wait for the general pass, because each email
+        # restarts BATCH_WINDOW.
         if (item.is_urgent and not rounds) or not (urgent_only or item.territory_id in recently_notified):
             due.append((source.label, item, rounds + 1))
     return sorted(due, key=lambda each: not each[1].is_urgent)
@@ -114,7 +114,7 @@ def _notify_staff(due: list[DueItem]) -> None:
 
 
 def _cancel_replaced_emails() -> None:
-    """Cancel the queued reminders that later ones replace, so that they do not all arrive after a mail outage."""
+    """Cancel the queued reminders that are now outdated, so that they do not all arrive after a mail outage."""
     current = Escalation.emails.through.objects.values("outgoingemail")
     messages_actions.cancel_emails(OutgoingEmail.objects.filter(template=Template.OPEN_ITEMS).exclude(pk__in=current))
 
@@ -161,7 +161,7 @@ def _send_urgent_sms(user: User, due: list[DueItem], batch: str) -> None:
 
 
 def _summarize_items(due: list[DueItem]) -> list[str]:
-    """Return a sentence for each crisis and kind of item, without anything that a resident wrote."""
+    """Return one sentence per crisis and kind of item. Text written by residents is never included."""
     crises = Situation.objects.in_bulk({item.situation_id for _label, item, _round in due} - {None})
     places = Territory.objects.in_bulk({item.territory_id for _label, item, _round in due})
     counts = Counter(
@@ -177,7 +177,7 @@ def _summarize_items(due: list[DueItem]) -> list[str]:
 
 def _send_digest(user: User, due: list[DueItem]) -> OutgoingEmail:
     """Email a member their due items. Titles are left out, because they may contain names and addresses."""
-    # This key ensures that two workers that find the same items due send only one email.
+    # This key prevents a duplicate email if two workers find the same items.
     rounds = " ".join(f"{item.key}/{item.unattended_since}/{item.is_urgent}/{round_}" for _label, item, round_ in due)
     return messages_actions.enqueue_email(
         template=Template.OPEN_ITEMS,
@@ -185,7 +185,8 @@ def _send_digest(user: User, due: list[DueItem]) -> OutgoingEmail:
         user=user,
         context={
             "count": len(due),
-            "as_of": formats.date_format(timezone.localtime(clock.now()), "d/m H:i"),  # a mail outage may delay it
+            # The email may arrive late after a mail outage.
+            "as_of": formats.date_format(timezone.localtime(clock.now()), "d/m H:i"),
             "urgent_count": sum(item.is_urgent for _label, item, _round in due),
             "is_reminder": all(round_ > 1 for _label, _item, round_ in due),
             "kinds": list(Counter(label for label, _item, _round in due).items()),

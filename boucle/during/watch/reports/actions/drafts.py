@@ -25,11 +25,11 @@ FIVE_MINUTES = timedelta(minutes=5)
 
 @dataclass(frozen=True)
 class SectionEdit:
-    """The submitted text of one section. `base` is the hash of the text the form was opened with."""
+    """The submitted text of one section. `base` is the hash of the text that the form first showed."""
 
     text: str
     base: str
-    is_read: bool = False  # the carried-over text was confirmed
+    is_read: bool = False  # True if the writer confirmed the text copied from the last report
 
 
 @dataclass(frozen=True)
@@ -150,7 +150,7 @@ def refresh_figures(*, report: SituationReport, user: User) -> SituationReport:
 
 
 def recount(report: SituationReport, user: User) -> None:
-    """Set the figures and the end of the period to now, without saving."""
+    """Recompute the figures and end the report's period now. The report is not saved."""
     report.to_at = clock.now()
     computed = figures.compute_figures(report.room, user, report.from_at, report.to_at, report.evacuated)
     report.figures = figures.serialize_figures(computed)

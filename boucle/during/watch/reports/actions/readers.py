@@ -18,7 +18,7 @@ from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
-RETENTION = timedelta(days=400)  # after the last report sent or the last review of the list
+RETENTION = timedelta(days=400)  # counted from the last report sent, or the last review of the list
 MAX_READERS = 200
 SIGNER = tokens.TokenSigner("boucle.watch.reader")
 
@@ -45,7 +45,7 @@ def add_reader(
 ) -> Reader:
     """Add a reader. Raises NotAllowedError if the email address is already listed or the list is full."""
     check_manage_readers(territory, user)
-    Territory.objects.select_for_update(of=("self",)).get(pk=territory.pk)  # serialises double submissions
+    Territory.objects.select_for_update(of=("self",)).get(pk=territory.pk)  # a form submitted twice waits here
     existing = select_readers(territory)
     if existing.filter(contact__email__iexact=email).exists():
         raise NotAllowedError(_("This address is on the list already."))

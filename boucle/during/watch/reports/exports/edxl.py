@@ -194,7 +194,7 @@ def _add_sitrep_elements(sitrep: Element, data: SitRep) -> None:
             _add_text_element(sitrep, SITREP, name, str(value)[:MAX_STRING_LENGTH])
     report = SubElement(sitrep, f"{{{SITREP}}}report", {f"{{{XSI}}}type": "sitrep:FieldObservationType"})
     _add_location_element(report, "observationLocation", data.fields["reportingLocation"])
-    # Reports from older releases have no figures about people. Their export keeps the default text of that time.
+    # Reports from older releases have no figures about people. Keep the default text that those releases exported.
     has_people = any(each["name"].startswith(f"{figures.PEOPLE}.") for each in data.figures)
     default = pgettext("figure", "not known") if has_people else _("Nothing is missing.")
     missing = next((each["text"] for each in data.sections if each["name"] == "missing"), default)

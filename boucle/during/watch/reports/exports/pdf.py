@@ -1,4 +1,7 @@
-"""Export a report as PDF: people first, then texts, then the other figures. Exercises are marked on every page."""
+"""Export a report as a PDF. Figures about people come first, then the texts, then the other figures.
+
+An exercise is marked as such on every page.
+"""
 
 from pathlib import Path
 from typing import Any

@@ -1,4 +1,4 @@
-"""Drill-down lists for the figures that no other page lists: a situation's tasks and fiches."""
+"""Lists of a situation's tasks and fiches. The figures of a report link to them."""
 
 from datetime import datetime
 

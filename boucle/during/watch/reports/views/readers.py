@@ -1,4 +1,4 @@
-"""Pages that readers open from an email without an account, and the staff page that manages the reader list."""
+"""The pages that readers open from a report's email, and the staff page that manages the readers."""
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect

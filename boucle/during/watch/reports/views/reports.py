@@ -78,7 +78,7 @@ def report_detail(request: HttpRequest, number: int, uid: UUID) -> HttpResponseB
     report = _get_report_or_404(ctx, uid)
     is_signed = report.signed_at is not None
     if not is_signed and not ctx.room.situation.is_closed:
-        drafts.recount(report, ctx.user)  # signing recounts too, so the signer must not read older figures
+        drafts.recount(report, ctx.user)  # signing recomputes the figures, so show the signer the current ones
     context = {
         **build_report_context(report),
         "awaited": None if is_signed else queries.get_pending_step(report),
@@ -182,7 +182,7 @@ def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
 @require_POST
 @room_view
 def sign_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
-    """Sign a situation report and, unless unticked, email it to its readers."""
+    """Sign a situation report. It is then emailed to its readers, unless the user unticked that option."""
     ctx = get_room_context(request, number)
     report, version = _get_report_or_404(ctx, uid), get_post_int(request, "version")
     signed: list[SituationReport] = []

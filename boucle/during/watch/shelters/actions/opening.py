@@ -152,7 +152,7 @@ def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destinati
     """
     rules.check_publish(shelter.room, user)
     for each in sorted(filter(None, [shelter, destination]), key=lambda each: each.room_id):
-        actions.lock_room(each.room)  # in a fixed order, against deadlocks
+        actions.lock_room(each.room)  # lock the rooms in a fixed order, to avoid deadlocks
     locked = register.lock_shelter(shelter)
     if locked.closed_at is not None and not locked.occupancy:
         return

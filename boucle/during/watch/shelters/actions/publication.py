@@ -15,7 +15,7 @@ from boucle.foundation.lifecycle.actions import managed
 from boucle.foundation.situations.actions.situation import invalidate_pages
 from boucle.foundation.situations.queries import list_themes_by_slug
 
-THEMES = ("hebergement", "logement")  # the first one that the site has
+THEMES = ("hebergement", "logement")  # the fiche gets the first of these themes that exists on the site
 
 
 def sync_fiche(shelter: Shelter) -> None:
@@ -55,7 +55,7 @@ def _build_content(shelter: Shelter) -> dict[str, Any]:
         "lon": shelter.lon,
         "variety": InitiativeType.RESOURCE.value,
         "side": Side.NEED.value,
-        "hours": "24/7",  # until it is closed, so that “open now” finds it
+        "hours": "24/7",  # always open until staff close it, so that the “open now” filter finds it
         "access": shelter.access,
         "organisation": shelter.territory.name[:120],
         "public_phone": shelter.phone,

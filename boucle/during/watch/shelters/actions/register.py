@@ -29,9 +29,9 @@ from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.actions.situation import invalidate_pages
 
-RETENTION = timedelta(days=30)  # of names, after a household leaves
+RETENTION = timedelta(days=30)  # how long names are kept after a household leaves
 ACCESS_LOG_RETENTION = timedelta(days=365)
-LINK_GRACE = timedelta(days=1)  # after closing, for the last arrivals and the paper register
+LINK_GRACE = timedelta(days=1)  # the link still works this long after closing, for late check-ins
 
 
 @dataclass(frozen=True)
@@ -41,7 +41,7 @@ class HouseholdDraft:
     phone: str = ""
     address: str = ""
     needs: str = ""
-    is_urgent: bool = False  # declared by staff, whatever the detector finds
+    is_urgent: bool = False  # True if staff declared an emergency, regardless of the detector
 
     @property
     def may_be_in_danger(self) -> bool:
@@ -49,7 +49,7 @@ class HouseholdDraft:
 
 
 def lock_shelter(shelter: Shelter) -> Shelter:
-    """Reload the shelter under its room's lock, which guards every shelter and register of the room."""
+    """Lock the shelter's room and reload the shelter. That lock protects all of the room's shelters and registers."""
     room = actions.lock_room(shelter.room)
     locked = Shelter.objects.get(pk=shelter.pk)
     locked.room = room
@@ -93,7 +93,7 @@ def check_in(
     """Save the households, even if the shelter is full or closed, and mark those that may be registered twice."""
     locked, now, count = lock_shelter(shelter), clock.acted_at(), 0
     for number, draft in enumerate(drafts):
-        # The content is part of the key, so that a form reused through the Back button saves the next household.
+        # Include the content in the key. A form reused with the Back button then still saves the next household.
         key = uuid5(form_key, f"{shelter.pk} {number} {draft}")
         if Household.objects.filter(form_key=key).exists():
             continue
@@ -122,7 +122,7 @@ def _report_danger(household: Household, draft: HouseholdDraft) -> None:
 
 @transaction.atomic
 def report_unsaved_danger(*, shelter: Shelter, drafts: Sequence[HouseholdDraft]) -> bool:
-    """Report to the room each household that may be in danger, when form errors prevented their check-in.
+    """Alert the room about households in danger whose check-in form was invalid.
 
     Return whether any household was reported.
     """
@@ -186,7 +186,7 @@ def mark_needs_met(*, household: Household, user: User | None) -> None:
         locked.needs_met_at = clock.now()
         locked.save(update_fields=["needs_met_at"])
         log(locked.shelter, _("The needs of a household are met."), user)
-        if user is not None:  # ending an emergency takes a member of the crisis cell
+        if user is not None:  # only a member of the crisis cell may end an emergency
             _end_signal(locked, user)
 
 
@@ -200,10 +200,10 @@ def _end_signal(household: Household, user: User) -> None:
 
 @transaction.atomic
 def resolve_duplicate(*, household: Household, user: User | None, is_same: bool) -> None:
-    """Record whether a household and its suspected duplicate (`similar_to`) are the same, and merge them if so."""
+    """Record whether a household is the same as its suspected duplicate (`similar_to`). If it is, merge the two."""
     stays = filter(None, [household, household.similar_to])
     for each in sorted(stays, key=lambda each: each.shelter.room_id):
-        actions.lock_room(each.shelter.room)  # in a fixed order, against deadlocks
+        actions.lock_room(each.shelter.room)  # lock the rooms in a fixed order, to avoid deadlocks
     locked = _lock_household(household)
     earlier, locked.similar_to = locked.similar_to, None
     if earlier is None:
@@ -213,7 +213,8 @@ def resolve_duplicate(*, household: Household, user: User | None, is_same: bool)
         log(locked.shelter, _("Two similar entries are different households."), user)
         return
     text = _("A household registered twice now counts once.")
-    if locked.left_at is not None and earlier.left_at is None:  # a past stay, typed from paper after the current one
+    # A past stay was entered from paper after the current one.
+    if locked.left_at is not None and earlier.left_at is None:
         locked, earlier = earlier, locked
     _merge_households(locked, earlier)
     for shelter_id in dict.fromkeys([earlier.shelter_id, locked.shelter_id]):
@@ -250,7 +251,8 @@ def purge_registers() -> int:
     """Erase households' personal data a month after they left or their exercise ended. The counts are kept."""
     limit = clock.now() - RETENTION
     RegisterAccess.objects.filter(at__lt=clock.now() - ACCESS_LOG_RETENTION).delete()
-    ended = Shelter.objects.filter(fiche=None, room__situation__closed_at__lt=limit)  # only exercises have no fiche
+    # A shelter without a fiche belongs to an exercise.
+    ended = Shelter.objects.filter(fiche=None, room__situation__closed_at__lt=limit)
     left = Household.objects.filter(left_at__lt=limit).exclude(queries.HAS_UNMET_NEEDS)
     expired = (left | Household.objects.filter(shelter__in=ended)).exclude(name="")
     Household.objects.filter(similar_to__in=expired).update(similar_to=None)

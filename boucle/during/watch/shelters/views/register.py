@@ -49,7 +49,7 @@ def shelter_register(request: HttpRequest, number: int, pk: int) -> HttpResponse
     return _serve_register(request, get_object_or_404(ctx.room.shelters, pk=pk), ctx.user, render_page)
 
 
-@csrf_exempt  # the secret URL authenticates, and a QR reader's browser may keep no cookies
+@csrf_exempt  # the secret URL authenticates the user, whose browser may not keep cookies
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def shelter_link(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:

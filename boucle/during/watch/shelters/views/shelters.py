@@ -114,7 +114,7 @@ def shelter_settings(request: HttpRequest, number: int, pk: int) -> HttpResponse
 def _find_command(
     request: HttpRequest, shelter: Shelter, ctx: RoomContext, destinations: list[Shelter]
 ) -> tuple[str, Callable[[], object]] | None:
-    """Return the success message and the action of the button that was pressed."""
+    """Return the success message and the action for the button that the user pressed."""
     target: dict[str, Any] = {"shelter": shelter, "user": ctx.user}
     destination = next((each for each in destinations if each.pk == get_post_int(request, "to")), None)
     departing = get_post_int(request, "departing") or 0

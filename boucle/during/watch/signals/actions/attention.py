@@ -19,10 +19,10 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 
-# The detector misses some emergencies, so every message has a time by which somebody must have read it.
+# The detector misses some emergencies, so somebody must read every message within a time limit.
 READ_WITHIN, READ_WATCHED_WITHIN = timedelta(minutes=15), timedelta(hours=1)
 READ_BORDERLINE_WITHIN = timedelta(minutes=5)
-ANSWER_WITHIN = timedelta(hours=4)  # a request that was read and is not urgent
+ANSWER_WITHIN = timedelta(hours=4)  # for a request that has been read and is not urgent
 FIELDS = ("urgency", "reading", "is_sorted", "ended_at", "rung", "unread_since", "attention_at", "is_borderline")
 
 
@@ -75,7 +75,7 @@ def mark_message_as_new(message: Message, signal: Signal, suggested: Classificat
 
 
 def mark_read(signal: Signal) -> None:
-    """Mark as read the messages that the acting user's page showed; the others stay unread."""
+    """Mark the messages that the user's page showed as read. The others stay unread."""
     Message.objects.filter(pk__in=list(_select_shown(signal).values_list("pk", flat=True))).update(is_unread=False)
     recompute_unread_since(signal)
     if signal.unread_since is None:

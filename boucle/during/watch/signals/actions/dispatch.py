@@ -1,4 +1,4 @@
-"""Create tasks from a signal, send address corrections to their assignees, and ingest the assignees' notes."""
+"""Create tasks from a signal. Send corrected addresses to the assignees, and turn their notes into messages."""
 
 from datetime import timedelta
 from typing import Any
@@ -29,7 +29,7 @@ def build_task_draft(signal: Signal, title: str, role: str) -> tasks_actions.Tas
 
 
 def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
-    """Create a task from a signal, and email a link to whoever holds its role in a plan's directory."""
+    """Create a task from a signal. Email a link to the people who hold the task's role in a plan's directory."""
     situation, draft = signal.room.situation, build_task_draft(signal, title, role)
     task = tasks_actions.create_task(territory=situation.territory, draft=draft, by=user, situation=situation)
     signal.tasks.add(task)
@@ -69,7 +69,7 @@ def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:
     draft = ingest.MessageDraft(
         text=f"{note}\n({task.title}, {task.owner or task.role})",
         origin=Origin.FIELD,
-        external_id=f"task:{uuid5(task.uid, note)}",  # a phone on a bad network sends it again
+        external_id=f"task:{uuid5(task.uid, note)}",  # a phone on a bad network may send the same note twice
         place=task.signals.values_list("place", flat=True).first() or "",
         is_urgent=True,
         signal_id=own.values_list("pk", flat=True).first(),
@@ -78,7 +78,7 @@ def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:
 
 
 def ingest_rescue_outcome(*, task: Task, user: User | None, note: str, **kwargs: Any) -> None:
-    """Add a field team's closing note on a rescue task to the task's signals, as an unread message.
+    """Add the closing note of a rescue task to the task's signals, as an unread message.
 
     Staff must read the note, because "done" may mean that nobody was found.
     """

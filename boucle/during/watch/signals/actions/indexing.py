@@ -1,4 +1,4 @@
-"""Store the keys by which later messages find a similar signal."""
+"""Index a signal's messages, so that similar messages can later be matched to it."""
 
 from collections.abc import Iterable
 

@@ -26,7 +26,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 
 BATCH_SIZE = 250  # messages per transaction, which bounds how long log writers wait
-# Sent or phoned in by a person: always treated as new, and accepted even after the situation is closed.
+# These messages come directly from a person. They always count as new, and are accepted even after closing.
 DIRECT_ORIGINS = (Origin.RESIDENT, Origin.PHONE, Origin.SMS, Origin.FIELD, Origin.LOG)
 
 
@@ -231,6 +231,7 @@ def _build_message(room: Room, item: AnalysedDraft, signal: Signal, place: Place
 def _hash_author(room: Room, author: str) -> str:
     """Return a per-room pseudonym, so that a repeat author is recognised but not identified."""
     normalised = author.strip().lower()
-    if re.search(r"\d\d", normalised) and not re.search(r"@|[a-z]\d|\d[a-z]", normalised):  # not an account's name
+    # A phone number rather than an account name.
+    if re.search(r"\d\d", normalised) and not re.search(r"@|[a-z]\d|\d[a-z]", normalised):
         normalised = ",".join(sorted(phones.list_numbers(normalised, room.situation.territory.country))) or normalised
     return salted_hmac(f"watch.author.{room.pk}", normalised, algorithm="sha256").hexdigest() if normalised else ""

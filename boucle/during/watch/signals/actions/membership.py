@@ -131,7 +131,7 @@ def correct_message(
     former, former_place, has_moved, message.text = message.text, signal.place, message.place != place[:200], text
     message.place, message.lat, message.lon = place[:200], lat, lon
     message.save(update_fields=["text", "place", "lat", "lon"])
-    if has_moved and signal.messages_count > 1:  # it was grouped by its former address
+    if has_moved and signal.messages_count > 1:  # the message was grouped with the others because of its old address
         signal = _split_off(signal, message, [message.pk])
     if signal.messages_count == 1:
         signal.place, signal.lat, signal.lon = message.place, lat, lon

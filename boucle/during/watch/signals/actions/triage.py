@@ -43,7 +43,7 @@ def triage_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> 
     for name, max_length in TEXT_FIELD_LIMITS.items():
         if name in changes:
             setattr(locked, name, core_text.clean_line(changes[name])[:max_length] or getattr(locked, name))
-    # A signal classified as noise stays unsorted until somebody submits its category.
+    # A signal classified as noise stays unsorted until a person submits a category for it.
     locked.is_sorted = locked.is_sorted or "reading" in changes or locked.reading != MessageCategory.NOISE
     if was_open and not locked.is_open and locked.urgency == former_urgency == Urgency.HIGH:
         raise NotAllowedError(
@@ -102,7 +102,7 @@ def assign_task(*, signal: Signal, user: User, role: str = "", title: str, to: s
     title, to = core_text.clean_line(title), core_text.clean_line(to)
     if locked.tasks.filter(title=title, role=to, ended_at=None, is_refused=False).exists():
         return
-    attention.mark_read(locked)  # before creating the task: the team is sent only read messages
+    attention.mark_read(locked)  # do this before creating the task, because the team gets only the read messages
     if refused := locked.tasks.open().filter(is_refused=True).first():
         draft = dispatch.build_task_draft(locked, title, to)
         workspace_tasks.reassign_task(room=locked.room, task=refused, draft=draft, user=user)
@@ -145,6 +145,6 @@ def reopen_signal(*, signal: Signal, user: User) -> Signal:
 
 
 def _sync_shelter_needs(signal: Signal) -> None:
-    """Mark the check-in notes that raised the signal as met if it has ended, and as unmet if it is reopened."""
+    """Update the shelter check-in notes behind this signal. They count as met while the signal is ended."""
     households = [each.pk for each in shelters_queries.list_signal_households(signal)]
     Household.objects.filter(pk__in=households).update(needs_met_at=signal.ended_at)

@@ -14,9 +14,9 @@ from boucle.during.watch.signals.engine.similarity import (
 )
 from boucle.during.watch.signals.engine.tokenizer import TextFeatures
 
-MAX_TOKEN_FREQUENCY = 100  # a token in more signals than this does not discriminate
+MAX_TOKEN_FREQUENCY = 100  # a token found in more signals than this is too common to be useful
 MAX_CANDIDATES = 8  # signals compared message by message
-MAX_MEMBERS = 8  # first non-duplicate messages of a signal, used for comparison
+MAX_MEMBERS = 8  # only a signal's first messages are compared, not counting duplicates
 
 
 class Member(NamedTuple):

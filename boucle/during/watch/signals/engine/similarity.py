@@ -11,9 +11,10 @@ from boucle.during.watch.signals.engine.tokenizer import PLACE_TYPE_STEMS, TextF
 
 MERGE_THRESHOLD = 0.45
 SUGGEST_THRESHOLD = 0.25
-NUMBER_PENALTY, PLACE_PENALTY = 0.3, 0.4  # below the merge threshold, so different places stay apart
-MIN_SHARED_WEIGHT = 1.5  # in units of the weight of a token seen nowhere else
-PRIOR_SIGNALS = 30  # smoothing, so that a room's first tokens are not rarer than later ones
+# These scores are below the merge threshold, which keeps different places apart.
+NUMBER_PENALTY, PLACE_PENALTY = 0.3, 0.4
+MIN_SHARED_WEIGHT = 1.5  # a token that appears in no other signal weighs 1
+PRIOR_SIGNALS = 30  # smoothing, so that the first tokens of a room do not seem rarer than later ones
 NEAR_METRES, SAME_HOUSE_METRES = 300, 10
 METRES_PER_DEGREE = 111_195  # of latitude
 DUPLICATE_SHARE = 0.5  # of the shorter message's shingles
@@ -43,7 +44,7 @@ def compute_similarity(first: TextFeatures, second: TextFeatures, idf: IdfWeight
     if _are_different_places(first, second) or _may_be_another_household(first, second):
         score *= PLACE_PENALTY
     elif _share_only_a_street(first, second):
-        score = min(score, PLACE_PENALTY)  # suggested to a person, never merged
+        score = min(score, PLACE_PENALTY)  # low enough to be only suggested to staff, never merged automatically
     return score * min(1.0, shared / idf.highest / MIN_SHARED_WEIGHT)
 
 
@@ -60,7 +61,7 @@ def _are_different_places(first: TextFeatures, second: TextFeatures) -> bool:
 
 
 def _share_only_a_street(first: TextFeatures, second: TextFeatures) -> bool:
-    """Return whether the place is all that two messages have in common, as with a fallen tree and a power cut."""
+    """Return whether two messages have only their place in common, like a fallen tree and a power cut in one street."""
     place = first.places | second.places | PLACE_TYPE_STEMS
     return (first.tokens & second.tokens) <= place and not is_duplicate(first, second)
 

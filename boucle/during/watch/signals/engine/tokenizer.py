@@ -23,7 +23,7 @@ ENGLISH_STOP_WORDS = frozenset(
     " your".split()
 )
 STOP_WORDS = core_text.STOP_WORDS | ENGLISH_STOP_WORDS | {"re", "via", "please", "svp", "stp"}
-# A place name follows these words; messages that name different places are about different things.
+# These words introduce a place name. Messages that name different places are about different events.
 PLACE_TYPES = frozenset(
     "rue avenue av boulevard bd place chemin impasse route allee quai cours square pont ecole college lycee creche"
     " gymnase quartier lotissement hameau village residence usine camping street road bridge straat plein".split()
@@ -41,8 +41,8 @@ class TextFeatures:
     places: frozenset[str]
     shingles: frozenset[tuple[str, ...]]  # word trigrams, unstemmed; a shorter text is one shingle
     point: tuple[float, float] | None = None  # latitude, longitude
-    is_request: bool = False  # asks for help: two requests merge only at the same place
-    is_urgent: bool = False  # sent to the room, and somebody may be in danger
+    is_request: bool = False  # True for a request for help; two requests merge only if their place is the same
+    is_urgent: bool = False  # True if the message was sent to the room and somebody may be in danger
 
 
 def extract_features(

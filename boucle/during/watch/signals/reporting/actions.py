@@ -109,7 +109,7 @@ def find_matching_situation(territory: Territory, content: dict[str, Any], chose
 
 
 def is_crisis_only_elsewhere(territory: Territory, home: Territory) -> bool:
-    """Return whether the commune has members to notify, while the only open crisis is in another commune."""
+    """Return whether the report would go to another commune's crisis, although its own commune has members to tell."""
     situation = find_receiving_situation(territory, home)
     if situation is None or territory == home or territories_queries.is_within(territory.pk, situation.territory_id):
         return False

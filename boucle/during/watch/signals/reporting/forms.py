@@ -59,7 +59,7 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
         is_stale = self.has_stale_point(cleaned) if cleaned.get("address") else False
         cleaned["lat"], cleaned["lon"] = point = self.resolve_place()
         if is_stale and point == self.resolve_point(cleaned):
-            cleaned["lat"] = cleaned["lon"] = None  # the address was corrected, and no point is known for it
+            cleaned["lat"] = cleaned["lon"] = None  # the address was corrected, and the new one has no known position
         return cleaned
 
     def full_clean(self) -> None:

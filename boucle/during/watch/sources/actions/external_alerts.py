@@ -24,7 +24,7 @@ from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-DEFAULT_DURATION = timedelta(days=1)  # for an alert without expiry: CAP leaves it to the recipient
+DEFAULT_DURATION = timedelta(days=1)  # CAP lets the recipient choose when an alert without an expiry time ends
 RETENTION = timedelta(days=30)  # for ended alerts that concern another place
 MAX_ABSENCES = 2  # a feed that is being rebuilt may be empty once
 LOGGED_SEVERITIES = (CapSeverity.EXTREME, CapSeverity.SEVERE, CapSeverity.MODERATE)
@@ -32,7 +32,7 @@ SEVERITY_RANKS = {severity: rank for rank, severity in enumerate(reversed(CapSev
 
 
 def list_known_versions(sources: Sequence[Source]) -> dict[str, str]:
-    """Return {URL: version} for the alerts that all these sources have already fetched in the same version."""
+    """Return {URL: version} for the alerts that every one of these sources has already fetched."""
     known = [set(source.alerts.exclude(address="").values_list("address", "version")) for source in sources]
     return dict(set.intersection(*known)) if known else {}
 
@@ -69,7 +69,10 @@ def save_alerts(*, source: Source, alerts: Sequence[tuple[str, cap.Alert | None]
 
 
 def _detach_reused_urls(source: Source, alerts: Sequence[tuple[str, cap.Alert | None]]) -> None:
-    """Clear an alert's URL if that URL now serves another alert. Otherwise the old alert would seem still listed."""
+    """Clear an alert's URL if that URL now serves another alert.
+
+    Otherwise the old alert would still seem to be listed.
+    """
     read = {alert.identifier[:300]: address for address, alert in alerts if address and alert and alert.identifier}
     if read:
         source.alerts.filter(address__in=set(read.values())).exclude(identifier__in=read).update(address="", version="")
@@ -107,7 +110,8 @@ def _save_alert(*, source: Source, alert: cap.Alert, address: str, footprint: ar
     if record.status == CapStatus.ACTUAL and (was_here or record.is_here or any(each.is_here for each in ended)):
         invalidate_pages([source.territory_id])
         log_alert(source, record, record.sent_at)
-        if record.severity not in LOGGED_SEVERITIES:  # the update is not logged, so log the end of what it replaces
+        # The update itself is not logged, so log the end of the alert that it replaces.
+        if record.severity not in LOGGED_SEVERITIES:
             for earlier in [*ended, *([existing] if existing and not existing.is_over else [])]:
                 earlier.is_over = True
                 if earlier.is_here:
@@ -122,7 +126,7 @@ def _supersedes(fields: Mapping[str, Any], existing: ExternalAlert) -> bool:
         return not existing.texts or bool(fields["sent_at"] > existing.sent_at)
     if fields["texts"] and fields["is_here"] != existing.is_here:  # the borders have changed
         return not existing.is_over
-    # Some issuers edit an alert without dating it again.
+    # Some issuers edit an alert without updating its date.
     return bool(fields["texts"]) and (
         any(fields[name] != getattr(existing, name) for name in ("severity", "texts", "expires_at"))
         or _list_period_ends(fields["periods"]) != _list_period_ends(existing.periods)
@@ -152,7 +156,7 @@ def _end_referenced_alerts(source: Source, alert: cap.Alert) -> list[ExternalAle
 
 
 def _build_alert_fields(alert: cap.Alert, footprint: areas.Footprint) -> dict[str, Any]:
-    """Build an alert's fields from the info blocks that concern the territory, or from all of them if none does."""
+    """Build an alert's fields from the info blocks that concern the territory. If none does, use all the blocks."""
     relevant = areas.filter_relevant_infos(alert.infos, footprint)
     infos = relevant or list(alert.infos)
     infos = [info for info in infos if not info.is_green] or infos

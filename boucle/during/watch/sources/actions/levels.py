@@ -41,7 +41,8 @@ def save_flood_levels(*, source: Source, bulletin: vigicrues.Bulletin) -> str:
             phenomena=[Phenomenon.FLOOD],
             texts=_translate(partial(_describe_flood, section.level), issued_at),
         )
-        for section in sorted(near, key=lambda each: each.level)  # a section's worst part comes last and is kept
+        # Sort so that the worst part of a section comes last and wins.
+        for section in sorted(near, key=lambda each: each.level)
         if section.level > awareness.GREEN
     ]
     unknown = {section.code for section in near if not section.level}
@@ -120,7 +121,7 @@ def _replace_alerts(source: Source, alerts: Sequence[ExternalAlert], *, kept: Co
             stored.sent_at = alert.sent_at
         else:
             stored.is_over = True
-            if alert is None:  # otherwise the replacing alert is logged below
+            if alert is None:  # if there is a replacement, it is logged below instead
                 external_alerts.log_alert(source, stored, now)
         stored.save(update_fields=["expires_at", "sent_at", "is_over"])
         has_changed = True

@@ -28,9 +28,9 @@ from boucle.during.watch.sources.proposals import actions as proposals_actions
 from boucle.foundation.core import clock, ids, text
 
 logger = logging.getLogger("boucle.work")
-LEASE_DURATION = timedelta(minutes=5)  # then another worker may claim it
+LEASE_DURATION = timedelta(minutes=5)  # after this, another worker may claim the source
 CATCH_UP_DELAY = timedelta(seconds=30)
-LOOKBACK = timedelta(days=1)  # before the situation's activation; older items are ignored
+LOOKBACK = timedelta(days=1)  # items published more than this long before the situation began are ignored
 MAX_CURSOR_AGE = timedelta(days=1)  # after this, restart from the latest page
 
 
@@ -142,7 +142,8 @@ def _fetch_updates(sources: Sequence[Source]) -> FetchResult:
 
 def _align_validators(sources: Sequence[Source]) -> None:
     if len({(each.etag, each.modified) for each in sources}) > 1:
-        sources[0].etag = sources[0].modified = ""  # their copies differ, so fetch unconditionally
+        # The sources last saw different versions, so skip the conditional request.
+        sources[0].etag = sources[0].modified = ""
 
 
 def _fetch_alerts(sources: Sequence[Source]) -> FetchResult:
@@ -218,7 +219,7 @@ def _record_failure(sources: Sequence[Source], failure: FetchError) -> None:
 
 
 def _invalidate_public_pages(source: Source, *, is_current: bool) -> None:
-    """Invalidate the cached pages that show whether official warnings are being read.
+    """Invalidate the cached pages that say whether the official warnings are up to date.
 
     `source` holds the values from before this poll.
     """

@@ -1,4 +1,4 @@
-"""Decide whether an external alert concerns a territory: by geometry, else by official or zone code, else by name."""
+"""Decide whether an external alert concerns a territory. Its geometry is tried first, then its codes, then names."""
 
 import gzip
 import json
@@ -20,10 +20,10 @@ from boucle.foundation.core import text
 ZONES_PATH = Path(__file__).parents[2] / "data" / "zones.json.gz"  # see ATTRIBUTION.md beside it
 POINT = re.compile(r"([-+]?\d+(?:\.\d+)?)\s*,\s*([-+]?\d+(?:\.\d+)?)")
 KM_PER_DEGREE = 111.2  # along a meridian
-MIN_OVERLAP = 0.1  # of the smaller shape: zone borders are rough, and neighbours overlap a little
+MIN_OVERLAP = 0.1  # share of the smaller shape; zone borders are rough, so neighbours overlap a little
 COUNTRY_CODE_SYSTEMS = ("EMMA_ID", "NUTS")  # systems whose codes begin with a country
 MAX_POINTS = 400
-MIN_ZONE_AREA = 0.05  # square degrees, about 400 km²: a smaller shape was drawn for the alert, and is precise
+MIN_ZONE_AREA = 0.05  # in square degrees (about 400 km²); a smaller shape is assumed to be precise
 NAME_SEPARATOR = re.compile(r"[;,/\n():]|\s-\s")
 CONJUNCTION = re.compile(r"\s(?:et|and)\s")
 NAME_STOP_WORDS = frozenset(
@@ -34,12 +34,12 @@ NAME_STOP_WORDS = frozenset(
 
 @dataclass(frozen=True)
 class Footprint:
-    """A territory's shape in degrees, if known, and the names and codes that an alert may use for it."""
+    """The ways to recognise a territory in an alert: its shape in degrees (if known), its names and its codes."""
 
     shape: base.BaseGeometry | None
     names: frozenset[str]
     country: str
-    codes: frozenset[str] = frozenset()  # of the territories that it lies in or contains
+    codes: frozenset[str] = frozenset()  # codes of the territories that contain this one or lie inside it
     margin: base.BaseGeometry | None = None  # if the border is unknown, all the land that may be in the territory
 
     @property
@@ -70,7 +70,10 @@ def _is_area_relevant(area: Area, footprint: Footprint) -> bool:
 
 
 def list_place_names(description: str) -> set[str]:
-    """Return the normalized names in a description. "Eure et Loir" may be one name or two, so it gives all three."""
+    """Return the normalized place names in a description.
+
+    "Eure et Loir" may be one name or two, so it gives "Eure", "Loir" and the whole phrase.
+    """
     parts = NAME_SEPARATOR.split(text.fold(description))
     return {normalize_place_name(name) for part in parts for name in (part, *CONJUNCTION.split(part))} - {""}
 

@@ -11,7 +11,7 @@ PHENOMENA = {  # values of `plans.enums.Phenomenon`
     1: ("wind",), 2: ("snow",), 3: ("thunder",), 4: ("fog",), 5: ("heat",), 6: ("cold",), 7: ("coast",), 8: ("fire",),
     9: ("avalanche",), 10: ("rain",), 11: ("flood",), 12: ("flood",), 13: ("rain", "flood"),
 }  # fmt: skip
-KEYWORDS = {  # for issuers without the parameter; French, English and Dutch
+KEYWORDS = {  # French, English and Dutch keywords, for issuers that omit `awareness_type`
     "wind": "vents?|tempetes?|wind|storm",
     "snow": "neige|verglas|snow|ice|sneeuw|gladheid",
     "thunder": "orages?|thunderstorms?|onweer",
@@ -34,7 +34,7 @@ def parse_level(value: str) -> int:
 
 
 def parse_phenomena(value: str, event: str) -> tuple[str, ...]:
-    """Return the phenomena of a type such as `13; rain-flood`, and those that the event's name mentions."""
+    """Return the phenomena named in a type such as `13; rain-flood` or in the event's name."""
     number = re.match(r"\s*(\d{1,2})\b", value)
     coded = PHENOMENA.get(int(number[1]), ()) if number else ()
     named = [name for name, pattern in KEYWORDS.items() if re.search(rf"\b(?:{pattern})\b", text.fold(event))]

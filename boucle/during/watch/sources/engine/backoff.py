@@ -13,7 +13,8 @@ POLL_INTERVALS = {
     "gauge": timedelta(minutes=10),
     "ecowatt": timedelta(minutes=16),  # RTE allows one call in 15 minutes
 }
-MAX_POLL_INTERVAL = timedelta(minutes=30)  # caps cache hints: many default to a day for hourly content
+# Caps the servers' cache hints, which often say a day even for hourly content.
+MAX_POLL_INTERVAL = timedelta(minutes=30)
 MAX_RETRY_AFTER = timedelta(days=1)
 MAX_BACKOFF_BY_TYPE = {"feed": timedelta(hours=6), "mastodon": timedelta(hours=6)}
 DEFAULT_MAX_BACKOFF = timedelta(hours=1)  # for official sources, which must be retried sooner
@@ -27,7 +28,7 @@ def compute_poll_delay(source_type: str, headers: Mapping[str, str], ttl_minutes
 
 
 def compute_backoff(source_type: str, failures: int, headers: Mapping[str, str], now: datetime) -> timedelta:
-    """Double the delay for each of the consecutive `failures`, this one included."""
+    """Return the retry delay, which doubles with each failure in a row. `failures` includes the current one."""
     wait: timedelta = POLL_INTERVALS[source_type] * 2 ** min(failures, 10)
     return max(min(wait, MAX_BACKOFF_BY_TYPE.get(source_type, DEFAULT_MAX_BACKOFF)), parse_retry_after(headers, now))
 

@@ -18,7 +18,10 @@ class Period:
 
 
 def parse_periods(content: bytes) -> list[Period] | None:
-    """Return each day's runs of hours at one level, green included; None if a day cannot be read."""
+    """Return the periods in which the level stays the same, including green ones.
+
+    Return None if a day is unreadable.
+    """
     days = [_parse_day(each) for each in documents.get_objects(documents.parse_object(content), "signals") or ()]
     return [period for day in days for period in day] if days and all(days) else None
 

@@ -23,7 +23,8 @@ CAP_TYPE = "application/cap+xml"
 CAP_NAMESPACE = "urn:oasis:names:tc:emergency:cap:"
 BE_ALERT_PATH = "/capgateway/"
 LINKED_GEOCODE = re.compile(r"[?&]geocode=(\w+):(\w+)")  # in MeteoAlarm's links
-CAP_SUFFIXES = (".cap", ".cap.xml", ".xml")  # of alert URLs, for feeds that do not declare link types
+# Alert URLs end with these; used when a feed does not declare its link types.
+CAP_SUFFIXES = (".cap", ".cap.xml", ".xml")
 FEED_TYPES = ("application/atom+xml", "application/rss+xml", "application/feed+json", "application/rdf+xml")
 
 
@@ -38,7 +39,7 @@ class Entry:
     author: str = ""
     said_at: datetime | None = None
     alert_url: str = ""
-    area: cap.Area = field(default_factory=cap.Area)  # of that alert; every field may be empty
+    area: cap.Area = field(default_factory=cap.Area)  # the alert's area; every field may be empty
 
     @property
     def full_text(self) -> str:
@@ -51,7 +52,7 @@ class Feed:
     title: str
     entries: tuple[Entry, ...]
     ttl_minutes: int = 0
-    is_alerts: bool = False  # declares or links to CAP alerts, even if it has no entry now
+    is_alerts: bool = False  # True for a feed of CAP alerts, even if it is empty now
     is_whole: bool = True  # False: malformed or cut short, so entries may be missing
 
 

@@ -17,7 +17,7 @@ def resolve_codes(codes: Iterable[tuple[str, str]]) -> set[str]:
 
 
 def add_districts(territory_codes: Iterable[str]) -> frozenset[str]:
-    """Add the code of each Belgian commune's arrondissement, which alerts may name but which is not a territory."""
+    """Add the arrondissement code of each Belgian commune. Alerts may use these codes, but they are not territories."""
     codes = set(territory_codes)
     return frozenset(codes | {f"{code[:5]}000" for code in codes if code.startswith("BE-")})
 

@@ -12,7 +12,7 @@ from boucle.foundation.core import text
 
 STATION_CODE = r"[A-Z0-9]{10}"
 SEARCH_MARGIN_DEGREES = 0.25  # 20 to 28 km, to include the gauges upstream of a town
-PAGE_SIZE = 2000  # three days at one measurement every five minutes fit in a page
+PAGE_SIZE = 2000  # enough for three days of measurements, at one every five minutes
 MAX_HEIGHT_MM = 5_000_000  # some stations give an altitude
 
 
@@ -65,7 +65,7 @@ def build_heights_url(root: str, station: str, since: datetime) -> str:
 
 
 def parse_heights(content: bytes) -> dict[datetime, int] | None:
-    """Return millimetres by time. A null measurement is left out; a negative one is below the gauge's zero."""
+    """Return the heights in millimetres, by time. Null values are left out. A height may be below the gauge's zero."""
     rows = documents.get_objects(documents.parse_object(content), "data")
     if rows is None:
         return None

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-KEY_LENGTH = 48  # an external id's first characters identify the item, and the rest its revision
+KEY_LENGTH = 48  # this many characters of an external id identify the item; the rest is its revision
 
 
 @dataclass(frozen=True)
@@ -18,7 +18,7 @@ class Revision:
 
 
 def select_new(fetched: Sequence[Revision], stored: Iterable[Revision]) -> Iterator[tuple[int, str]]:
-    """Yield the index and a new external id for each fetched item to import. `stored` is oldest first."""
+    """Yield (index, new external id) for each fetched item that must be imported. `stored` is sorted oldest first."""
     history: dict[str, list[Revision]] = defaultdict(list)
     for each in stored:
         history[each.external_id[:KEY_LENGTH]].append(each)
@@ -27,7 +27,7 @@ def select_new(fetched: Sequence[Revision], stored: Iterable[Revision]) -> Itera
         key = item.external_id[:KEY_LENGTH]
         earlier = history[key]
         is_unseen = all(each.text != item.text for each in earlier)
-        # Items that share a link and have no id are distinct, not states of one item.
+        # Several items without an id may share a link. They are different items, not versions of one item.
         if is_unseen or (counts[item.external_id] == 1 and _has_changed_back(item, earlier)):
             suffix = hashlib.sha256(f"{len(earlier)} {item.text}".encode()).hexdigest()
             yield index, key + suffix[: 64 - KEY_LENGTH] if earlier else item.external_id

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from boucle.foundation.files.cells import datetimes
 
 CENTRAL_EUROPE = ZoneInfo("Europe/Paris")  # also Belgium's time
-# RFC 5322 knows only American zone names, and Python drops its "-0000".
+# RFC 5322 defines only American zone names, and Python ignores the offset "-0000".
 OFFSETS = {
     "CET": "+0100", "MET": "+0100", "MEZ": "+0100", "BST": "+0100", "WEST": "+0100", "WET": "+0000", "-0000": "+0000",
     "CEST": "+0200", "MEST": "+0200", "MESZ": "+0200", "EET": "+0200", "EEST": "+0300", "UTC": "+0000", "GMT": "+0000",

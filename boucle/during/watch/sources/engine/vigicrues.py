@@ -11,7 +11,7 @@ from shapely.geometry import base
 from boucle.during.watch.sources.engine import awareness, documents, timestamps
 from boucle.foundation.core import text
 
-VALIDITY = timedelta(hours=24)  # a level is the risk for the 24 hours after its bulletin
+VALIDITY = timedelta(hours=24)  # a bulletin gives the risk for the next 24 hours
 REACH_DEGREES = 0.03  # 2 to 3 km: a flood plain is wider than its river, and many borders are only circles
 
 
@@ -33,7 +33,7 @@ class Bulletin:
 
 
 def parse_bulletin(content: bytes) -> Bulletin | None:
-    """Parse the bulletin. Return None if no section can be read, since that does not mean that rivers are calm."""
+    """Parse the bulletin. Return None if no section can be read, so that this is not mistaken for "no flood"."""
     document = documents.parse_object(content)
     sections = [found for each in documents.get_objects(document, "features") or () if (found := _parse_section(each))]
     issued_at = timestamps.parse_timestamp(str(document.get("DtHrInfoVigiCru") or ""), timestamps.CENTRAL_EUROPE)

@@ -18,7 +18,10 @@ MAX_CLOCK_SKEW = timedelta(minutes=10)
 
 
 def find_resume_time(sources: Sequence[Source]) -> datetime:
-    """Return the time to fetch from: a little before the latest measurement, since stations correct recent ones."""
+    """Return the time from which to fetch.
+
+    It is just before the latest measurement, as stations correct recent ones.
+    """
     start = clock.now() - queries.CHART_PERIOD
     latest = [source.readings.aggregate(at=Max("measured_at"))["at"] or start for source in sources]
     return max(start, min(latest) - queries.MAX_AGE)

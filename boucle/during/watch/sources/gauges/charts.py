@@ -16,7 +16,7 @@ from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.lines import LineChart, Mark
 
 MAX_GAP = timedelta(hours=2)  # measurements further apart are not joined by a line
-MIN_RANGE_METRES = 0.5  # of the height axis, so that small changes do not look like a flood
+MIN_RANGE_METRES = 0.5  # minimum range of the height axis, so that small changes do not look like a flood
 
 
 def build_height_chart(readings: Sequence[GaugeReading], thresholds: Sequence[Trigger]) -> Figure:

@@ -47,7 +47,7 @@ def choose_gauge(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_safe
 @room_view
 def gauge_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
-    """Show a gauge's heights over three days, with the thresholds of the plans that the member may read."""
+    """Show a gauge's heights over three days. Thresholds are shown for the plans that the member may read."""
     territory, user = get_territory_and_user(request, slug)
     own = Source.objects.filter(pk=number, territory=territory, variety=SourceType.GAUGE)
     source = own.first() or or_404(

@@ -1,1 +1,1 @@
-"""Scenarios proposed when a plan's trigger is met. A person decides; nothing is activated automatically."""
+"""Propose a scenario when one of its triggers is met. A person decides; nothing is activated automatically."""

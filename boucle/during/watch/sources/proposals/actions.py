@@ -69,7 +69,7 @@ def _update_proposals(trigger: Trigger, matches: Sequence[queries.Match]) -> int
                 _propose_scenario(trigger, match)
                 count += 1
         ended = current.filter(ended_at=None).exclude(cause__in=[match.cause for match in matches])
-        # A warning that expires while its source cannot be read may have been renewed.
+        # A warning may have been renewed while its source was unreadable.
         if ended.exists() and (trigger.station or not coverage.get_coverage(trigger.scenario.plan.territory).failing):
             ended.update(ended_at=now)
         current.filter(met_at__lte=now - queries.EPISODE_GAP).update(cleared_at=now)
@@ -94,7 +94,7 @@ def _propose_scenario(trigger: Trigger, match: queries.Match) -> None:
     )
     undecided = queries.select_undecided().filter(scenario=scenario)
     if not undecided.filter(pk=proposal.pk).exists():  # the scenario is already running
-        if trigger.station:  # warnings are reported whether or not they meet a trigger
+        if trigger.station:  # only gauges: worsening warnings are reported separately
             _report_gauge(trigger, match)
         return
     undecided.update(notified_at=notified_at or now)
@@ -175,7 +175,7 @@ def _update_worsening(
     situation: Situation, cause: str, match: queries.Match, warning: ExternalAlert, known: Worsening | None
 ) -> None:
     if known is None:
-        # Whoever opened the situation could see the warnings that had already arrived.
+        # The person who opened the situation could already see the earlier warnings.
         was_seen = (warning.received_at or warning.sent_at) < (situation.activated_at or warning.sent_at)
         _create_worsening(situation, cause, match, was_seen=was_seen)
     elif match.level > known.level or (known.ended_at and clock.now() - known.ended_at >= queries.EPISODE_GAP):
@@ -185,7 +185,7 @@ def _update_worsening(
 
 
 def _report_gauge(trigger: Trigger, match: queries.Match) -> None:
-    """Report a threshold that the water reached while its scenario was already running."""
+    """Tell staff that the water has reached a threshold, when the threshold's scenario is already running."""
     cause = f"gauge {trigger.station} {trigger.height_mm}"
     for situation in rooms.list_open_situations().filter(activation__scenario=trigger.scenario_id):
         earlier = Worsening.objects.filter(situation=situation, cause=cause).first()

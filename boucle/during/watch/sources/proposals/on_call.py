@@ -14,7 +14,7 @@ MAX_NAMED_COORDINATORS = 2
 
 
 def find_duty_person(plan: Plan) -> recipients.ListedPerson | None:
-    """Return the first person of the plan's directory who is on call now, or else the first of the call order."""
+    """Return the first person in the plan's directory who is on call now. Failing that, use the call order."""
     people = [each for each in recipients.list_people(plan) if each.is_on_call(clock.now())]
     on_duty = [each for each in people if each.on_call] or [each for each in people if each.is_on_call_list]
     return next(iter(on_duty), None)

@@ -25,7 +25,7 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-EPISODE_GAP = timedelta(hours=1)  # a warning that lapses just before its renewal is the same episode
+EPISODE_GAP = timedelta(hours=1)  # a warning that is renewed within this delay belongs to the same episode
 IS_MET = Q(ended_at=None, cleared_at=None)
 LEVELS = {severity: level for level, severity in awareness.SEVERITIES.items()}
 SOURCE_TYPES: dict[str, set[str]] = {  # the source types that report each phenomenon; default: CAP only
@@ -48,7 +48,7 @@ def list_plan_warnings(plan: Plan) -> list[ExternalAlert]:
 
 
 def match_warnings(trigger: Trigger, warnings: Sequence[ExternalAlert]) -> list[Match]:
-    """Return a Match for each cause of warning that meets the trigger. Each Match describes the worst such warning."""
+    """Return the warnings that meet the trigger, as one Match per cause. Each Match describes the worst warning."""
     matches = {}
     for warning in sorted(warnings, key=lambda each: LEVELS.get(each.severity, 0)):
         level = LEVELS.get(warning.severity, 0)
@@ -89,7 +89,7 @@ def _format_time(at: datetime) -> str:
 
 
 def list_triggers(scenario: Scenario) -> list[tuple[Trigger, bool]]:
-    """Return each trigger of a scenario, and whether a working source supplies the data that the trigger needs."""
+    """Return a scenario's triggers. Each comes with whether a working source supplies its data."""
     places = Territory.objects.filter(pk__in=scenario.plan.place_ids)
     read = {source.variety for place in places for source in coverage.get_coverage(place).current}
     return [
@@ -126,7 +126,7 @@ def select_undecided() -> QuerySet[Any]:
 
 
 def list_item_sources() -> list[ItemSource]:
-    """Return the open-item source for proposals. Each scenario gives one item: its worst undecided proposal."""
+    """Return the `ItemSource` of proposals. Each scenario gives one item, for its worst undecided proposal."""
     order = (F("cleared_at").desc(nulls_first=True), F("ended_at").desc(nulls_first=True), "-level", "-pk")
     worst = select_undecided().filter(scenario=OuterRef("scenario")).order_by(*order).values("pk")[:1]
     return [

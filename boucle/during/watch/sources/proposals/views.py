@@ -27,7 +27,7 @@ HISTORY_LENGTH = 10
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
-    """Show a scenario's triggers and proposals. `do` is warning or gauge (add a trigger), remove or decline."""
+    """Show a scenario's triggers and proposals. `do` selects the action: `warning`, `gauge`, `remove` or `decline`."""
     plan = activations.get_staff_plan(request, slug, must_manage=request.method == "POST")
     scenario, action = activations.get_scenario_or_404(plan, number), request.POST.get("do", "")
     stations = {gauge.source.query: gauge.source.name for gauge in gauges_queries.list_plan_gauges(plan)}

@@ -60,7 +60,7 @@ def _cancel_unsent(alert_id: int) -> None:
 
 
 def queue_next_chunks() -> int:
-    """Queue one chunk of subscribers per unfinished alert, so that sending starts early; return how many chunks."""
+    """Queue the next chunk of subscribers for each unfinished alert, and return the number of chunks."""
     dispatches = list(
         AlertDispatch.objects.filter(finished_at=None).select_related("alert__room__situation__territory")
     )
@@ -72,7 +72,7 @@ def queue_next_chunks() -> int:
             unchanged = AlertDispatch.objects.filter(
                 pk=dispatch.pk, last_subscriber_id=dispatch.last_subscriber_id, finished_at=None
             )
-            # No row: another worker took this chunk, or the alert was replaced meanwhile.
+            # If no row is updated, another worker took this chunk or the alert was replaced meanwhile.
             if unchanged.update(last_subscriber_id=next_id or 0, finished_at=None if next_id else clock.now()):
                 _queue_recipients(dispatch.alert, audience, recipients)
     return len(dispatches)
@@ -84,7 +84,7 @@ def queue_current_alerts(subscriber_id: int) -> None:
         audience = Audience(alert)
         rows = AlertSubscriber.objects.filter(pk=subscriber_id).values_list(*Recipient._fields)
         recipients = list(filter(audience.includes, map(Recipient._make, rows)))
-        # A batch has one row per number, so the row left by an earlier STOP would block the new message.
+        # A batch allows one row per number. A row left by an earlier STOP would therefore block the new message.
         numbers = [each.destination for each in recipients]
         OutgoingSms.objects.filter(
             batch=queries.get_batch(alert.pk), number__in=numbers, error=ErrorType.OPTED_OUT
@@ -180,7 +180,7 @@ def _build_email_context(alert: PublicAlert, text: AlertText) -> dict[str, str]:
 
 
 def rewrite_unsent(alert: PublicAlert) -> None:
-    """Rebuild the texts of an alert's queued messages, after a shelter that it names has closed or reopened."""
+    """Rewrite an alert's queued messages. Called when a shelter named in the alert closes or reopens."""
     audience, territory = Audience(alert), alert.room.situation.territory
     for language in AlertSubscriber.objects.order_by().values_list("language", flat=True).distinct():
         text, subscribers = audience.get_text(language), AlertSubscriber.objects.filter(language=language)

@@ -24,7 +24,7 @@ from boucle.foundation.territories.models import Territory
 class ImportReport:
     added: int = 0
     known: int = 0
-    skipped: list[str] = field(default_factory=list)  # also at the top of `warnings`
+    skipped: list[str] = field(default_factory=list)  # these are also listed at the top of `warnings`
     warnings: list[str] = field(default_factory=list)
     columns: dict[str, str] = field(default_factory=dict)  # header → how it was read
 
@@ -40,7 +40,7 @@ def import_subscribers(
 
 
 def preview_import(parsed: parser.ParsedRegister, territory: Territory) -> parser.ParsedRegister:
-    """Return a parsed list with only the people who would be enrolled, and warnings about the others."""
+    """Return the people who would be enrolled from a parsed list, with warnings about the other rows."""
     report, accepted = _select_rows_to_enrol(parsed, territory)
     people = [_drop_unused_phones(person, row, territory.country) for person, row in accepted]
     return replace(
@@ -92,7 +92,7 @@ def _select_rows_to_enrol(
 def _number_namesakes(
     accepted: list[tuple[parser.ListedPerson, rows.Row]], country: str
 ) -> list[tuple[parser.ListedPerson, rows.Row]]:
-    """Number the different people who share a name and a destination, so that the call list names each of them."""
+    """Add a number to people who share both a name and a destination, so that the call list shows each of them."""
     seen: dict[tuple[str, ...], list[matching.Profile]] = defaultdict(list)
     numbered = []
     for person, row in accepted:

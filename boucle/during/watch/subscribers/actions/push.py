@@ -33,7 +33,7 @@ def send_due_pushes() -> int:
         claimed.update(next_at=clock.now() + CLAIM_DURATION, attempts=F("attempts") + 1)
     alerts = PublicAlert.objects.in_bulk({each.alert_id for each in pushes})
     audiences = {pk: Audience(alert) for pk, alert in alerts.items()}
-    # Use the first alert of the chain as the topic, so that an update replaces it on a phone that is still off.
+    # Updates share the topic of the original alert, so that a phone that is switched off gets only the latest.
     tags = {pk: [alert, *alerts_queries.list_predecessors(alert)][-1].uid.hex for pk, alert in alerts.items()}
     with ThreadPoolExecutor(THREADS) as pool:
         statuses = list(

@@ -32,7 +32,7 @@ from boucle.foundation.territories.models import Territory
 MAX_CODES_A_DAY = 5  # to one number or address
 UNSUBSCRIPTION_RETENTION = timedelta(days=3 * 365)
 MAX_WRONG_CODES = 5
-MAX_UNCONFIRMED_SMS = 500  # a day, on the whole site: a robot must not spend the credit that alerts need
+MAX_UNCONFIRMED_SMS = 500  # per day for the whole site, so that a bot cannot use up the SMS credit
 CODE_SMS_VALIDITY = timedelta(hours=1)
 
 
@@ -127,7 +127,7 @@ def confirm_code(*, subscriber: AlertSubscriber, code: str) -> None:
 
 
 def _select_same_destination(territory_id: int, destination: str) -> QuerySet[AlertSubscriber]:
-    Territory.objects.select_for_update(no_key=True).get(pk=territory_id)  # against a form sent twice
+    Territory.objects.select_for_update(no_key=True).get(pk=territory_id)  # a form submitted twice waits here
     return AlertSubscriber.objects.filter(territory=territory_id, destination=destination, confirmed_at__isnull=False)
 
 
@@ -172,14 +172,14 @@ def enrol(details: Details, *, user: User) -> bool:
     if details.name and not _has_name(same, details.name):
         same.name = ", ".join(filter(None, [same.name, details.name]))
     same.other_numbers = list(dict.fromkeys([*same.other_numbers, *details.other_numbers]))
-    if details.lat is not None:  # addresses may have been loaded since
+    if details.lat is not None:  # the address base may have been loaded since the first enrolment
         same.lat, same.lon = details.lat, details.lon
     same.save(update_fields=["name", "remarks", "other_numbers", "lat", "lon"])
     return False
 
 
 def _has_name(subscriber: AlertSubscriber, name: str) -> bool:
-    """Return whether a name is among the comma-separated names of those who share a subscription."""
+    """Return whether a name is in a subscription's comma-separated list of names."""
     listed = [subscriber.name, *subscriber.name.split(", ")]
     return f", {name}, " in f", {subscriber.name}, " or any(names.is_same(name, each) for each in listed)
 

@@ -112,7 +112,7 @@ def _propose_notice(room: Room, content: dict[str, Any], user: User) -> Contribu
 
 
 def _correct_notice(notice: Notice, content: dict[str, Any], user: User) -> None:
-    """Revise a notice. The user acts as its author, so that anyone who may publish can correct a colleague's notice."""
+    """Revise a notice. The user is treated as its author, so that any publisher can correct a colleague's notice."""
     row = notice.contribution
     if row.state == State.ARCHIVED:
         row = lifecycle_actions.restore(contribution=row, by=Principal(user=user))
@@ -176,7 +176,7 @@ def retract_notices(*, signal: Signal, user: User, role: str = "") -> int:
 
 
 def invalidate_public_pages(signal: Signal) -> None:
-    """Invalidate the public pages of a signal's notices, which show whether a denial is being checked again."""
+    """Invalidate the public pages of a signal's notices. These pages say whether a denial is being checked again."""
     if territory_ids := list(signal.notices.filter(is_denial=True).values_list("contribution__territory", flat=True)):
         territories_actions.bump_revisions(territory_ids=territory_ids)
 

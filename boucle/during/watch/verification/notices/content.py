@@ -1,4 +1,4 @@
-"""Serialize the fields that a notice adds to its contribution, and provide its search text, labels and filters."""
+"""Lifecycle hooks for notices: their serialized fields, search text, labels and filters."""
 
 from collections.abc import Callable
 from typing import Any

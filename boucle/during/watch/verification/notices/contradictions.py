@@ -1,4 +1,4 @@
-"""Find the public notices that a signal's verdict, an alert, a zone or a new message may contradict."""
+"""Find the public notices that new information may contradict: a verdict, an alert, a zone or a message."""
 
 from collections.abc import Collection
 from datetime import timedelta
@@ -47,7 +47,7 @@ def list_denials_to_ask_about(signal: Signal) -> list[Notice]:
 
 
 def was_suspended_by(notice: Notice, signal: Signal) -> bool:
-    """Return whether the notice is a denial that the signal's confirmation suspended."""
+    """Return whether the notice is a denial that was suspended when this signal was confirmed."""
     if not notice.is_disputed or notice.signal is None:
         return False
     own, other = (each.checks.order_by("pk").last() for each in (signal, notice.signal))
@@ -57,13 +57,13 @@ def was_suspended_by(notice: Notice, signal: Signal) -> bool:
 def list_denials(alert: PublicAlert) -> dict[Notice, bool]:
     """Map each public denial in the alert's area to whether this alert should reopen it.
 
-    The value is True if the denial resembles this alert and did not resemble the alert that this one updates. The
-    result is empty for a cancellation.
+    A denial is reopened if it resembles this alert, unless it also resembled the alert's previous version. The result
+    is empty for a cancellation.
     """
     if alert.type == CapMessageType.CANCEL:
         return {}
     denials = _select_overlapping(alert.room.situation).filter(is_denial=True, signal__rung=VerificationLevel.DENIED)
-    # A denial that already resembled the earlier alert was reopened then, so a renewal does not reopen it.
+    # A denial that resembled the previous version was already reopened, so a renewal does not reopen it.
     return {
         each: _resembles(each, alert) and not (alert.follows and _resembles(each, alert.follows)) for each in denials
     }

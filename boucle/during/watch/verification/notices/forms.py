@@ -104,7 +104,8 @@ class NoticeForm(AddressChoiceForm, PlaceForm):
         self.opposite = opposite
         for other, is_similar in opposite.items():
             self.fields[f"keeps_{other.pk}"] = _build_contradiction_field(other, is_required=is_similar)
-            if not is_similar and contradictions.was_suspended_by(other, signal):  # chosen on the previous form
+            # The user chose to suspend this notice on the previous form.
+            if not is_similar and contradictions.was_suspended_by(other, signal):
                 self.initial[f"keeps_{other.pk}"] = "withdraw"
 
     def list_contradiction_fields(self) -> list[forms.BoundField]:
@@ -151,13 +152,14 @@ def _format_datetime(value: datetime | None) -> str:
 def _build_initial(signal: Signal, notice: Notice | None) -> dict[str, Any]:
     if notice is None:
         named = Territory.objects.filter(level=Level.COMMUNE, lat__isnull=False, lat=signal.lat, lon=signal.lon).first()
-        # If only a commune was named, its centre is not a point for the public map.
+        # If only a commune was named, do not put its centre on the public map.
         where = {"commune": named.name} if named else {"point": _format_point(signal.lat, signal.lon)}
         initial = {"topic": signal.topic, **where}
         if not named and (street := privacy.get_shareable_street(signal)):
             initial["address"] = street
         if signal.rung == VerificationLevel.CONFIRMED:
-            was_false = signal.checks.filter(target=VerificationLevel.DENIED).exists()  # so not true since `first_at`
+            # If it was once denied, it may not have been true since `first_at`.
+            was_false = signal.checks.filter(target=VerificationLevel.DENIED).exists()
             return {**initial, "title": _suggest_fact(signal), "since": None if was_false else signal.first_at}
         return {**initial, "said": signal.title if privacy.can_share_title(signal) else ""}
     row, place = notice.contribution, notice.contribution.territory

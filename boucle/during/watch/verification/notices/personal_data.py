@@ -10,7 +10,7 @@ HOUSE_NUMBER = r"\d{1,4}\s?(?:bis|ter|quater|[a-d])?"
 NUMBER_BEFORE_STREET = re.compile(
     rf"\b{HOUSE_NUMBER}(?:\s?[-/]\s?\d{{1,4}})?\s?,?\s+(?=(?:de\s+la\s+|la\s+)?{STREET}\b)", re.IGNORECASE
 )
-# `rue des Lilas 12`, as Belgium writes it; not `rue du 11 Novembre`, nor `rue des Lilas, 18 h`.
+# Matches the Belgian order, `rue des Lilas 12`, but not `rue du 11 Novembre` or `rue des Lilas, 18 h`.
 NUMBER_AFTER_STREET = re.compile(
     rf"(?<=\s)(?P<street>{STREET}\s+[^\d\n.;:]{{3,60}}?)\s?,?\s(?P<house>(?!(?:19|20)\d\d\b){HOUSE_NUMBER})"
     r"(?![,.]\d+\s?(?:m|cm|km|mètres?)\b)"  # a measure: `quai Brizeux, 4,10 m`

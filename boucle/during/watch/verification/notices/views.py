@@ -126,7 +126,8 @@ def notice_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         "map": static_map.build_detail_map(row.territory, row.lat, row.lon, row.title) if row.lat is not None else None,
     }
     template = "watch/notices/under_review.html" if notice.is_disputed and not archival else "watch/notices/notice.html"
-    if archival and notice.is_denial and not context["is_wrong"]:  # no longer checked, so it may have become true
+    # Nobody checks this denial any more, so the rumour may have become true.
+    if archival and notice.is_denial and not context["is_wrong"]:
         template = "watch/notices/lapsed_denial.html"
     return page_cache.mark_public(render(request, template, context), territory)
 

@@ -1,4 +1,4 @@
-"""Record evidence on open tasks when staff do something, such as opening a shelter, that seems to complete them."""
+"""Add evidence to the open tasks that a staff action seems to complete, such as opening a shelter."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ from boucle.foundation.tasks.models import Task
 
 
 def add_task_evidence(*, situation_id: int, act: engine.Act, text: str, name: str = "") -> None:
-    """Add `text` to the evidence of the open tasks that match the act.
+    """Add `text` to the evidence of the open tasks that match this action.
 
     The tasks stay open until a person confirms them: publishing a road closure does not prove that the road is barred.
     """

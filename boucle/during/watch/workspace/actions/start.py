@@ -34,11 +34,11 @@ class CrisisDraft:
     nature: Nature
     form_key: UUID
     scenario: Scenario | None = None
-    template: Template | None = None  # of the public texts, if the scenario has none
+    template: Template | None = None  # gives the public texts, if the scenario has no template
     communes: Sequence[Territory] = ()  # empty: the whole territory
     starts_at: datetime | None = None
     phone: str = ""  # to publish as the town's number
-    distinct_from: int | None = None  # id of a similar situation that the user has declared to be another crisis
+    distinct_from: int | None = None  # id of a similar situation that the user says is a different crisis
 
 
 @transaction.atomic
@@ -48,7 +48,7 @@ def start_crisis(*, territory: Territory, user: User, draft: CrisisDraft) -> Sit
     Raises SameCrisisError if another user seems to have started the same crisis.
     """
     place = draft.scenario.plan.territory if draft.scenario else territory
-    # Two people who start at once in overlapping territories lock at least one row in common.
+    # Lock the surrounding territories, so that two people cannot start overlapping crises at the same moment.
     around = Territory.objects.filter(pk__in=territories_queries.list_ancestor_ids(place.pk))
     list(around.order_by("pk").select_for_update(no_key=True).values_list("pk"))
     if replay := Situation.objects.filter(form_key=draft.form_key).first():

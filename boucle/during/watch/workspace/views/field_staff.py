@@ -55,7 +55,7 @@ def field_staff_list(request: HttpRequest, number: int) -> HttpResponseBase:
     )
 
 
-@csrf_exempt  # the secret URL authenticates, and a QR reader's browser may keep no cookies
+@csrf_exempt  # the secret URL authenticates the user, whose browser may not keep cookies
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def join_field_staff(request: HttpRequest, number: int, key: str) -> HttpResponseBase:

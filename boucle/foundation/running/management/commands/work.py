@@ -29,7 +29,7 @@ class Command(BaseCommand):
             while scheduler.run_cycle() or background.join_all():
                 pass
             return
-        if options["parent"] is None:  # otherwise `boucle serve` has done it
+        if options["parent"] is None:  # if there is a parent, `boucle serve` has already registered this server
             with suppress(DatabaseError):  # the worker waits for the database
                 servers.register_server()
         running = worker.Worker(parent=options["parent"])

@@ -19,7 +19,7 @@ from boucle.foundation.territories.models import KnownRisk
 from boucle.site.setup.datasets.queries import UPLOAD_FORMATS, select_communes
 
 MAX_JSON_BYTES = 100_000_000  # JSON files are parsed in memory
-OVERPASS_ERROR = b"<remark> runtime error"  # Overpass ends an incomplete response with this, but returns 200
+OVERPASS_ERROR = b"<remark> runtime error"  # Overpass appends this to an incomplete response, but still returns 200
 
 Progress = Callable[[str], None]
 

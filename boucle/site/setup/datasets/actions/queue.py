@@ -38,7 +38,7 @@ def get_upload_folder() -> Path:
 
 
 def request_load(*, dataset: Dataset, file: IO[bytes] | None = None) -> None:
-    """Queue a dataset, from `file` or else from its publisher. Raises NotAllowedError if it is already loading."""
+    """Queue the loading of a dataset, from `file` or from its publisher. Raises NotAllowedError if it is loading."""
     upload = _save_upload(file) if file else ""
     with transaction.atomic():
         current = DatasetLoad.objects.select_for_update().filter(dataset=dataset).first()

@@ -73,7 +73,7 @@ def _check_not_replaced(participant: Participant, panellist: Panellist | None) -
 def _record_first_visit(panellist: Panellist, participant: Participant) -> None:
     """Record a panellist's first visit. Unless the consultation is anonymous, link the panellist to the participant.
 
-    For an opinion map, the visit also counts as having answered, because there is no ballot to submit.
+    An opinion map has no ballot to submit, so the visit also counts as having answered.
     """
     consultation = panellist.consultation
     panellist.came_on = panellist.came_on or attendance.get_privacy_safe_date(panellist)
@@ -87,7 +87,7 @@ def _record_first_visit(panellist: Panellist, participant: Participant) -> None:
 def join_consultation(
     *, consultation: Consultation, group: Group | None = None, code: str = "", on_paper: bool = False
 ) -> tuple[Participant, str]:
-    """Create a participant for someone uninvited, and return them with their code.
+    """Create a participant for a person who was not invited. Return the participant and their access code.
 
     `code` comes from the form, which makes a double submission idempotent. Raise NotAllowedError if an invitation is
     required.
@@ -179,7 +179,7 @@ def _upsert_answer(ballot: Ballot, item: Item, **fields: Any) -> Answer:
 
 @transaction.atomic
 def record_shown_feedback(*, participant: Participant, round: Round, item: Item, feedback: dict[str, Any]) -> None:  # noqa: A002  # the model's own name
-    """Record the group feedback shown to a participant for an item, unless some is already recorded."""
+    """Record the group feedback that a participant saw for an item. Only the first feedback is kept."""
     shown = ShownFeedback(sheet=_get_or_create_ballot(participant, round), item=item, feedback=feedback)
     ShownFeedback.objects.bulk_create([shown], ignore_conflicts=True)
 

@@ -18,11 +18,11 @@ from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.models import Panellist, PanelPass, Participant, ParticipantPass
 from boucle.together.consultations.queries import lookups
 
-ANONYMITY_SET_SIZE = 20  # rows created when a single code is issued: the real one plus decoys
+ANONYMITY_SET_SIZE = 20  # issuing one code creates this many rows: the real one and its decoys
 
 
 class AlreadyAnsweredError(NotAllowedError):
-    """The person submitted the open round with another of their codes."""
+    """The person has already answered the open round with another access code."""
 
 
 def issue_codes(panellists: Iterable[Panellist]) -> dict[int, str]:
@@ -53,7 +53,7 @@ def get_or_create_for_code(panellist: Panellist, code: str) -> Participant:
         return participant
     if derived_id := derive_participant_id(panellist):
         return _get_or_create_derived(panellist, derived_id, codes.hash_for_participant(code))
-    if lookups.has_answered(panellist):
+    if lookups.has_answered_open_round(panellist):
         raise AlreadyAnsweredError(_("Your answer has already been counted."))
     participant, _created = Participant.objects.get_or_create(
         code_hash=codes.hash_for_participant(code),

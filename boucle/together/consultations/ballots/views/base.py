@@ -114,7 +114,7 @@ def render_overview(
 
 
 def is_late_newcomer(participant: Participant, round_: Round) -> bool:
-    """Return whether an invitee has submitted no ballot although the Delphi is past its first round.
+    """Return whether an invitee is answering for the first time, in a later round of a Delphi.
 
     Without a link key, such a person may have answered earlier with another access code.
     """

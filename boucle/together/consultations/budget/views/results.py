@@ -72,7 +72,7 @@ def download_pabulib(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 @require_safe
 def download_ballots(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Download as CSV the ballots of a budget or vote, or the final answers of a consent process."""
+    """Download the ballots of a budget or a vote as CSV. For a consent process, download the final answers."""
     consultation = access.get_published_or_404(request, reference, Method.BUDGET, Method.VOTE, Method.CONSENT)
     if consultation.method == Method.BUDGET:
         box = queries.load_ballot_box(consultation)

@@ -105,7 +105,8 @@ def save_codings(*, consultation: Consultation, user: User, ticks: Mapping[UUID,
     Coding.objects.bulk_create(
         Coding(code_id=code, answer_id=answer, coder=user) for answer, code in sorted(wanted - set(stored))
     )
-    territories_actions.bump_revision(territory_id=locked.contribution.territory_id)  # results list the themes
+    # Refresh the results pages, which list the themes.
+    territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
     return len(ticks)
 
 
@@ -142,7 +143,7 @@ def create_item_from_codes(
 
 @transaction.atomic
 def set_quotes(*, item: Item, user: User, passages: Iterable[QuotedPassage]) -> list[Quote]:
-    """Replace the quotes shown with an item. The same quotes under the item's themes are reworded or withdrawn too.
+    """Replace the quotes shown with an item. Their copies under the item's themes are updated too.
 
     Raise NotAllowedError if an author did not consent, or a quote is empty or too long.
     """

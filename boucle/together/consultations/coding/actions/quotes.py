@@ -1,4 +1,4 @@
-"""Publish, reword and withdraw a quote under its theme and next to the items derived from that theme."""
+"""Publish, reword and withdraw quotes. A quote appears under its theme, and next to the theme's items."""
 
 from collections.abc import Iterable
 from uuid import UUID
@@ -21,7 +21,7 @@ def clean_quote(text: str) -> str:
 
 
 def select_copies(answer_id: UUID, codes: Iterable[Code]) -> QuerySet[Quote]:
-    """Select an answer's quotes under these themes and next to the items derived from them."""
+    """Select the copies of an answer's quote. They appear under these themes and next to the themes' items."""
     applied = Coding.objects.filter(answer=answer_id, code__in=codes)
     items = Item.objects.filter(origins__in=applied.values("code"))
     return Quote.objects.filter(Q(coding__in=applied) | Q(item__in=items), answer=answer_id)
@@ -39,6 +39,6 @@ def set_theme_quote(coding: Coding, text: str) -> None:
 
 
 def copy_theme_quotes(item: Item) -> None:
-    """Attach to a new item the quotes already published under the themes from which the item derives."""
+    """Copy the published quotes of a new item's themes to that item."""
     for quote in Quote.objects.filter(coding__code__items=item):
         Quote.objects.get_or_create(answer_id=quote.answer_id, item=item, defaults={"text": quote.text})

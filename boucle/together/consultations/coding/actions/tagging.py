@@ -18,7 +18,7 @@ from boucle.together.consultations.setup.actions.consultation import lock_consul
 
 @transaction.atomic
 def tag_answer(*, consultation: Consultation, user: User, answer: Answer, label: str, passage: str = "") -> Coding:
-    """Apply a code, created if it is new, to a passage of the answer or to all of it.
+    """Apply a code to an answer, or to a passage of it. The code is created if it is new.
 
     Raise NotAllowedError without a label, or if the answer does not contain the passage.
     """

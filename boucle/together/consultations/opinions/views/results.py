@@ -179,7 +179,7 @@ def _render_vote_rows(vote_log: queries.VoteLog, ranks: NDArray[np.int64], order
 
 
 def _render_statements(items: Sequence[Item], opinion_map: maps.OpinionMap) -> Iterator[str]:
-    """Yield CSV with each statement's latest and all-time counts, omitting the text of withdrawn ones."""
+    """Yield a CSV of the statements, with their latest and all-time vote counts. Withdrawn texts are omitted."""
     columns = {number: column for column, number in enumerate(opinion_map.statements)}
     yield csv_writer.format_rows([STATEMENT_COLUMNS])
     for item in items:

@@ -175,14 +175,15 @@ def _try_as_system(action: Callable[..., Round], round_: Round) -> int:
     try:
         action(round=round_, by=lifecycle_rules.SYSTEM)
     except (NotAllowedError, lifecycle_rules.ForbiddenError):
-        return 0  # another worker did it first, or the facilitator must fix something that the page explains
+        return 0  # another worker got there first, or the facilitator must fix a problem
     return 1
 
 
 def save_round_verdicts(*, consultation: Consultation, round: Round) -> list[Item]:  # noqa: A002  # the model's name
-    """Save the verdict of each item that this round settled, and clear the verdict of the round's unsettled items.
+    """Update the verdict of each item that was answered in this round, and return the settled items.
 
-    Settled items are not proposed for the next round. This runs in the transaction that closes the round.
+    A settled item gets its verdict, and is not proposed for the next round. An unsettled item loses any earlier
+    verdict. Items that nobody answered are left unchanged. This runs in the transaction that closes the round.
     """
     answers = queries.load_answers(consultation)
     settled = []

@@ -41,9 +41,9 @@ def update_round(
 
 @transaction.atomic
 def extend_round(*, round: Round, user: User, closes_at: datetime | None) -> Round:  # noqa: A002  # the model's own name
-    """Change the open round's deadline; None leaves it open until closed by hand.
+    """Change the open round's deadline. Raise NotAllowedError for a past date.
 
-    Raise NotAllowedError for a past date.
+    With None, the round stays open until the facilitator closes it.
     """
     consultation = lock_consultation(round.consultation)
     rules.check_facilitate(consultation, user)

@@ -229,7 +229,7 @@ class IndentedJSONField(forms.JSONField):
 
 
 class RuleJSONForm(forms.Form):
-    """Edit the rule as raw JSON, which gives access to the keys that have no form field."""
+    """A form to edit the rule as raw JSON, including the keys that have no form field."""
 
     letter = IndentedJSONField(
         label=gettext_lazy("The rule, in JSON"),

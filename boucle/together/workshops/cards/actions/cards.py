@@ -24,7 +24,7 @@ MAX_PAPER_CARDS = 200  # per submission
 
 @dataclass(frozen=True)
 class Place:
-    """Where a new card goes. `lane` is the column, and `about` is the earlier card that it comments on or rephrases."""
+    """Where a new card goes. `lane` is the column. `about` is an earlier card that the new one discusses."""
 
     lane: int = 0
     about: Card | None = None
@@ -170,7 +170,7 @@ def group_cards(*, step: Step, user: rules.Leader, cards: Iterable[Card], name: 
     step = base.lock_step(step, user)
     rules.check_step_type(step, StepType.GROUP)
     board, ids = load_board(step.workshop, step), [card.pk for card in cards]
-    # Replace each already grouped card by its group, so that a repeated submission creates no second group.
+    # Replace each grouped card with its group, so that a repeated submission does not create a second group.
     chosen = [
         card for card in board.list_shown(step) if {card.pk, *(one.pk for one in board.list_members(card))} & set(ids)
     ]
@@ -202,7 +202,7 @@ def ungroup_card(*, card: Card, user: rules.Leader) -> None:
 
 
 def find_earlier_card(step: Step, card_id: int) -> Card | None:
-    """Return the card with this id if it belongs to another step that has begun or comes earlier, or else None."""
+    """Return the card with this id, or None. The card's step must be another one that has begun or comes earlier."""
     if not card_id:
         return None
     earlier = Q(step__began_at__isnull=False) | Q(step__table=step.table_id, step__position__lt=step.position)

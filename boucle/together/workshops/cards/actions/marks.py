@@ -1,4 +1,4 @@
-"""Record dots, paper votes, consent answers and two-axis placements."""
+"""Record votes on cards: dots, paper votes, answers to proposals, and positions on two axes."""
 
 from collections import Counter
 from collections.abc import Mapping

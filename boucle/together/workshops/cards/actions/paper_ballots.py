@@ -1,4 +1,4 @@
-"""Enter one person's consent answers or two-axis placements from paper."""
+"""Record a participant's paper ballot. It holds answers to proposals, or positions on two axes."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -19,7 +19,10 @@ from boucle.together.workshops.steps.board import load_board
 
 @dataclass(frozen=True)
 class PaperAnswer:
-    """A consent answer with its reason, or a position. None stands for an empty or unreadable field."""
+    """One card's answer on a paper ballot: a vote with its reason, or a position.
+
+    None stands for an empty or unreadable field.
+    """
 
     answer: int | None = None
     reason: str = ""
@@ -31,7 +34,8 @@ class PaperAnswer:
 def record_paper_ballot(*, step: Step, user: rules.Leader, nickname: str, answers: Mapping[int, PaperAnswer]) -> None:
     """Record one person's answers by card id, even after the vote has closed.
 
-    Entering the same nickname again replaces that person's answers.
+    If the nickname was entered before, the new answers replace the old ones for the same cards. Answers on other cards
+    are kept.
     """
     locked = base.lock_step(step, user)
     rules.check_step_type(locked, StepType.CONSENT, StepType.PLANE)

@@ -1,4 +1,4 @@
-"""Save project sheets, which several people may edit at once, and track confirmed ones as tasks."""
+"""Save project sheets, which several people may edit at once. A confirmed project gets a task."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -99,7 +99,7 @@ def _save_project_sheet(step: Step, edit: SheetEdit, author: Participant | None)
 
 
 def _find_sheet(step: Step, card: Card | None) -> Card | None:
-    """Return `card` if it is a project sheet of this step, or else the sheet already started from `card`, if any."""
+    """Return the project sheet for `card`, or None. This is `card` itself, or a sheet that was started from it."""
     if card is None:
         return None
     sheets = step.cards.select_related("task")

@@ -190,7 +190,8 @@ def delete_step(*, step: Step, user: User) -> None:
 
 
 def check_empty(steps: Q) -> None:
-    cards = Card.objects.filter(steps, is_aside=False).exclude(step__way=StepType.BREAKOUT)  # ignore table topics
+    # A breakout step's cards are only table topics, so they do not count.
+    cards = Card.objects.filter(steps, is_aside=False).exclude(step__way=StepType.BREAKOUT)
     if cards.exists() or Mark.objects.filter(steps).exists():
         raise NotAllowedError(_("It holds cards or votes and cannot be deleted."))
 

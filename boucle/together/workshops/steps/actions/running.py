@@ -129,7 +129,7 @@ def rotate_worksheets(*, step: Step, user: rules.Leader, seen: int) -> None:
 
 @transaction.atomic
 def distribute_roles(*, step: Step, user: rules.Leader) -> None:
-    """Give the least played role to each person who has none."""
+    """Give a role to each person who has none, choosing the role with the fewest players."""
     locked, people = _lock_with_people(step, user, StepType.ROLES)
     players = Counter(person.scenario_role for person in people)
     for person in people:

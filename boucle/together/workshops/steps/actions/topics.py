@@ -1,4 +1,4 @@
-"""Assign a vote's winning cards to parallel tables as their topics, and reassign them if the vote is corrected."""
+"""Give each parallel table one of a vote's winning cards as its topic. Reassign topics if the vote is corrected."""
 
 from django.utils.translation import gettext as _
 
@@ -9,7 +9,7 @@ from boucle.together.workshops.steps.board import Board, load_board
 
 
 def assign_topics(board: Board, breakout: Step) -> None:
-    """Assign each winning card that has no table to a table that needs a topic.
+    """Give the unassigned winning cards to the tables that need a topic.
 
     A table needs a topic if it has none, or if its topic is no longer a winner. Tables that have already produced work
     are skipped.
@@ -40,7 +40,7 @@ def list_warnings(board: Board) -> list[str]:
         message = _("%(table)s is working on a question that is no longer selected. Change it in “Edit the table”.")
         warnings += [message % {"table": table.name} for table in _list_tables_with_outdated_topic(board, breakout)]
         if any(one.way == StepType.DOTS and board.count(one).has_open_tie for one in board.list_sources(breakout)):
-            continue  # a tied question is not selected yet
+            continue  # until the tie is settled, the selected questions are not known
         leaders = board.list_inputs(breakout)[: len(board.list_tables(breakout))]
         message = _("This question is selected but has no table: %(question)s")
         warnings += [
@@ -68,7 +68,7 @@ def _list_unassigned_cards(board: Board, breakout: Step) -> list[Card]:
 
 
 def _has_produced_work(board: Board, table: Table) -> bool:
-    """Return whether the table has begun and produced something. Cards prepared beforehand are not work."""
+    """Return whether the table has begun and produced something. Cards prepared beforehand do not count."""
     steps = board.list_steps(table.pk)
     began_at = min((step.began_at for step in steps if step.began_at), default=None)
     return began_at is not None and (

@@ -1,4 +1,4 @@
-"""Create typed links between contributions."""
+"""Link one contribution to another, for example to a source or a duplicate."""
 
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import rules
