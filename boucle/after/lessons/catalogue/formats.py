@@ -49,7 +49,11 @@ class MeetingFormat:
             at += step.minutes
 
 
-FACILITATOR, NOTE_TAKER, EVERYONE = _("facilitator, with no role in the crisis"), _("note-taker"), _("the general public")
+FACILITATOR, NOTE_TAKER, EVERYONE = (
+    _("facilitator, with no role in the crisis"),
+    _("note-taker"),
+    _("the general public"),
+)
 DECISION_MAKER, PLAN_MANAGER, INTERVIEWER = _("decision-maker"), _("plan owner"), _("interviewer")
 TABLE_FACILITATOR = _("one facilitator per table")
 

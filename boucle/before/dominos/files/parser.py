@@ -87,7 +87,7 @@ def _parse_services_file(
     problems: list[Problem] = []
     arrays, lines = reading.parse_services(file, problems, SERVICE_ALIASES)
     file.seek(0)
-    extra = _read_extra_columns(file)
+    extra = _read_raw_cells(file)
     places = CommuneResolver(inventory.territory)
     for row, code in enumerate(arrays.ids):
         try:
@@ -99,7 +99,7 @@ def _parse_services_file(
     file_contents.problems += [("services", problem) for problem in sorted(problems, key=lambda problem: problem.line)]
 
 
-def _read_extra_columns(file: BinaryIO) -> dict[int, dict[str, str]]:
+def _read_raw_cells(file: BinaryIO) -> dict[int, dict[str, str]]:
     rows: dict[int, dict[str, str]] = {}
     for block in table_reader.iter_blocks(file, SERVICE_ALIASES, ("id",), [], fallback="name"):
         for index, line in enumerate(block.lines.tolist()):
@@ -191,7 +191,7 @@ def _list_truncations(cell: dict[str, str], line: int) -> list[Problem]:
 
 
 def _locate_service(service: Service, territory: Territory, cell: dict[str, str]) -> str:
-    """Give a service without a point that of its address. Return a warning if the address is not used, or ""."""
+    """Geocode a service that has no coordinates. Return a warning if the address is not used, or ""."""
     has_addresses = geocoder.has_addresses(territory)
     commune = f"{cell.get('postcode', '')} {cell.get('place', '')}".strip()
     found = geocoder.geocode(f"{cell['address']}, {commune}", inside=territory).only if has_addresses else None

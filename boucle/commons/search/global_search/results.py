@@ -1,4 +1,4 @@
-"""Global search results. The text query runs once, and is reused for the page, the counts and the histogram."""
+"""Global search results: the page, the counts and the histogram."""
 
 from collections import Counter
 from collections.abc import Sequence

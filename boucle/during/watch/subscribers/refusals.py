@@ -16,8 +16,8 @@ Listed = Sequence[tuple[ListedPerson, Row]]
 class Refusals:
     """The refusals found in one file.
 
-    A row on a sheet of former entries blocks that person. It does not block their number, which a surviving spouse may
-    use.
+    `former` holds the people whom the workbook lists as having left or died. They are not enrolled. Their phone
+    numbers can still be enrolled for somebody else, such as a spouse.
     """
 
     def __init__(self, listed: Listed, former: Listed) -> None:

@@ -52,7 +52,7 @@ def _ignore_progress(done: int, total: int) -> None:
 def rebuild_index(*, progress: Callable[[int, int], object] = _ignore_progress) -> int:
     """Refill the index tables and return the number of public contributions.
 
-    Readers see the old index until the rebuild commits. A million contributions take a few minutes.
+    A million contributions take a few minutes. Meanwhile, searches use the old index on SQLite, and wait on PostgreSQL.
     """
     with _without_indexes():
         _empty_tables()
@@ -64,7 +64,7 @@ def rebuild_index(*, progress: Callable[[int, int], object] = _ignore_progress) 
 
 @contextmanager
 def _without_indexes() -> Iterator[None]:
-    """Drop the indexes and triggers of the two large tables, and recreate them on exit."""
+    """Drop the indexes and triggers of the two large tables, and recreate them on exit, with SQLite's FTS table."""
     listing_sql = SQLITE_INDEXES_SQL if connection.vendor == "sqlite" else POSTGRESQL_INDEXES_SQL
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":
