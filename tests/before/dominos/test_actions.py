@@ -8,6 +8,7 @@ import pytest
 from django.core.exceptions import PermissionDenied
 
 from boucle.before.dominos.challenges import actions as challenges_actions
+from boucle.before.dominos.engine.table_reader import Problem
 from boucle.before.dominos.enums import Gate
 from boucle.before.dominos.files import actions as files_actions
 from boucle.before.dominos.files import downloads, parser
@@ -331,3 +332,10 @@ def test_a_private_figure_cannot_be_contested() -> None:
     hidden = Service.objects.select_related("inventory__territory").get(code="secret1")
     with pytest.raises(NotAllowedError):
         challenges_actions.submit_challenge(row=hidden, figure="people", text="Ils sont cinq.")
+
+
+def test_a_service_imported_again_under_another_identifier_is_flagged(made: Inventory) -> None:
+    first = parser.parse_files(made, io.BytesIO(b"id;name\na;Pompe\n"), None, "list.csv")
+    files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=first)
+    second = parser.parse_files(made, io.BytesIO(b"id;name\nb;Pompe\n"), None, "list.csv")
+    assert second.problems == [("services", Problem(2, parser.SAME_NAME, {"value": "Pompe", "id": "a"}, is_kept=True))]

@@ -11,3 +11,9 @@ def test_a_numeric_birth_date_is_read_and_a_contact_is_labelled_once():
     assert "22/03/1934 (12500)" in first.remarks
     assert any(line.startswith("Personne à contacter Nom") for line in first.remarks.splitlines())
     assert second.remarks.endswith(" 1934")
+
+
+def test_a_phone_after_a_second_contact_is_labelled_as_theirs():
+    content = "Nom;Téléphone;Référent;Tél. 1;Contact 2;Tél. 2\nRoux;0465710001;Gay;0639980001;Gil;0639980002\n"
+    (person,) = parser.parse_register(io.BytesIO(content.encode()), "list.csv").people
+    assert "Contact 2, Tél. 2" in person.remarks and "Référent, Tél. 1" in person.remarks

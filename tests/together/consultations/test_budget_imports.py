@@ -60,6 +60,11 @@ def test_projects_come_with_their_image_and_place_and_stay_private_until_the_vot
     assert Image.open(io.BytesIO(client_for().get(image).content)).width == 640
 
 
+def test_a_renamed_project_is_reported_as_kept(row):
+    upload(row, "projects_import", PROJECTS)
+    assert "were kept: Fontaine." in upload(row, "projects_import", PROJECTS.replace("Fontaine", "Lavoir")).text
+
+
 def test_a_cost_that_is_unclear_imports_nothing(row):
     assert "12 k€" in upload(row, "projects_import", PROJECTS.replace("12 000 €", "12 k€")).text
     assert not row.items.exists()

@@ -38,6 +38,9 @@ CONFIDENTIAL = re.compile(r"(?<!non )(?<!pas )confidenti|ne pas (publier|diffuse
 MARKED_PRIVATE = errors.gettext_noop(
     "“%(id)s” is kept private: the file marks it as confidential, or is unclear (“%(value)s”)."
 )
+SAME_NAME = errors.gettext_noop(
+    "A service named “%(value)s” already exists with the identifier “%(id)s”. Check for a duplicate."
+)
 UNKNOWN_KIND = errors.gettext_noop(
     "“%(value)s” is not a listed service type: it is imported as “other” and stays confidential until you select its "
     "type."
@@ -89,7 +92,11 @@ def _parse_services_file(
     file.seek(0)
     extra = _read_raw_cells(file)
     places = CommuneResolver(inventory.territory)
+    listed = {code[: MAX_LENGTHS["id"]] for code in arrays.ids}
+    unlisted = {each.name.casefold(): code for code, each in services_by_code.items() if code not in listed}
     for row, code in enumerate(arrays.ids):
+        if code not in services_by_code and (other := unlisted.get(arrays.names[row].casefold())):
+            problems.append(Problem(lines[row], SAME_NAME, {"value": arrays.names[row], "id": other}, is_kept=True))
         try:
             _parse_service_row(
                 inventory, services_by_code, arrays, row, extra.get(lines[row], {}), places, file_contents, lines[row]

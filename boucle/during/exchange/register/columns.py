@@ -14,6 +14,7 @@ THIRD_PARTY = re.compile(
     r"|curat(eur|rice)|pharmaci|\bkine|docteur|\bfils\b|(?<!jeune )\bfille\b"
 )
 EMERGENCY_CONTACT = re.compile(r"prevenir|urgence|emergency|^contact")
+NUMBERED_CONTACT = re.compile(r"contact\W*(n\w?\W*)?\d")
 NAMES_CONTACT = re.compile(r"prevenir|urgence|emergency|personne a contacter")  # the header needs no prefix
 # The first pattern that matches a folded header gives the role of its column.
 COLUMN_ROLES = {
@@ -100,9 +101,12 @@ def classify_columns(columns: Sequence[str]) -> dict[str, str]:
 def find_third_party(column: str, headers: Sequence[str]) -> str:
     """Return the header that names a column's third party, such as “Médecin”. Return "" for an emergency contact."""
     folded = ((each, text.fold(each)) for each in reversed(headers[: headers.index(column) + 1]))
-    owners = ((each, name) for each, name in folded if THIRD_PARTY.search(name) and not name.startswith("lien"))
-    owner, name = next(owners, ("", ""))
-    return "" if EMERGENCY_CONTACT.search(name) else owner
+    for header, name in folded:
+        if NUMBERED_CONTACT.fullmatch(name):
+            return header
+        if THIRD_PARTY.search(name) and not name.startswith("lien"):
+            return "" if EMERGENCY_CONTACT.search(name) else header
+    return ""
 
 
 def is_second_address(column: str, cell: str, first: str) -> bool:

@@ -14,10 +14,11 @@ from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.files.cells import scalars, statuses
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.together.consultations import rules
 from boucle.together.consultations.models import Consultation, Group, Panellist
-from boucle.together.consultations.panel import actions
+from boucle.together.consultations.panel import actions, corrections
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
 
 MAX_ROWS, MAX_NAME_LENGTH, MAX_GROUP_LENGTH = 2000, 80, 80
@@ -172,6 +173,7 @@ class InvitedRow:
     panellist: Panellist | None = None
     is_new: bool = False
     shares_email: bool = False
+    notes: tuple[str, ...] = ()  # what was corrected, or why it was not
 
 
 @transaction.atomic
@@ -179,20 +181,70 @@ def invite_many(*, consultation: Consultation, user: User, people: Sequence[List
     rules.check_facilitate(consultation, user)
     rules.check_not_closed(consultation)
     groups = {group.name.lower(): group for group in consultation.groups.all()}
-    return [_invite_row(consultation, user, person, groups) for person in people]
+    identities = [corrections.build_identity(each.name, each.email, each.group) for each in people]
+    matcher = corrections.Matcher(consultation, identities)
+    rows: list[InvitedRow] = []
+    first_rows: dict[corrections.Identity, InvitedRow] = {}
+    for person, identity in zip(people, identities, strict=True):
+        if person.problem:
+            rows.append(InvitedRow(person))
+        elif first := first_rows.get(identity):
+            note = _("Same person as line %(line)d.") % {"line": first.person.line}
+            rows.append(InvitedRow(replace(person, problem=first.person.problem), first.panellist, notes=(note,)))
+        else:
+            first_rows[identity] = _import_row(consultation, user, person, matcher, groups)
+            rows.append(first_rows[identity])
+    return rows
 
 
-def _invite_row(consultation: Consultation, user: User, person: ListedPerson, groups: dict[str, Group]) -> InvitedRow:
-    if person.problem:
-        return InvitedRow(person)
-    details = ContactDetails(name=person.name, email=person.email)
+def _import_row(
+    consultation: Consultation, user: User, person: ListedPerson, matcher: corrections.Matcher, groups: dict[str, Group]
+) -> InvitedRow:
+    identity = corrections.build_identity(person.name, person.email, person.group)
+    if panellist := matcher.find_same(identity):
+        return InvitedRow(person, panellist, notes=_correct_group(panellist, user, person.group, groups))
+    if namesakes := matcher.list_unlisted_namesakes(identity):
+        panellist, is_correction = namesakes[0], matcher.is_correction(identity)
+        obstacle = corrections.find_obstacle(panellist) if is_correction and person.email else ""
+        if obstacle or not is_correction:
+            problem = _(
+                "Possible duplicate: somebody with this name is already invited, with other details, and is left"
+                " unchanged. If this is another person, use “Invite one person”."
+            )
+            return InvitedRow(replace(person, problem=f"{problem} {obstacle}".strip()))
+        notes = _correct_group(panellist, user, person.group, groups) + _correct_email(panellist, user, person.email)
+        return InvitedRow(person, panellist, notes=notes)
     invitation = actions.invite_person(
         consultation=consultation,
         user=user,
-        details=details,
+        details=ContactDetails(name=person.name, email=person.email),
         group=_get_or_create_group(consultation, user, person.group, groups),
     )
-    return InvitedRow(person, invitation.panellist, invitation.is_new, invitation.shares_email)
+    notes = () if invitation.is_new else _correct_group(invitation.panellist, user, person.group, groups)
+    if invitation.is_new and matcher.panel[identity.name]:
+        notes = (_("Somebody else on the panel has the same name."),)
+    return InvitedRow(person, invitation.panellist, invitation.is_new, invitation.shares_email, notes)
+
+
+def _correct_group(panellist: Panellist, user: User, name: str, groups: dict[str, Group]) -> tuple[str, ...]:
+    former = panellist.group.name if panellist.group else "–"
+    if not name or name.lower() == former.lower():
+        return ()
+    if obstacle := corrections.find_obstacle(panellist):
+        return (_("The group was not changed to “%(group)s”.") % {"group": name}, obstacle)
+    panellist.group = _get_or_create_group(panellist.consultation, user, name, groups)
+    panellist.save(update_fields=["group"])
+    return (_("Group corrected (before: %(former)s).") % {"former": former},)
+
+
+def _correct_email(panellist: Panellist, user: User, email: str) -> tuple[str, ...]:
+    if not email or panellist.contact is None:
+        return ()
+    former = panellist.contact.email or "–"
+    lifecycle_actions.log_contact_access(contacts=[panellist.contact], reader=user)
+    corrections.change_email(panellist, panellist.contact, email)
+    note = _("Email address corrected to %(email)s (before: %(former)s). Earlier links and letters no longer work.")
+    return (note % {"email": email, "former": former},)
 
 
 def _get_or_create_group(consultation: Consultation, user: User, name: str, groups: dict[str, Group]) -> Group | None:

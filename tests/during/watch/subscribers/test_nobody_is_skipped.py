@@ -170,3 +170,12 @@ def test_namesakes_on_one_number_are_both_named(crew):
     for _import in range(2):
         run_import(crew, f"Civilité;Nom;Votre numéro;Âge\n{rows}")
     assert {"M. ROY, Mme ROY", "GIL, GIL (2)"} <= set(AlertSubscriber.objects.values_list("name", flat=True))
+
+
+def test_a_corrected_list_names_the_details_that_stay_subscribed(crew):
+    header = "Nom;Portable;Fixe;Accord SMS;Remarques\n"
+    run_import(crew, f"{header}Léa Roy;0639980001;0465712001;oui;\nZoé Gil;0639980002;;oui;\n")
+    rows = "Léa Roy;0639980001;0465712001;non;\nZoé Gil;0639980092;;oui;a déménagé\nLuc Gay;0639980003;;oui;décédé\n"
+    warnings = " ".join(" ".join(run_import(crew, header + rows).warnings).split())
+    for words in ("active pour 06 39 98 00 01", "fixe 04 65 71 20 01", "avec 06 39 98 00 02", "un départ", "décès"):
+        assert words in warnings

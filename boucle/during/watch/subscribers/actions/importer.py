@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.exchange.register import matching, names, parser
 from boucle.during.watch.enums import AlertChannel
-from boucle.during.watch.subscribers import consent, queries, refusals, rows
+from boucle.during.watch.subscribers import changes, consent, queries, refusals, rows
 from boucle.during.watch.subscribers.actions import subscriptions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import phones
@@ -85,6 +85,7 @@ def _select_rows_to_enrol(
             accepted.append((person, row))
         else:
             _report_skipped(report, person, _("no usable phone number or email address"))
+    report.warnings += changes.list_warnings(accepted, [row for _person, row in listed], territory)
     report.warnings[:0] = report.skipped
     return report, _number_namesakes(accepted, territory.country)
 
@@ -118,9 +119,13 @@ def _report_skipped(report: ImportReport, person: parser.ListedPerson, reason: s
 def _report_still_subscribed(
     report: ImportReport, person: parser.ListedPerson, destinations: list[str], territory: Territory
 ) -> None:
-    if destinations and queries.select_subscribers(territory).filter(destination__in=destinations).exists():
-        warning = _("%(name)s (%(source)s): these details are still subscribed. Delete them if nobody else uses them.")
-        report.warnings.append(warning % vars(person))
+    found = queries.select_subscribers(territory).filter(destination__in=destinations)
+    if stored := set(found.values_list("destination", flat=True)):
+        warning = _(
+            "%(name)s (%(source)s): still subscribed with %(details)s. Delete these details if nobody else uses them."
+        )
+        details = ", ".join(phones.format_for_display(each, territory.country) for each in sorted(stored))
+        report.warnings.append(warning % {**vars(person), "details": details})
 
 
 def _enrol_person(

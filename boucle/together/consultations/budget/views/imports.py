@@ -110,7 +110,11 @@ def _save_projects(request: HttpRequest, consultation: Consultation, user: User,
         for item, project in zip(items, projects, strict=True)
         if (project.address or project.position) and "point" not in item.settings
     ]
+    kept = consultation.items.exclude(pk__in=[item.pk for item in items]).values_list("text", flat=True)
     warnings = {
+        _("Projects that are not in this file, and were kept: %(names)s. Delete any that the file renames."): list(
+            kept
+        ),
         _("Columns not imported: %(names)s."): unused,
         _("Images named in the file but not uploaded: %(names)s."): sorted(names - set(images)),
         _("Images that no project names: %(names)s."): sorted(set(uploaded) - set(map(_get_stem, names))),

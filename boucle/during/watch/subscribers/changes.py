@@ -1,0 +1,55 @@
+"""Warn about subscriptions that an imported list makes doubtful. An import never removes one."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.register import names, parser
+from boucle.during.watch.enums import AlertChannel
+from boucle.during.watch.subscribers import queries, rows
+from boucle.foundation.core import phones, text
+from boucle.foundation.territories.models import Territory
+
+MOVED = re.compile(rf"\b(demenag|a quitte la commune|n.habite plus|{parser.MOVED_OUT})")
+
+
+def list_warnings(
+    accepted: Sequence[tuple[parser.ListedPerson, rows.Row]], listed: Sequence[rows.Row], territory: Territory
+) -> Iterator[str]:
+    outdated = _find_outdated(listed, territory)
+    for person, row in accepted:
+        warnings = []
+        if details := outdated.get(names.build_key(person.name)):
+            warning = _(
+                "%(name)s (%(source)s): this name is also subscribed with %(details)s."
+                " Delete these details if they are out of date."
+            )
+            warnings.append((warning, ", ".join(details)))
+        if row.numbers and any(map(phones.is_mobile, row.refused)) and not any(map(phones.is_mobile, row.numbers)):
+            warning = _(
+                "%(name)s (%(source)s): no mobile number is kept from this row,"
+                " so the landline %(details)s goes on the call list."
+            )
+            warnings.append((warning, phones.format_for_display(row.numbers[0], territory.country)))
+        lines = (person.name, row.address, *person.remarks.splitlines())
+        if line := next((each for each in lines if MOVED.search(text.fold(each))), ""):
+            warning = _(
+                "%(name)s (%(source)s): the row mentions a move (“%(details)s”). Check whether to keep this subscriber."
+            )
+            warnings.append((warning, line[:120]))
+        yield from (warning % {**vars(person), "details": value} for warning, value in warnings)
+
+
+def _find_outdated(listed: Sequence[rows.Row], territory: Territory) -> dict[tuple[str, ...], list[str]]:
+    """Map names to their subscriptions whose number, email address or street address is not in the list."""
+    in_file = {(each, *text.tokenize(row.address)) for row in listed for each in (*row.destinations, *row.refused)}
+    stored = queries.select_subscribers(territory).exclude(channel=AlertChannel.PUSH).exclude(name="")
+    outdated = defaultdict(list)
+    for name, destination, address in stored.values_list("name", "destination", "address"):
+        if (destination, *text.tokenize(address)) not in in_file:
+            shown = phones.format_for_display(destination, territory.country)
+            for key in {names.build_key(each) for each in (name, *name.split(", "))}:
+                outdated[key].append(f"{shown} ({address})" if address else shown)
+    return outdated

@@ -1,0 +1,51 @@
+"""A corrected list updates the panel when that is safe, and never invites anybody twice."""
+
+import pytest
+
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.together.consultations.ballots.actions import answers
+from boucle.together.consultations.enums import Access
+from boucle.together.consultations.queries import lookups
+from tests.factories import consultations
+from tests.together.consultations.test_facilitate import client_for, consultation_url
+from tests.together.consultations.test_panel import code_in
+
+pytestmark = pytest.mark.django_db
+
+FIRST = "Lise Adam;lise@example.org;Habitants\nIda Cros;ida@example.org;Soins\nTom Brun;;Soins\n"
+CORRECTED = "Lise Adam;lise@example.org;Soins\nIda Cros;cros@example.org;Soins\nTom Brun;tom@example.org;Soins\n"
+
+
+def send(row, lines):
+    client = client_for(consultations.facilitator(row))
+    return client.post(consultation_url(row, "panel_list"), {"text": f"Nom;Courriel;Groupe\n{lines}"}).text
+
+
+def list_panel(row):
+    return list(row.panel.values_list("contact__email", "group__name"))
+
+
+def test_corrections_apply_and_revoke_the_old_link_until_the_person_takes_part():
+    row = consultations.consultation(access=Access.PANEL, is_anonymous=False)
+    send(row, FIRST)
+    consultations.open_round(row)
+    row.refresh_from_db()
+    old = code_in(OutgoingEmail.objects.get(contact__email="ida@example.org"))
+    assert "Group corrected (before: Habitants)" in send(row, CORRECTED)
+    corrected = [(f"{name}@example.org", "Soins") for name in ("lise", "cros", "tom")]
+    assert list_panel(row) == corrected and lookups.find_panellist_by_code(old) is None
+    answers.get_or_create_participant(code=code_in(OutgoingEmail.objects.get(contact__email="cros@example.org")))
+    assert "already opened their link" in send(row, "Ida Cros;ida@example.org;Soins\n")
+    assert list_panel(row) == corrected
+
+
+def test_an_open_anonymous_consultation_changes_nobody_and_a_namesake_can_be_invited():
+    row = consultations.consultation(access=Access.PANEL, is_anonymous=True)
+    send(row, FIRST)
+    consultations.open_round(row)
+    row.refresh_from_db()
+    before, page = list_panel(row), send(row, CORRECTED)
+    assert list_panel(row) == before and page.count("Possible duplicate") == 2
+    assert "Habitants" in page and "not changed to “Soins”" in page
+    assert "has the same name" in send(row, f"{FIRST}Ida Cros;cros@example.org;Soins\n")
+    assert row.panel.count() == 4
