@@ -11,8 +11,7 @@ from django.db.models.functions import Coalesce
 
 from boucle.commons.moderation.queries import stats
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.enums import State, Verb
-from boucle.foundation.lifecycle.models import Transition
+from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
@@ -67,10 +66,8 @@ def _count_by_theme(scope: stats.Scope, places: QuerySet[Territory]) -> list[The
 def _count_by_day(scope: stats.Scope, span: Sequence[date]) -> dict[int, list[int]]:
     ranked = reversed(list(enumerate(span)))
     bucket = Case(*(When(at__gte=clock.start_of_day(day), then=Value(rank)) for rank, day in ranked))
-    transitions = Transition.objects.filter(
-        stats.match_scope(scope, "contribution__"), verb=Verb.PROPOSE, at__gte=clock.start_of_day(span[0])
-    )
-    counted = transitions.order_by().annotate(bucket=bucket).values_list("contribution__territory", "bucket")
+    transitions = stats.select_proposals(scope, clock.start_of_day(span[0]))
+    counted = transitions.annotate(bucket=bucket).values_list("contribution__territory", "bucket")
     found: dict[int, list[int]] = defaultdict(lambda: [0] * len(span))
     for place, rank, amount in counted.annotate(amount=Count("id")):
         found[place][rank] = amount

@@ -108,11 +108,16 @@ class Counts:
         return max(0, self.proposed - self.published - self.rejected)
 
 
+def select_proposals(scope: Scope, since: datetime) -> QuerySet[Transition]:
+    proposals = Transition.objects.filter(at__gte=since, verb=Verb.PROPOSE).order_by()
+    in_scope = proposals.filter(match_scope(scope, "contribution__"))
+    # The redundant subquery makes SQLite start from the recent transitions, instead of scanning every contribution.
+    return in_scope if scope.is_small else in_scope.filter(contribution__in=proposals.values("contribution"))
+
+
 def compute_counts(scope: Scope) -> Counts:
     """Count recent submissions, pending items and proposed items, in three indexed queries."""
-    now = clock.now()
-    transitions = Transition.objects.filter(match_scope(scope, "contribution__"), at__gte=now - WEEK, verb=Verb.PROPOSE)
-    recent = transitions.order_by().aggregate(
+    recent = select_proposals(scope, clock.now() - WEEK).aggregate(
         proposed=Count("id"),
         published=Count("id", filter=Q(contribution__published_at__isnull=False)),
         rejected=Count("id", filter=Q(contribution__state=State.REJECTED)),
