@@ -7,10 +7,12 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 
-from boucle.before.plans.entries import engine, importer
+from boucle.before.plans.entries import engine, importer, publication
 from boucle.before.plans.entries.importer import ImportReport
-from boucle.before.plans.enums import Content
+from boucle.before.plans.entries.row_parser import ParsedRow, RowParser
+from boucle.before.plans.enums import Content, Ownership
 from boucle.before.plans.models import EntryChange, Means, Person, Refuge, Section, Stake
+from boucle.foundation.files import Row
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from tests.factories import accounts, addresses, plan_entries, plans
@@ -344,3 +346,26 @@ def test_units_in_cells_and_headers_are_respected(db: None) -> None:
         ("Sel · 5 tonnes", None, 120),
         ("Camion", 2, 45),
     ]
+
+
+def test_only_the_plans_own_commune_is_a_certain_owner() -> None:
+    choices = {"ownership": {value: [str(label)] for value, label in Ownership.choices}}
+    expected = {
+        "Mairie": ("own", False),
+        "Ville de Sommières": ("own", False),
+        "Commune de Villevieille": ("pooled", True),
+        "Communauté de communes": ("pooled", True),
+        "Agriculteur de la commune": ("private", True),
+    }
+    for name in ("ownership", "holder"):
+        parser = RowParser(Content.MEANS, {"Propriétaire": name}, [], choices, "", "Sommières")
+        rows = {owner: ParsedRow({name: owner}) for owner in expected}
+        for row in rows.values():
+            parser.fill_ownership(row)
+        assert {owner: (row.data["ownership"], bool(row.notes)) for owner, row in rows.items()} == expected
+
+
+def test_a_secret_address_is_refused_publication_but_a_confidential_service_is_not() -> None:
+    check = publication.PublicationCheck({"Lieu": "address"}, [], "FR")
+    assert "adresse secrète" in check.find_file_refusal(Row(2, {"Lieu": "3 rue Haute (adresse secrète)"}))
+    assert not check.find_file_refusal(Row(2, {"Lieu": "Salle d’écoute confidentielle"}))

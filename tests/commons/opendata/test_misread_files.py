@@ -285,3 +285,18 @@ def test_personal_details_are_not_published_in_bulk(load):
     [outcome] = decide.decide_many(contributions=Contribution.objects.all(), seen=[None], verb="publish", user=run.user)
     assert "avec son accord" in outcome.error
     assert Contribution.objects.get().state == "proposed"
+
+
+def test_a_confidential_address_is_not_published_even_with_personal_data(ain):
+    content = (
+        "Nom;Commune;Thème;Adresse;Description;Confidentiel\n"
+        "Abri;Gex;logement;21 rue des Chênes (adresse confidentielle);;\n"
+        "Foyer;Gex;logement;23 rue des Chênes;Ne pas communiquer l'adresse;\n"
+        "Maison;Gex;logement;25 rue des Chênes;;oui\n"
+        "Permanence;Gex;logement;1 rue Haute;Accueil anonyme et confidentiel;non\n"
+    )
+    choices = runs.ImportChoices(publishes=True, publishes_personal_data=True)
+    run = read(ain, content, "liste.csv", user=accounts.coordinator(ain), choices=choices)
+    run_import(run)
+    assert stored("title") == ["Permanence"]
+    assert "adresse confidentielle" in " ".join(list_row_messages(run))

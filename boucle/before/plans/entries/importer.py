@@ -167,7 +167,7 @@ class RowImporter:
             for name, base_field in self.form_class.base_fields.items()
             if _has_choices(base_field)
         }
-        self.cells = RowParser(section.content, columns, rows, choices, variety)
+        self.cells = RowParser(section.content, columns, rows, choices, variety, section.plan.territory.name)
         self.deputies: list[str] = []  # for each imported row, the person whose deputy it is
         self.deputy_cells: list[str] = []  # for each imported row, its deputy
         entries = type_.model._default_manager.filter(section=section)

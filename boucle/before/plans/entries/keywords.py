@@ -50,5 +50,10 @@ OWNERSHIP: Mapping[str, str] = {
     "|interne|service des travaux|services techniques|service technique|regie|voirie|espaces verts|cantine",
     "private": "prive|privee|particulier|entreprise|agriculteur|convention|sous convention|location|loue|gaec|earl|sarl"
     "|scea|ferme|garage|association|asbl|monsieur|madame|mme|mr|sprl|srl|sas|ets",
-    "pooled": "mutualise|mutualisee|partage|partagee|intercommunal|intercommunale|intercommunalite|en commun",
+    "pooled": "mutualise|mutualisee|partage|partagee|intercommunal|intercommunale|intercommunalite|en commun"
+    "|communaute|agglomeration|agglo|metropole|syndicat",
 }
+# An owner named with these words alone is the plan's own commune.
+OWN_WORDS = frozenset(OWNERSHIP["own"].replace("|", " ").split()) | frozenset(
+    "l le les d du et atelier ateliers centre police municipaux communaux".split()
+)

@@ -12,7 +12,7 @@ from boucle.before.plans.enums import NEVER_OPEN_STAKES
 from boucle.commons.opendata.engine import cells, privacy
 from boucle.foundation import files
 from boucle.foundation.core import text
-from boucle.foundation.files.cells import scalars
+from boucle.foundation.files.cells import confidentiality, scalars
 from boucle.foundation.files.engine.headers import ROLE_WORDS, is_private_header
 
 # In a shelter's access field, the mere word is enough.
@@ -22,6 +22,7 @@ HOME = re.compile(
     r"|\bassistante?s? (maternel|familial)"
 )
 CONFIDENTIAL = re.compile(r"\b(confidenti|non (publi|diffus|communi)|ne pas (publi|diffus|communi|affich))")
+CONFIDENTIAL_SERVICE = re.compile(r"\b(ecoute|accueil|entretien)s? (anonymes? et )?confidenti")
 # A column is harmless if its header has one of these words. Text in any other ignored column keeps the row private.
 NEUTRAL_WORDS = ROLE_WORDS | frozenset(
     "cuisine douche douches sanitaires wc toilettes parking pmr chauffage electrogene inondable surface capacite"
@@ -50,7 +51,7 @@ class PublicationCheck:
     def find_file_refusal(self, row: files.Row) -> str:
         """Return a note if the file says not to publish the row, else "". A blank consent cell is a refusal."""
         answers = {**row.cells, **{column: "" for column in self.flags if column not in row.cells}}
-        confidential = (column for column, cell in row.cells.items() if CONFIDENTIAL.search(text.fold(cell)))
+        confidential = (column for column, cell in row.cells.items() if _is_confidential(cell))
         column = cells.find_excluding_column(answers, self.flags) or next(confidential, "")
         return _format_private_note(column, answers[column]) if column else ""
 
@@ -87,6 +88,12 @@ class PublicationCheck:
         if is_understood or NEUTRAL_WORDS.intersection(text.tokenize(column)):
             return False
         return any(map(str.isalpha, cell)) or scalars.parse_boolean(cell) is not None
+
+
+def _is_confidential(cell: str) -> bool:
+    return bool(
+        confidentiality.find_request(cell) or CONFIDENTIAL.search(CONFIDENTIAL_SERVICE.sub("", text.fold(cell)))
+    )
 
 
 def _format_private_note(column: str, cell: str) -> str:

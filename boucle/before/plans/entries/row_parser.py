@@ -68,7 +68,9 @@ class RowParser:
         rows: Sequence[files.Row],
         choices: Mapping[str, Mapping[str, Sequence[str]]],
         variety: str,
+        territory_name: str = "",
     ) -> None:
+        self.territory_words = " ".join(text.tokenize(territory_name))
         self.columns, self.choices, self.names = columns, choices, TYPE_KEYWORDS.get(content, {})
         self.decimal_separators = {
             column: numbers.detect_decimal_separator({row.cells.get(column, "") for row in rows})
@@ -115,13 +117,8 @@ class RowParser:
         _normalize_on_call(parsed)
         if self.names:
             self.fill_type(parsed)
-        if "ownership" in self.choices and not parsed.data.get("ownership"):
-            holder = parsed.data.get("holder", "")
-            usual = "private" if holder else "own"
-            parsed.data["ownership"] = kinds.guess_kind(holder, keywords.OWNERSHIP) or usual
-            if parsed.data["ownership"] != "own":
-                label = self.choices["ownership"][parsed.data["ownership"]][0]
-                parsed.notes.append(_("Owner: “%(owner)s” is a guess, to be checked.") % {"owner": label})
+        if "ownership" in self.choices:
+            self.fill_ownership(parsed)
         _append_to_name(parsed)
         return parsed
 
@@ -149,10 +146,25 @@ class RowParser:
             notes.append(_("Check the deputy’s phone number “%(number)s”.") % {"number": cell[:60]})
         if name in (*PHONE_FIELDS, "deputy_phone"):
             return scalars.format_phones(cell, max_length=30 if name == "public_phone" else 100)
-        if name in self.choices and name != "variety":
-            known = keywords.OWNERSHIP if name == "ownership" else {}
-            return engine.find_choice(cell, self.choices[name]) or kinds.guess_kind(cell, known) or cell
+        if name in self.choices and name not in ("variety", "ownership"):
+            return engine.find_choice(cell, self.choices[name]) or cell
         return cell
+
+    def fill_ownership(self, parsed: ParsedRow) -> None:
+        """Set the row's `ownership`. An owner that is not clearly the plan's commune is a guess, and never "own"."""
+        stated = parsed.data.get("ownership", "")
+        owner = stated or parsed.data.get("holder", "")
+        words = f" {' '.join(text.tokenize(owner))} ".replace(f" {self.territory_words} ", " ").split()
+        found = engine.find_choice(stated, self.choices["ownership"]) if stated else ""
+        if not found and keywords.OWN_WORDS.issuperset(words):
+            found = "own"
+        if not found:
+            others = {kind: names for kind, names in keywords.OWNERSHIP.items() if kind != "own"}
+            is_public = kinds.guess_kind(owner, keywords.OWNERSHIP) == "own"
+            found = kinds.guess_kind(owner, others) or ("pooled" if is_public else "private")
+            label = self.choices["ownership"][found][0]
+            parsed.notes.append(_("Owner: “%(owner)s” is a guess, to be checked.") % {"owner": label})
+        parsed.data["ownership"] = found
 
     def fill_type(self, parsed: ParsedRow) -> None:
         """Set the row's `variety`. Add a note if it had to be guessed or defaulted."""

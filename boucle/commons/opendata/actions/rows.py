@@ -20,7 +20,7 @@ from boucle.commons.opendata.queries import imports
 from boucle.foundation import files
 from boucle.foundation.core import phones
 from boucle.foundation.files import queries as files_queries
-from boucle.foundation.files.cells import statuses, weekly_hours
+from boucle.foundation.files.cells import confidentiality, statuses, weekly_hours
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
@@ -94,6 +94,9 @@ class RowImporter:
         closed = _("Its status is “%(status)s”, so it is not imported. If it was published earlier, archive it.")
         if status := cells.find_closed_status(row.cells, self.status_columns):
             return closed % {"status": status[:60]}
+        if words := next(filter(None, map(confidentiality.find_request, row.cells.values())), ""):
+            message = _("Not imported, because the row says “%(words)s”. If it was imported earlier, remove it.")
+            return message % {"words": words}
         if column := cells.find_excluding_column(row.cells, self.flag_columns):
             # The cell is not quoted: it may be personal, and the report is stored.
             message = _("Not imported, because of its column “%(column)s”. If it was imported earlier, remove it.")

@@ -158,7 +158,9 @@ NEGATION = re.compile(
 STATUS_HEADER = re.compile(r"\b(statut|status|etat|situation|actif)\b")
 # A row is skipped if it has a yes under EXCLUDING_HEADER, or a no under INCLUDING_HEADER.
 EXCLUDING_HEADER = re.compile(
-    r"(a )?ne pas (publier|diffuser|afficher)|do not publish|non publi\w+|confidentiel(le)?|masquer?"
+    r"(a )?ne pas (publier|diffuser|afficher)|do not publish|non publi\w+|masquer?"
+    r"|((adresse|lieu|fiche) )?(confidentiel(le)?|secrete?)|(confidential|secret|vertrouwelijk|geheim)( add?ress?)?"
+    r"|(a )?ne pas (communiquer|divulguer)"
     r"|a (supprimer|retirer)|(fermee?|annulee?|supprimee?|closed|cancelled)( definitivement)?"
 )
 INCLUDING_HEADER = re.compile(r"visible|actif|active|en activite|en service|(encore |toujours )?ouverte?")

@@ -6,6 +6,7 @@ the last, and aborts when memory runs out. It imports nothing from Boucle, so th
 
 import contextlib
 import datetime
+import html
 import io
 import json
 import re
@@ -16,6 +17,7 @@ from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import Any
+from xml.etree import ElementTree
 
 import python_calamine as calamine
 
@@ -27,6 +29,13 @@ FILLED_CELL = re.compile(rb'<c [^>]*?\br="([A-Z]{1,3})(\d{1,7})"[^>]*(?<!/)>')
 CELL = re.compile(rb'(<c [^>]*?\br="|<mergeCell ref="|(?<=\d):)([A-Z]{1,3})(\d{1,7})(?=:[A-Z]+\d+"|")')
 EMPTY_ELEMENT = re.compile(rb"<c [^>]*/>|<dimension [^>]*/>")
 ROW_NUMBER = re.compile(rb'(<row [^>]*?\br=")(\d{1,7})"')
+BLOCK_BYTES = 1 << 20
+NUMBER_CELL = re.compile(rb'<c ([^<>]*?\bs="(\d+)"[^<>]*)(?<!/)>(?:<f[^<]*(?:</f>)?)?<v>(-?\d[\d.eE+-]*)</v></c>')
+PERCENT_FORMATS = {"9": "0%", "10": "0.00%"}  # built in: ECMA-376, part 1, 18.8.30
+# One number, then literal text. Phone, postcode and date formats do not match.
+UNIT_FORMAT = re.compile(r'(?!0000)(?:General|[#0,]*[#0](?:\.(0*)#*)?)((?:"[^"]*"|\\.|[ \u00a0%€/])+)(?:;.*)?')
+FORMAT_LAYOUT = re.compile(r"\[[^\]]*\]|[_*].|(?<=#)\\? (?=#)")  # colours, padding and thousands spaces
+UNIT = re.compile(r"(?!(?:eur|euros?)$)(?:%|[^\W\d]|[€/].*[^\W\d]).*", re.IGNORECASE)
 
 
 def main() -> None:
@@ -43,7 +52,7 @@ def main() -> None:
 def read_workbook(content: bytes, wanted: str) -> Iterator[Any]:
     """Yield a header, which names the worksheet or an error, then a [line number, cells] pair per non-empty row."""
     try:
-        content, line_numbers, column_numbers = _compact_xlsx(content)
+        content, line_numbers, column_numbers = _compact_xlsx(_spell_out_units(content))
         workbook = calamine.load_workbook(io.BytesIO(content))
         header = _choose_worksheet(workbook, wanted)
         sheet = None if "error" in header else workbook.get_sheet_by_name(header["name"])
@@ -57,6 +66,54 @@ def read_workbook(content: bytes, wanted: str) -> Iterator[Any]:
     yield header
     for index, cells in _iter_lines(sheet) if sheet else ():
         yield [line_numbers[index] if index < len(line_numbers) else index + 1, cells]
+
+
+def _spell_out_units(content: bytes) -> bytes:
+    """Turn the xlsx numbers whose format shows a unit into text such as `3 jours`, because calamine drops formats."""
+    if not zipfile.is_zipfile(io.BytesIO(content)):
+        return content
+    archive, result = zipfile.ZipFile(io.BytesIO(content)), io.BytesIO()
+    if not (units := _find_unit_styles(archive)):
+        return content
+    with zipfile.ZipFile(result, "w", zipfile.ZIP_DEFLATED, compresslevel=1) as rewritten:
+        for name in archive.namelist():
+            with archive.open(name) as source, rewritten.open(name, "w") as target:
+                rest = b""
+                while block := source.read(BLOCK_BYTES):
+                    if WORKSHEET.fullmatch(name):
+                        cells, end, rest = (rest + block).rpartition(b"</c>")
+                        block = NUMBER_CELL.sub(lambda cell: _spell_out_cell(cell, units), cells + end)
+                    target.write(block)
+                target.write(rest)
+    return result.getvalue()
+
+
+def _find_unit_styles(archive: zipfile.ZipFile) -> dict[int, tuple[str, int, int]]:
+    """Map each style that shows a unit to that unit, its number of decimals and its factor (100 for a percentage)."""
+    try:
+        styles = ElementTree.fromstring(archive.read("xl/styles.xml"))
+    except (KeyError, ElementTree.ParseError):
+        return {}
+    custom = {each.get("numFmtId", ""): each.get("formatCode", "") for each in styles.iterfind("{*}numFmts/*")}
+    formats, units = PERCENT_FORMATS | custom, {}
+    for index, style in enumerate(styles.iterfind("{*}cellXfs/*")):
+        code = re.sub(r"\[\$([^\]-]*)[^\]]*\]", r"\1", formats.get(style.get("numFmtId", ""), ""))  # [$€-40C]
+        found = UNIT_FORMAT.fullmatch(FORMAT_LAYOUT.sub("", code))
+        if found and UNIT.fullmatch(unit := re.sub(r'["\\]', "", found[2]).strip()):
+            is_percentage = "%" in re.sub(r'"[^"]*"|\\.', "", found[2])
+            units[index] = unit, len(found[1] or ""), 100 if is_percentage else 1
+    return units
+
+
+def _spell_out_cell(cell: re.Match[bytes], units: dict[int, tuple[str, int, int]]) -> bytes:
+    attributes = cell[1].replace(b't="n"', b"")
+    if int(cell[2]) not in units or b' t="' in b" " + attributes:
+        return cell[0]
+    unit, decimals, factor = units[int(cell[2])]
+    # The number is not rounded to its format, so that 2.5 days do not become 3.
+    whole, _point, fraction = f"{float(cell[3]) * factor:.6f}".rstrip("0").partition(".")
+    number = f"{whole},{fraction.ljust(decimals, '0')}".rstrip(",")
+    return b'<c %s t="inlineStr"><is><t>%s</t></is></c>' % (attributes, html.escape(f"{number} {unit}").encode())
 
 
 def _compact_xlsx(content: bytes) -> tuple[bytes, list[int], list[int]]:
