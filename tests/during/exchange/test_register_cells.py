@@ -17,3 +17,15 @@ def test_a_phone_after_a_second_contact_is_labelled_as_theirs():
     content = "Nom;Téléphone;Référent;Tél. 1;Contact 2;Tél. 2\nRoux;0465710001;Gay;0639980001;Gil;0639980002\n"
     (person,) = parser.parse_register(io.BytesIO(content.encode()), "list.csv").people
     assert "Contact 2, Tél. 2" in person.remarks and "Référent, Tél. 1" in person.remarks
+
+
+def test_a_move_or_a_past_exit_date_is_reported_and_the_person_is_kept() -> None:
+    content = (
+        "Nom;Adresse;Téléphone;Date de sortie;Motif\n"
+        "Durand;3 rue Haute;04 66 80 44 02;27/06/2020;\n"
+        "Noel;5 rue Haute;04 66 80 44 03;;déménagement\n"
+        "Cros;7 rue Haute;04 66 80 44 04;27/06/2099;\n"
+    )
+    parsed = parser.parse_register(io.BytesIO(content.encode()), "registre.csv")
+    assert len(parsed.people) == 3
+    assert [warning.split()[0] for warning in parsed.warnings if "déménagement" in warning] == ["Durand", "Noel"]

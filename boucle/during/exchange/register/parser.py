@@ -3,7 +3,7 @@
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from itertools import chain, islice, takewhile
 from typing import BinaryIO
 
@@ -47,6 +47,8 @@ FORMER_HEADING = re.compile(
 )
 CONTACT_CONSENT = re.compile(rf"{columns.CONSENT.pattern}|^(sms|textos?|appels?|inscri\w+|a (appeler|contacter))\b")
 DECEASED = re.compile(r"\b(dcd|decedee?|deces)\b|†|✝")
+MOVED = re.compile(r"\bdemenag(ement|ee?s?)\b")
+EXIT_DATE_COLUMN = re.compile(r"(date (de )?)?(sortie|radiation)( du registre)?|(sortie?|radiee?)( e)? le")
 PRIVATE_COLUMN = re.compile(
     r"\b(niss|nir|iban|(registre|numero|n|no)\W+national|securite sociale|secu)\b"
 )  # callers do not need these columns
@@ -130,11 +132,18 @@ def _list_row_warnings(person: ListedPerson, roles: dict[str, str], country: str
         warnings.append(_("%(name)s (%(source)s): a social security or bank number was left out."))
     if DECEASED.search(text.fold(f"{person.name} {person.address} {person.remarks}")):
         warnings.append(_("%(name)s (%(source)s): the row mentions a death. Check it before calling."))
+    if any(_suggests_departure(column, cell) for _role, column, cell in filled):
+        warnings.append(_("%(name)s (%(source)s): the row mentions a move or a past exit date. Check it."))
     if HOUSE_NUMBER.fullmatch(person.address):
         warnings.append(_("%(name)s (%(source)s): the address has no street."))
     if not all(phones.to_e164(phone, country) for phone in person.phones):
         warnings.append(_("%(name)s (%(source)s): a phone number seems to lack a digit."))
     return [warning % {"name": person.name, "source": person.source} for warning in warnings]
+
+
+def _suggests_departure(column: str, cell: str) -> bool:
+    day = dates.parse_date(cell).value if EXIT_DATE_COLUMN.fullmatch(files.normalize_header(column)) else None
+    return day <= datetime.now(UTC).date() if day else bool(MOVED.search(text.fold(cell)))
 
 
 def _list_call_warnings(person: ListedPerson) -> list[str]:
