@@ -34,7 +34,8 @@ def test_days_and_hours_are_read_as_one_writes_them(bron: Territory) -> None:
         (THIRD, "Mo 09:00-12:00; Tu 14:00-17:00"),
         (THIRD, "08:30-12:00"),
     ]
-    assert output == [""] * 4
+    shown = ["lun-dim 09:00-12:00", "lun-ven 09:00-12:00", "lun 09:00-12:00; mar 14:00-17:00", "lun-dim 08:30-12:00"]
+    assert output == [f"Horaires retenus\u00a0: {hours}." for hours in shown]
 
 
 def test_the_interpretation_is_reported_on_its_row(bron: Territory) -> None:

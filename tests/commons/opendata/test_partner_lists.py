@@ -64,7 +64,8 @@ THEMES = {"gogocarto": "manger", "yeswiki": "manger", "data-inclusion": "enfants
 def test_a_partner_list_needs_no_manual_mapping(bron: Territory, site: str) -> None:
     run = read(bron, json.dumps(LISTS[site]), f"{site}.json")
     assert run_import(run) == {"taken": 1}
-    assert list_row_messages(run) == [""], "nothing was doubtful"
+    hours_from_text = "Horaires retenus\u00a0: sam 09:00-12:00." if site == "yeswiki" else ""
+    assert list_row_messages(run) == [hours_from_text], "nothing was doubtful"
     fiche = Contribution.objects.select_related("initiative", "territory", "theme").get()
     assert fiche.theme is not None, "a list that comes in gives each fiche its theme"
     assert (fiche.title, fiche.text, fiche.theme.slug) == ("Les Jardins", "Des légumes.", THEMES[site])

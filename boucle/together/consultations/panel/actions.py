@@ -10,7 +10,10 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.enums import Purpose
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
 from boucle.together.consultations import rules
 from boucle.together.consultations.ballots import codes, validators
 from boucle.together.consultations.ballots.actions import attendance, participants
@@ -164,3 +167,22 @@ def remove_panellist(*, panellist: Panellist, user: User) -> None:
     opt_out(panellist=panellist)
     panellist.is_struck = True
     panellist.save(update_fields=["is_struck"])
+
+
+def change_group(*, panellist: Panellist, group: Group | None) -> None:
+    panellist.group = group
+    panellist.save(update_fields=["group"])
+
+
+@transaction.atomic
+def change_email(*, panellist: Panellist, contact: Contact, email: str) -> None:
+    """Revoke a panellist's access codes, and invite them at a new address."""
+    for template in (Template.PANEL_INVITATION, Template.PANEL_REMINDER):
+        messages_actions.delete_emails(template=template, contacts=Contact.objects.filter(pk=contact.pk))
+    contact.email = email
+    contact.save(update_fields=["email"])
+    code = codes.generate_code()
+    panellist.code_hash = codes.hash_for_panellist(code)
+    panellist.save(update_fields=["code_hash"])
+    panellist.passes.all().delete()
+    emails.send_invitation(panellist, code, lookups.find_open_round(panellist.consultation))

@@ -7,13 +7,7 @@ from typing import NamedTuple
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import text
-from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages.enums import Template
-from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.models import Consultation, Panellist
-from boucle.together.consultations.panel import emails
-from boucle.together.consultations.queries import lookups
 
 
 class Identity(NamedTuple):
@@ -65,16 +59,3 @@ def find_obstacle(panellist: Panellist) -> str:
     if panellist.came_on or panellist.key or panellist.has_said:
         return _("This person has already opened their link.")
     return ""
-
-
-def change_email(panellist: Panellist, contact: Contact, email: str) -> None:
-    """Revoke a panellist's access codes, and invite them at a new address."""
-    for template in (Template.PANEL_INVITATION, Template.PANEL_REMINDER):
-        messages_actions.delete_emails(template=template, contacts=Contact.objects.filter(pk=contact.pk))
-    contact.email = email
-    contact.save(update_fields=["email"])
-    code = codes.generate_code()
-    panellist.code_hash = codes.hash_for_panellist(code)
-    panellist.save(update_fields=["code_hash"])
-    panellist.passes.all().delete()
-    emails.send_invitation(panellist, code, lookups.find_open_round(panellist.consultation))

@@ -232,8 +232,7 @@ def _correct_group(panellist: Panellist, user: User, name: str, groups: dict[str
         return ()
     if obstacle := corrections.find_obstacle(panellist):
         return (_("The group was not changed to “%(group)s”.") % {"group": name}, obstacle)
-    panellist.group = _get_or_create_group(panellist.consultation, user, name, groups)
-    panellist.save(update_fields=["group"])
+    actions.change_group(panellist=panellist, group=_get_or_create_group(panellist.consultation, user, name, groups))
     return (_("Group corrected (before: %(former)s).") % {"former": former},)
 
 
@@ -242,7 +241,7 @@ def _correct_email(panellist: Panellist, user: User, email: str) -> tuple[str, .
         return ()
     former = panellist.contact.email or "–"
     lifecycle_actions.log_contact_access(contacts=[panellist.contact], reader=user)
-    corrections.change_email(panellist, panellist.contact, email)
+    actions.change_email(panellist=panellist, contact=panellist.contact, email=email)
     note = _("Email address corrected to %(email)s (before: %(former)s). Earlier links and letters no longer work.")
     return (note % {"email": email, "former": former},)
 
