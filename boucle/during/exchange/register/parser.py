@@ -3,7 +3,7 @@
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from itertools import chain, islice, takewhile
 from typing import BinaryIO
 
@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.exchange.register import columns, labels, names
 from boucle.foundation import files
-from boucle.foundation.core import phones, text
+from boucle.foundation.core import clock, phones, text
 from boucle.foundation.files.cells import dates, scalars
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
@@ -143,7 +143,7 @@ def _list_row_warnings(person: ListedPerson, roles: dict[str, str], country: str
 
 def _suggests_departure(column: str, cell: str) -> bool:
     day = dates.parse_date(cell).value if EXIT_DATE_COLUMN.fullmatch(files.normalize_header(column)) else None
-    return day <= datetime.now(UTC).date() if day else bool(MOVED.search(text.fold(cell)))
+    return day <= clock.today() if day else bool(MOVED.search(text.fold(cell)))
 
 
 def _list_call_warnings(person: ListedPerson) -> list[str]:
