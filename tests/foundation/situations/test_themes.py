@@ -20,12 +20,14 @@ def test_loading_again_changes_nothing() -> None:
     assert actions.load_themes() == actions.LoadResult(0, 0)
 
 
-def test_loading_brings_a_changed_theme_up_to_date_and_keeps_those_of_the_territory() -> None:
+def test_loading_updates_export_codes_and_keeps_local_themes_and_edits() -> None:
     actions.load_themes()
-    Theme.objects.filter(slug="manger").update(name_fr="Autrement")
+    bundled_code = Theme.objects.get(slug="manger").inclusion
+    edits = {"name_fr": "Se nourrir", "name_en": "Food", "icon": "liens", "rank": 40}
+    Theme.objects.filter(slug="manger").update(inclusion="outdated", **edits)
     Theme.objects.create(slug="marionnettes", name_fr="Marionnettes", name_en="Puppets")
     assert actions.load_themes() == actions.LoadResult(0, 1)
-    assert Theme.objects.get(slug="manger").name_fr == "Manger et faire ses courses"
+    assert Theme.objects.values("inclusion", *edits).get(slug="manger") == {"inclusion": bundled_code, **edits}
     assert Theme.objects.filter(slug="marionnettes").exists()
 
 

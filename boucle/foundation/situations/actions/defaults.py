@@ -11,6 +11,7 @@ from django.db import transaction
 from boucle.foundation.situations.models import Template, Theme
 
 DATA_FOLDER = Path(__file__).resolve().parent.parent / "data"
+EDITABLE_THEME_FIELDS = ("name_fr", "name_en", "icon", "rank")
 
 
 @dataclass(frozen=True)
@@ -26,7 +27,7 @@ def _read_data_file(name: str) -> list[dict[str, Any]]:
 
 @transaction.atomic
 def load_themes() -> LoadResult:
-    """Upsert the bundled themes, leaving locally added ones alone."""
+    """Add or update the bundled themes, keeping local themes and the fields that an administrator can edit."""
     themes = {theme.slug: theme for theme in Theme.objects.all()}
     roots = _upsert_by_slug(Theme, themes, _iter_theme_rows(_read_data_file("themes.json"), themes, parent=None))
     below = _upsert_by_slug(
@@ -51,7 +52,9 @@ def _iter_theme_rows(
     for rank, row in enumerate(rows):
         names = {key: row[key] for key in ("slug", "name_fr", "name_en", "inclusion")}
         icon = row.get("icon") or (parent.icon if parent else "liens")
-        yield {**names, "icon": icon, "parent_id": parent.pk if parent else None, "rank": rank}
+        existing = themes.get(row["slug"])
+        local = {name: getattr(existing, name) for name in EDITABLE_THEME_FIELDS} if existing else {}
+        yield {**names, "icon": icon, "parent_id": parent.pk if parent else None, "rank": rank, **local}
 
 
 @transaction.atomic
