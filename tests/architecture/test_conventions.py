@@ -118,10 +118,9 @@ def test_no_todo_is_left_in_the_code() -> None:
 
 
 def test_migrations_import_no_live_code() -> None:
-    """The exception is `core.ids`: Django writes callable field defaults into migrations by name."""
     imports = {
         module
         for path in (ROOT / "boucle").rglob("migrations/*.py")
-        for module in re.findall(r"^\s*(?:from|import) (boucle\S*)", path.read_text("utf-8"), re.M)
+        for module in re.findall(r"(?:from |import |import_module\(.)((?:boucle|config)\b[\w.]*)", path.read_text("utf-8"))
     }
-    assert imports == {"boucle.foundation.core.ids"}
+    assert {module for module in imports if ".migrations." not in module} == set()

@@ -2,8 +2,9 @@
 
 import hashlib
 import secrets
-import uuid
+from functools import partial
 
+from django.utils.crypto import get_random_string
 from uuid_utils import compat
 
 # Crockford's base 32: no letter that looks like a digit, and no U, to avoid accidental words.
@@ -11,14 +12,10 @@ ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 CONFUSABLES = str.maketrans({"O": "0", "I": "1", "L": "1", "-": "", " ": ""})
 REFERENCE_LENGTH = 7
 
-
-def uuid7() -> uuid.UUID:
-    return compat.uuid7()
-
-
-def generate_reference() -> str:
-    """Return a code that can be read over the phone, such as `7Q4K2ZB` (32⁷ ≈ 3·10¹⁰ values)."""
-    return "".join(secrets.choice(ALPHABET) for _ in range(REFERENCE_LENGTH))
+# Django writes field defaults into migrations by name. These two are library callables, so none names this module.
+uuid7 = compat.uuid7
+# A code that can be read over the phone, such as `7Q4K2ZB` (32⁷ ≈ 3·10¹⁰ values).
+generate_reference = partial(get_random_string, REFERENCE_LENGTH, ALPHABET)
 
 
 def generate_secret() -> str:
