@@ -85,7 +85,8 @@ def test_a_workshop_runs_from_questions_to_its_public_report(led: tuple[Workshop
     dashboard = press(client, made, "go", step=2)
     assert "Doublons possibles" in dashboard
     alike = [card.pk for card in Card.objects.filter(text__startswith="Plus d’eau")]
-    assert "joined" not in press(client, made, "group", on=2, cards=alike, name="Eau")
+    press(client, made, "group", on=2, cards=alike, name="Eau")
+    assert set(Card.objects.filter(group__text="Eau").values_list("pk", flat=True)) == set(alike) and len(alike) == 2
     press(client, made, "go", step=3)
     group = Card.objects.get(text="Eau")
     heron.post(f"/w/{made.code}/dots/", {"step": 3, f"dots_{group.pk}": 2})
