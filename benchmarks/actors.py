@@ -32,7 +32,7 @@ def main() -> None:
         _seed_actors(number)
         seconds[number], ratio = measure(number)
     if ratio > MAX_RATIO:
-        raise SystemExit("A suggestion is slower than it may be.")
+        raise SystemExit("A suggestion is too slow.")
     growth = seconds[larger] / seconds[smaller] / (larger / smaller)
     print(f"{larger // smaller} times the actors: ×{growth:.2f} of that in time (≤ ×{MAX_GROWTH})")
     if growth > MAX_GROWTH:

@@ -36,7 +36,7 @@ def main() -> None:
     )
     failed |= _measure_search(public + addresses_cases.generate_queries(SEED, 1000))
     if failed:
-        raise SystemExit("a limit is not held")
+        raise SystemExit("A limit is exceeded.")
 
 
 def _measure_load(paths: list[Any], size: int) -> bool:
@@ -94,7 +94,7 @@ def _measure_search(cases: list[Any]) -> bool:
     median, baseline = statistics.median(times), _measure_baseline()
     p95 = sorted(times)[int(len(times) * 0.95)]
     print(
-        f"search {median * 1e3:.2f} ms, one in twenty over {p95 * 1e3:.2f} ms;"
+        f"search {median * 1e3:.2f} ms, p95 {p95 * 1e3:.2f} ms;"
         f" one street by its number: {baseline * 1e3:.3f} ms"
     )
     return sum(result[0] for result in every) / len(every) < MIN_ACCURACY or statistics.mean(times) > MAX_SEARCH_SECONDS

@@ -43,10 +43,10 @@ def measure(number: int) -> None:
     match_counts = [global_search_actions.match_alerts(transition=each) for each in transitions]
     ratio = indexed / matched
     print(
-        f"{number} saved searches: a fiche meets them in {1000 * matched:.1f} ms,"
-        f" and fits {sum(match_counts) / SAMPLE_SIZE:.1f}"
+        f"{number} saved searches: a fiche is matched in {1000 * matched:.1f} ms,"
+        f" and matches {sum(match_counts) / SAMPLE_SIZE:.1f}"
     )
-    print(f"the same fiche is put on its shelves in {1000 * indexed:.1f} ms, ratio {ratio:.2f}")
+    print(f"the same fiche is indexed in {1000 * indexed:.1f} ms, ratio {ratio:.2f}")
     if ratio < MIN_RATIO:
         raise SystemExit(f"Under its floor of {MIN_RATIO:.2f}.")
 

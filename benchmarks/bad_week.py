@@ -194,7 +194,7 @@ def _skew_clock(site: Site, seconds: float) -> None:
 
 def _run_backup(site: Site, seconds: float) -> None:
     """Make and verify a backup while clients write."""
-    with site.mark_fault("a copy is made"), tempfile.TemporaryDirectory() as name:
+    with site.mark_fault("a backup is made"), tempfile.TemporaryDirectory() as name:
         servers.run(site.environment, "backup", f"{name}/copy.tar.gz")
         servers.run(site.environment, "backup", f"{name}/copy.tar.gz", "--prove")
 
@@ -263,16 +263,16 @@ def _report_results(site: Site) -> list[str]:
     unacknowledged = len(clients.threads) - len(clients.acknowledged)
     delays = sorted(mail.arrived[who][0] - when for who, when in clients.acknowledged.items() if who in mail.arrived)
     print(
-        f"fiches: {len(clients.acknowledged)} acknowledged, {lost} lost, {duplicates} doubled,"
+        f"fiches: {len(clients.acknowledged)} acknowledged, {lost} lost, {duplicates} duplicated,"
         f" {unacknowledged} never answered\n"
-        f"letters: {unsent} lost, {twice} came twice after {site.kills} kills, {more} more often; "
-        f"half within {delays[len(delays) // 2]:.1f} s, the last after {delays[-1]:.0f} s\n"
+        f"emails: {unsent} lost, {twice} came twice after {site.kills} kills, {more} more often; "
+        f"median delay {delays[len(delays) // 2]:.1f} s, maximum {delays[-1]:.0f} s\n"
         + "\n".join(f"longest write while {fault}: {most:.1f} s" for fault, most in clients.longest.items())
     )
     failures = {
         "fiches lost": lost, "fiches doubled": duplicates,
-        "fiches never acknowledged": unacknowledged, "letters lost": unsent,
-        "letters twice": max(0, twice - MAX_EMAILS_IN_FLIGHT * site.kills), "letters three times": more,
+        "fiches never acknowledged": unacknowledged, "emails lost": unsent,
+        "emails twice": max(0, twice - MAX_EMAILS_IN_FLIGHT * site.kills), "emails three times": more,
         "writes that waited for something else than the database": clients.slow.total(),
     }  # fmt: skip
     return [f"{count} {what}" for what, count in failures.items() if count]

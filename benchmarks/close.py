@@ -30,8 +30,8 @@ def main() -> None:
     baseline = _measure_rate(lambda place: _execute_statements(statements[place]))
     ours = _measure_rate(lambda place: _search_similar(country, texts[place]))
     found = sum(bool(_search_similar(country, item)) for item in texts)
-    print(f"{number} texts: {ours:.0f} answers a second, raw full text {baseline:.0f}, ratio {ours / baseline:.2f}")
-    print(f"{found} of {SAMPLE_SIZE} texts have something close to them")
+    print(f"{number} texts: {ours:.0f} queries/s, raw full text {baseline:.0f}, ratio {ours / baseline:.2f}")
+    print(f"{found} of {SAMPLE_SIZE} texts have a related text")
     if ours < MIN_RATIO * baseline:
         raise SystemExit(f"Under its floor of {MIN_RATIO:.2f}.")
 

@@ -133,7 +133,7 @@ def main() -> None:
         stored = Counter(fetch_column(cluster, "SELECT title FROM lifecycle_contribution"))
     lost = sum(title not in stored for _at, title in load.acknowledged)
     doubled, unserved = stored.total() - len(stored), load.reads.total() - load.reads[200]
-    print(f"{len(load.acknowledged)} writes acknowledged: {lost} lost, {doubled} doubled (target 0)")
+    print(f"{len(load.acknowledged)} writes acknowledged: {lost} lost, {doubled} duplicated (target 0)")
     print(f"{load.reads.total()} home pages requested: {unserved} not served (target 0); statuses {dict(load.reads)}")
     for name, seconds in outages.items():
         print(f"{name}: {len(seconds)} times, writes back within {max(seconds):.1f} s (target {MAX_OUTAGE_SECONDS} s)")

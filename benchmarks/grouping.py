@@ -28,7 +28,7 @@ def main() -> None:
     sources = np.array([idea["contribution"] for idea in ideas])
     measured = similarity.compute_similarity(texts, _extract_stems)
     baseline = _compute_trigram_similarity(texts)
-    for name, matrix in (("ours", measured), ("letters", baseline)):
+    for name, matrix in (("ours", measured), ("n-grams", baseline)):
         print(f"{name:8} nearest neighbour from the same text: {_compute_neighbour_accuracy(matrix, sources):.0%}")
     boards = _sample_boards(sources)
     precision, recall = _score_pairs(boards, sources, measured, similarity.MIN_SIMILARITY)
@@ -41,9 +41,9 @@ def main() -> None:
         key=lambda pair: pair[1],
     )
     print(f"of the pairs that are proposed, {precision:.0%} are right; of all right pairs, {recall:.0%} are proposed")
-    print(f"letters alone, as often right: {same[1]:.0%}; ratio {recall / same[1]:.2f} (floor {MIN_RATIO})")
+    print(f"character n-grams, recall at equal precision: {same[1]:.0%}; ratio {recall / same[1]:.2f} (floor {MIN_RATIO})")
     if recall / same[1] < MIN_RATIO:
-        raise SystemExit("No better than letters alone.")
+        raise SystemExit("No better than character n-grams.")
 
 
 def _extract_stems(text: str) -> list[str]:

@@ -37,7 +37,7 @@ def main() -> None:
         summary = "  ".join(f"×{ratio:.2f} at {size:,}" for size, ratio in ratios.items())
         print(f"{name:24} {first:6.2f} ms at {sizes[0]:,}  {summary}  (at most ×{MAX_RATIO:.0f})")
     if not passed:
-        raise SystemExit("A path grows faster than it may.")
+        raise SystemExit("A path grows too fast.")
 
 
 def _measure_in_subprocess(size: int) -> dict[str, float]:

@@ -69,7 +69,7 @@ def main() -> None:
             flush=True,
         )
     if not held:
-        raise SystemExit("An import is slower, less steady or heavier than it may be.")
+        raise SystemExit("An import is too slow, slows down or uses too much memory.")
 
 
 def _measure_in_subprocess(file_format: str, number: int) -> Measurement:

@@ -51,9 +51,9 @@ def main() -> None:
     ours = min(_time_call(lambda: loop_queries.get_loop_stats(territory)) for _ in range(REPEATS))
     baseline = min(_time_call(lambda: _run_baseline(territory.pk)) for _ in range(REPEATS))
     ratio = ours / baseline
-    print(f"loop of {found.lessons} lessons: {ours:.3f} s, by hand {baseline:.3f} s, ×{ratio:.2f} (≤ ×{MAX_RATIO:.0f})")
+    print(f"loop of {found.lessons} lessons: {ours:.3f} s, raw SQL {baseline:.3f} s, ×{ratio:.2f} (≤ ×{MAX_RATIO:.0f})")
     if ratio > MAX_RATIO:
-        raise SystemExit("The picture of the loop is slower than it may be.")
+        raise SystemExit("The loop chart is too slow.")
 
 
 def _time_call(work: Callable[[], object]) -> float:

@@ -55,7 +55,7 @@ def _measure_moves(port: int) -> Iterator[float]:
             connection, path = key.data
             if connection.poll_response():
                 if connection.status != 200:
-                    raise SystemExit(f"An answer has the status {connection.status}.")
+                    raise SystemExit(f"A response has the status {connection.status}.")
                 yield time.perf_counter() - connection.sent_at
                 connection.send_request(web.build_request(next(path)))
     for key in list(selector.get_map().values()):

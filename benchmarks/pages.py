@@ -27,7 +27,7 @@ def measure(name: str, urls: list[str]) -> bool:
         responses = {url: web.fetch(port, url) for url in urls}
     uncached = [url for url, (status, headers, _) in responses.items() if status != 200 or "etag" not in headers]
     if uncached:
-        raise SystemExit(f"Not a ready page: {uncached[0]} ({responses[uncached[0]][0]})")
+        raise SystemExit(f"Not a cached page: {uncached[0]} ({responses[uncached[0]][0]})")
     canned = {
         url: (headers["etag"], base64.b64encode(body).decode(), list(headers.items()))
         for url, (_, headers, body) in responses.items()

@@ -33,7 +33,7 @@ def main() -> None:
     elapsed = time.perf_counter() - before
     pieces = sum(len(session["pieces"]) for session in draft.found["sessions"])
     print(
-        f"{len(text)} signs: {len(draft.found['sessions'])} sessions, {pieces} pieces read and kept in {elapsed:.2f} s"
+        f"{len(text)} characters: {len(draft.found['sessions'])} sessions, {pieces} passages parsed and saved in {elapsed:.2f} s"
     )
     if elapsed > MAX_PARSE_SECONDS:
         raise SystemExit(f"Over its limit of {MAX_PARSE_SECONDS} s.")
@@ -50,15 +50,15 @@ def _measure_publication(draft: Any, user: Any) -> None:
         durations = list(_time_worker_runs(queued))
         Contribution.objects.update(source_key="")  # copies would otherwise be duplicates
     if not queued.is_done:
-        raise SystemExit(f"Given back: {queued.problem}")
+        raise SystemExit(f"Import failed: {queued.problem}")
     elapsed, longest = sum(durations), max(durations)
     baseline = raw.replay_inserts(statements, 1, 1)
     print(
-        f"{queued.written} sheets published in {elapsed:.2f} s, the longest round {longest:.2f} s; raw {baseline:.2f} s"
+        f"{queued.written} articles published in {elapsed:.2f} s, the longest batch {longest:.2f} s; raw {baseline:.2f} s"
     )
     print(f"ratio {baseline / elapsed:.3f}, floor {MIN_RATIO:.3f}")
     if baseline / elapsed < MIN_RATIO or longest > MAX_RUN_SECONDS:
-        raise SystemExit("Under its floor, or a round that keeps others from writing for too long.")
+        raise SystemExit("Under its floor, or a batch blocks other writers for too long.")
 
 
 def _time_worker_runs(queued: Any) -> Iterator[float]:

@@ -49,9 +49,9 @@ def main() -> None:
     grouped_share = sum(messages[index].signal_id == duplicate.signal_id for index, duplicate in duplicates) / len(
         originals
     )
-    print(f"scikit-learn {peer:.1f} s; first reading {ours:.1f} s, {ours / peer:.2f} of its time")
-    print(f"all the way {total:.0f} s, {total / peer:.0f} times its time, {total / 3600:.1%} of an hour")
-    print(f"{waiting.count} signals; {grouped_share:.1%} of the copies stand with their original")
+    print(f"scikit-learn {peer:.1f} s; classification {ours:.1f} s, {ours / peer:.2f} of its time")
+    print(f"end to end {total:.0f} s, {total / peer:.0f} times its time, {total / 3600:.1%} of an hour")
+    print(f"{waiting.count} signals; {grouped_share:.1%} of the duplicates are grouped with their original")
     if total > MAX_SECONDS:
         raise SystemExit("Too slow.")
 

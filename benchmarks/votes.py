@@ -153,7 +153,7 @@ def _compare(consultation: Any, maps: list[bytes]) -> None:
         before = Vote.objects.count()
         seconds += _cast_concurrently(participants[:WRITERS], items, VOTES_PER_ROUND // WRITERS, turn=turn)
         if Vote.objects.count() != before + VOTES_PER_ROUND:
-            raise SystemExit("Votes that were acknowledged are not there.")
+            raise SystemExit("Acknowledged votes are missing.")
         inserted += raw.replay_inserts(statements, INSERTED, WRITERS)
     _report_results(ROUNDS * VOTES_PER_ROUND / seconds, ROUNDS * INSERTED / inserted, len(maps))
 

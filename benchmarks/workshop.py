@@ -41,8 +41,8 @@ def main() -> None:
     )
     p50, p99 = (delays[int(len(delays) * share)] * 1000 for share in (0.5, 0.99))
     print(
-        f"{people} people, {len(written)} cards, {saved} kept, {len(delays):,} times on a page:"
-        f" p50 {p50:.0f} ms, p99 {p99:.0f} ms; a card is taken in {write_p99:.0f} ms (p99)"
+        f"{people} people, {len(written)} cards, {saved} saved, {len(delays):,} times on a page:"
+        f" p50 {p50:.0f} ms, p99 {p99:.0f} ms; a card is saved in {write_p99:.0f} ms (p99)"
     )
     if saved != len(written) or len(delays) != len(written) * people or p99 > MAX_P99_MS:
         raise SystemExit("Too slow, or a card is missing.")

@@ -63,7 +63,7 @@ class QueueBackend(BaseEmailBackend):
 
     def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
         if queries.is_mail_server_down():
-            raise smtplib.SMTPServerDisconnected("the mail server takes no letter")
+            raise smtplib.SMTPServerDisconnected("the mail server is unavailable")
         for mail_ in email_messages:
             for recipient in mail_.recipients():
                 enqueue_prerendered(recipient=recipient, subject=str(mail_.subject), text=str(mail_.body))
