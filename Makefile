@@ -23,6 +23,13 @@ define install_from
 @PYTHONWARNINGS=ignore $(PIP) --no-deps --no-build-isolation -e .
 endef
 
+# Delete 60 MB that no run reads: the libraries' own test suites, the sources of their compiled translations, and the
+# bytecode of the installers.
+define trim
+cd $(VENV)/lib/python*/site-packages && find numpy scipy sklearn shapely icalendar -type d -name tests -prune -exec rm -r {} + \
+	&& find django allauth -name '*.po' -delete && find pip setuptools -name '*.pyc' -delete
+endef
+
 install: $(VENV)/installed
 	@$(BIN)/python -m config.translations
 
@@ -32,6 +39,7 @@ $(VENV)/installed: requirements.lock pyproject.toml
 
 $(VENV)/installed-runtime: requirements-runtime.lock pyproject.toml
 	$(call install_from,requirements-runtime.lock)
+	@$(trim)
 	@touch $@
 
 demo: $(VENV)/installed-runtime
