@@ -93,10 +93,7 @@ def _measure_search(cases: list[Any]) -> bool:
     print(f"{'all':32}{_format_accuracy(every)}  of {len(every)}")
     median, baseline = statistics.median(times), _measure_baseline()
     p95 = sorted(times)[int(len(times) * 0.95)]
-    print(
-        f"search {median * 1e3:.2f} ms, p95 {p95 * 1e3:.2f} ms;"
-        f" one street by its number: {baseline * 1e3:.3f} ms"
-    )
+    print(f"search {median * 1e3:.2f} ms, p95 {p95 * 1e3:.2f} ms; one street by its number: {baseline * 1e3:.3f} ms")
     return sum(result[0] for result in every) / len(every) < MIN_ACCURACY or statistics.mean(times) > MAX_SEARCH_SECONDS
 
 

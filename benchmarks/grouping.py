@@ -41,7 +41,7 @@ def main() -> None:
         key=lambda pair: pair[1],
     )
     print(f"of the pairs that are proposed, {precision:.0%} are right; of all right pairs, {recall:.0%} are proposed")
-    print(f"character n-grams, recall at equal precision: {same[1]:.0%}; ratio {recall / same[1]:.2f} (floor {MIN_RATIO})")
+    print(f"n-grams, recall at equal precision: {same[1]:.0%}; ratio {recall / same[1]:.2f} (floor {MIN_RATIO})")
     if recall / same[1] < MIN_RATIO:
         raise SystemExit("No better than character n-grams.")
 

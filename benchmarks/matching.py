@@ -32,7 +32,7 @@ def main() -> None:
     memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
     ratio = _compute_cost_ratio(*_generate_needs_and_offers(number // 10))
     print(
-        f"{number:,} needs, as many offers: {matched:,} matched in {seconds:.1f} s (≤ {MAX_SECONDS:.0f}), {memory:.0f} MiB"
+        f"{number:,} needs and offers: {matched:,} matched in {seconds:.1f} s (≤ {MAX_SECONDS:.0f}), {memory:.0f} MiB"
         f" (≤ {MAX_MEMORY_MIB}); the best for one: {best * 1000:.0f} ms (≤ {MAX_SINGLE_SECONDS * 1000:.0f});"
         f" a tenth of them costs {ratio:.4f} of the optimum (≤ {MAX_COST_RATIO})"
     )

@@ -33,7 +33,8 @@ def main() -> None:
     elapsed = time.perf_counter() - before
     pieces = sum(len(session["pieces"]) for session in draft.found["sessions"])
     print(
-        f"{len(text)} characters: {len(draft.found['sessions'])} sessions, {pieces} passages parsed and saved in {elapsed:.2f} s"
+        f"{len(text)} characters: {len(draft.found['sessions'])} sessions,"
+        f" {pieces} passages parsed and saved in {elapsed:.2f} s"
     )
     if elapsed > MAX_PARSE_SECONDS:
         raise SystemExit(f"Over its limit of {MAX_PARSE_SECONDS} s.")
@@ -54,7 +55,7 @@ def _measure_publication(draft: Any, user: Any) -> None:
     elapsed, longest = sum(durations), max(durations)
     baseline = raw.replay_inserts(statements, 1, 1)
     print(
-        f"{queued.written} articles published in {elapsed:.2f} s, the longest batch {longest:.2f} s; raw {baseline:.2f} s"
+        f"{queued.written} articles published in {elapsed:.2f} s, longest batch {longest:.2f} s; raw {baseline:.2f} s"
     )
     print(f"ratio {baseline / elapsed:.3f}, floor {MIN_RATIO:.3f}")
     if baseline / elapsed < MIN_RATIO or longest > MAX_RUN_SECONDS:

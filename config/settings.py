@@ -113,7 +113,7 @@ TEMPLATES = [
             ],
             "builtins": [
                 "boucle.site.templatetags.boucle",
-                "boucle.site.templatetags.words",
+                "boucle.site.templatetags.formatting",
                 "boucle.foundation.documents.templatetags.documents",
                 "boucle.foundation.figures.templatetags.figures",
             ],

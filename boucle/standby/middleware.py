@@ -82,7 +82,8 @@ def _build_refusal(request: HttpRequest, view: str, current: state.State) -> Htt
     else:
         return None
     context = {"reason": reason, "site": current.site, "is_submission": is_submission}
-    context["typed"] = _list_submitted_values(request) if reason != "sign_in" and view not in SIGN_IN_VIEWS else []
+    is_sign_in = reason == "sign_in" or view in SIGN_IN_VIEWS
+    context["submitted_values"] = [] if is_sign_in else _list_submitted_values(request)
     return render(
         request, "standby/unavailable.html", context | {"is_own_screen": rules.is_own_screen(request)}, status=status
     )

@@ -121,6 +121,8 @@ def test_migrations_import_no_live_code() -> None:
     imports = {
         module
         for path in (ROOT / "boucle").rglob("migrations/*.py")
-        for module in re.findall(r"(?:from |import |import_module\(.)((?:boucle|config)\b[\w.]*)", path.read_text("utf-8"))
+        for module in re.findall(
+            r"(?:from |import |import_module\(.)((?:boucle|config)\b[\w.]*)", path.read_text("utf-8")
+        )
     }
     assert {module for module in imports if ".migrations." not in module} == set()

@@ -8,7 +8,7 @@ from django.template import Context, Template
 from django.utils import translation
 
 from boucle.foundation.core import clock
-from boucle.site.templatetags import words
+from boucle.site.templatetags import formatting
 from config import translations
 
 NOW = datetime(2027, 1, 19, 9, 40, tzinfo=UTC)  # a Tuesday, 10:40 in Paris
@@ -35,28 +35,28 @@ def plain(text: str) -> str:
 )
 def test_a_day_is_written_in_full(value: datetime, french: str, english: str) -> None:
     with translation.override("fr"):
-        assert words.day(value) == french
+        assert formatting.day(value) == french
     with translation.override("en"):
-        assert words.day(value) == english
+        assert formatting.day(value) == english
 
 
 def test_a_short_day_names_its_year_only_when_it_is_another() -> None:
     with translation.override("fr"):
-        assert words.short_day(date(2027, 1, 14)) == "14 janvier"
-        assert words.short_day(date(2026, 11, 24)) == "24 novembre 2026"
+        assert formatting.short_day(date(2027, 1, 14)) == "14 janvier"
+        assert formatting.short_day(date(2026, 11, 24)) == "24 novembre 2026"
 
 
 @pytest.mark.parametrize(("minute", "french"), [(40, "10 h 40"), (5, "10 h 05"), (0, "10 h")])
 def test_an_hour_is_written_as_people_say_it(minute: int, french: str) -> None:
     with translation.override("fr"):
-        assert plain(words.hour(NOW.replace(minute=minute))) == french
+        assert plain(formatting.hour(NOW.replace(minute=minute))) == french
 
 
 def test_a_datetime_has_its_day_and_its_hour() -> None:
     with translation.override("fr"):
-        assert plain(words.moment(NOW)) == "mardi 19 janvier 2027, 10 h 40"
+        assert plain(formatting.day_and_hour(NOW)) == "mardi 19 janvier 2027, 10 h 40"
     with translation.override("en"):
-        assert words.moment(NOW) == "Tuesday 19 January 2027, 10:40"
+        assert formatting.day_and_hour(NOW) == "Tuesday 19 January 2027, 10:40"
 
 
 @pytest.mark.parametrize(
@@ -78,7 +78,7 @@ def test_a_datetime_has_its_day_and_its_hour() -> None:
 )
 def test_how_long_ago_follows_the_calendar(value: datetime, french: str) -> None:
     with translation.override("fr"):
-        assert words.ago(value) == french
+        assert formatting.ago(value) == french
 
 
 @pytest.mark.parametrize(
@@ -93,8 +93,8 @@ def test_how_long_ago_follows_the_calendar(value: datetime, french: str) -> None
 )
 def test_waiting_time_is_formatted_as_a_duration(span: timedelta, french: str) -> None:
     with translation.override("fr"):
-        assert plain(words.waiting(span)) == french
-        assert plain(words.waiting(NOW - span)) == french
+        assert plain(formatting.duration(span)) == french
+        assert plain(formatting.duration(NOW - span)) == french
 
 
 @pytest.mark.parametrize(
@@ -111,16 +111,26 @@ def test_waiting_time_is_formatted_as_a_duration(span: timedelta, french: str) -
 )
 def test_a_distance_is_as_exact_as_a_walk_needs(metres: float, french: str) -> None:
     with translation.override("fr"):
-        assert plain(words.kilometres(metres)) == french
+        assert plain(formatting.kilometres(metres)) == french
 
 
-@pytest.mark.parametrize("word", [words.day, words.short_day, words.hour, words.moment, words.ago, words.kilometres])
+@pytest.mark.parametrize(
+    "word",
+    [
+        formatting.day,
+        formatting.short_day,
+        formatting.hour,
+        formatting.day_and_hour,
+        formatting.ago,
+        formatting.kilometres,
+    ],
+)
 def test_a_missing_value_is_formatted_as_empty(word: Callable[[None], str]) -> None:
     assert word(None) == ""
 
 
 def test_a_name_inside_a_sentence_starts_in_lowercase() -> None:
-    assert words.lowered("Se réchauffer") == "se réchauffer"
+    assert formatting.lowerfirst("Se réchauffer") == "se réchauffer"
 
 
 def test_user_text_gets_french_spacing_and_other_values_are_unchanged() -> None:

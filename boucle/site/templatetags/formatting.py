@@ -69,7 +69,7 @@ def hour(value: datetime | None) -> str:
 
 
 @register.filter
-def moment(value: datetime | None) -> str:
+def day_and_hour(value: datetime | None) -> str:
     """Format a datetime as `mardi 19 janvier 2027, 10 h 40`."""
     return f"{day(value)}, {hour(value)}" if value else ""
 
@@ -112,7 +112,7 @@ def _format_days_ago(days: int) -> str:
 
 
 @register.filter
-def waiting(value: datetime | timedelta | None) -> str:
+def duration(value: datetime | timedelta | None) -> str:
     """Format a duration, or the time since a datetime, as `50 min`, `31 h` or `5 jours`."""
     if value is None:
         return ""
@@ -145,7 +145,7 @@ def spaced(value: object) -> object:
 
 
 @register.filter
-def lowered(value: object) -> str:
+def lowerfirst(value: object) -> str:
     """Lower-case the first letter."""
     text = str(value)
     return text[:1].lower() + text[1:]

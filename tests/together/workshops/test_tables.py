@@ -110,6 +110,18 @@ def test_a_paper_objection_needs_a_reason_and_counts_after_the_close(client: Cli
         assert workshops.result(made, 2).count.tallies[0].verdict == verdict
 
 
+def test_a_participant_must_choose_one_of_the_answers_to_a_proposal(client: Client) -> None:
+    made = lead(client, "free", 1)
+    press(client, made, "paper", on=1, text="Un SMS")
+    press(client, made, "steps", kind="consent")
+    press(client, made, "go", step=2)
+    heron, vote = join(made, "Héron"), {"step": 2, "card": Card.objects.get().pk, "reason": "Trop cher"}
+    for answer, status in (("", 422), (7, 422), (0, 302), (-1, 302)):
+        assert heron.post(f"/w/{made.code}/answer/", {**vote, "answer": answer}).status_code == status
+    press(client, made, "close", on=2)
+    assert workshops.result(made, 2).count.tallies[0].verdict == "objection"
+
+
 def test_an_abandoned_phone_does_not_replace_a_later_answer(client: Client) -> None:
     made = lead(client, "free", 1)
     press(client, made, "paper", on=1, text="Un SMS")

@@ -62,6 +62,17 @@ class CampaignForm(forms.Form):
     )
 
 
+class CallForm(forms.Form):
+    """The result of a call. Only the outcome can be invalid, so that no note blocks the record of an emergency."""
+
+    outcome = forms.ChoiceField(
+        choices=[(each, each) for each in (*Outcome.values, "later") if each != Outcome.WAITING]
+    )
+    heard = TextField(required=False)
+    when = LineField(required=False)
+    knows_emergency = forms.BooleanField(required=False)
+
+
 @require_http_methods(["GET", "HEAD", "POST"])
 @private_login_required
 def campaign_list(request: HttpRequest, slug: str) -> HttpResponseBase:
@@ -169,8 +180,8 @@ def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     if "claim" in request.POST:
         claim_callee(callee=callee, user=user)
         return redirect("exchange:one_call", callee.pk)
-    if request.POST.get("outcome") in (*Outcome.values, "later") and request.POST["outcome"] != Outcome.WAITING:
-        return _record_call(request, callee, user)
+    if (form := CallForm(request.POST)).is_valid():
+        return _record_call(request, callee, user, form.cleaned_data)
     register_actions.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=[callee.contact])
     others = list(select_other_open_calls(callee).prefetch_related("attempts__user"))
     context = {
@@ -185,16 +196,16 @@ def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     return render(request, "exchange/calls/call.html", context)
 
 
-def _record_call(request: HttpRequest, callee: Callee, user: User) -> HttpResponseBase:
-    choice = request.POST["outcome"]
+def _record_call(request: HttpRequest, callee: Callee, user: User, data: dict[str, Any]) -> HttpResponseBase:
+    choice = data["outcome"]
     saved = actions.record_call(
         callee=callee,
         outcome=Outcome.AGAIN if choice == "later" else Outcome(choice),
-        heard=request.POST.get("heard", ""),
-        hours=RETRY_DELAY_HOURS.get(request.POST.get("when", ""), 0),
+        heard=data["heard"],
+        hours=RETRY_DELAY_HOURS.get(data["when"], 0),
         user=user,
         has_answered=choice == "later",
-        knows_emergency="knows_emergency" in request.POST,
+        knows_emergency=data["knows_emergency"],
         seen=request.POST.getlist("seen"),
     )
     if saved.is_safe and (unseen := select_other_open_calls(saved).first()):

@@ -101,7 +101,7 @@ def enter_code(request: HttpRequest) -> HttpResponseBase:
     if submitted and Circle.objects.filter(code=submitted).exists():
         return redirect("exchange:circle", submitted)
     error = _("No circle has this code: check it on the poster.") if request.method == "POST" else ""
-    context = {"typed": request.POST.get("code", "")[:20], "sentence": error}
+    context = {"submitted_code": request.POST.get("code", "")[:20], "error_message": error}
     return render(request, "exchange/circles/code.html", context, status=422 if error else 200)
 
 

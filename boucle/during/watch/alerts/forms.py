@@ -308,5 +308,10 @@ class AlertForm(forms.Form):
             return None
 
 
+class ApprovalForm(forms.Form):
+    seen = forms.DateTimeField()  # when the draft that the approver read was written
+    override_reason = TextField(required=False)
+
+
 def _split_steps(data: str) -> list[str]:
     return [line for each in data.splitlines() if (line := BULLET.sub("", text.clean_line(each)))]

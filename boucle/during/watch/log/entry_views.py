@@ -93,7 +93,7 @@ def _render_entry(
         **views.build_form_context(ctx, form),
         "line": shown,
         "lines": [shown],
-        "refusal": error_message,
+        "error_message": error_message,
         "why": request.POST.get("why", ""),
     }
     return render_room(request, ctx, "watch/log/one.html", context, status=status)

@@ -13,7 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.foundation.core import page_cache
-from boucle.foundation.core.fields import EmailField
+from boucle.foundation.core.fields import EmailField, TextField
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.guard import actions as guard_actions
@@ -32,6 +32,11 @@ from boucle.together.workshops.steps.board import load_board
 from boucle.together.workshops.tables import actions as tables_actions
 
 MAX_RESUME_ATTEMPTS = 200  # per hour and network, which a whole room may share
+
+
+class ProposalAnswerForm(forms.Form):
+    answer = forms.TypedChoiceField(choices=ConsentAnswer.choices, coerce=lambda value: ConsentAnswer(int(value)))
+    reason = TextField(required=False)
 
 
 class JoinForm(forms.Form):
@@ -181,13 +186,11 @@ def place_dots(request: HttpRequest, step: Step, participant: Participant) -> st
 @_participant_action
 def answer_proposal(request: HttpRequest, step: Step, participant: Participant) -> str:
     """Answer a proposal with yes, no objection or an objection."""
-    answer = {str(answer.value): answer for answer in ConsentAnswer}.get(request.POST.get("answer", ""))
-    if answer is None:
+    form = ProposalAnswerForm(request.POST)
+    if not form.is_valid():
         raise NotAllowedError(_("Choose an answer."))
     card_id = get_post_int(request, "card")
-    marks.answer_proposal(
-        step=step, participant=participant, card_id=card_id, answer=answer, reason=request.POST.get("reason", "")
-    )
+    marks.answer_proposal(step=step, participant=participant, card_id=card_id, **form.cleaned_data)
     return f"#card-{card_id}"
 
 

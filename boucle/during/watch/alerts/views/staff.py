@@ -1,6 +1,5 @@
 """Staff views of a room's alerts: list, form, detail, approval and download."""
 
-from datetime import datetime
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
@@ -10,7 +9,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.during.watch.alerts import approvers, display, exports, initial_data, named_shelters, queries
 from boucle.during.watch.alerts.actions import publication
-from boucle.during.watch.alerts.forms import AlertForm
+from boucle.during.watch.alerts.forms import AlertForm, ApprovalForm
 from boucle.during.watch.models import PublicAlert
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.subscribers import audience
@@ -96,7 +95,7 @@ def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
     context = {
         "alert": alert,
         "area": display.format_area(alert),
-        "sayings": display.build_alert_texts(alert),
+        "versions": display.build_alert_texts(alert),
         "is_in_force": queries.is_in_force(alert),
         "is_mine": alert.written_by_id == ctx.user.pk,
         "country": ctx.room.situation.territory.country,
@@ -125,19 +124,17 @@ def decide_alert(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
             request, _("Draft deleted."), lambda: publication.discard_alert(alert=alert, user=ctx.user)
         )
         return redirect("watch:alerts", ctx.room.pk) if is_discarded else redirect("watch:alert", ctx.room.pk, alert.pk)
-    try:
-        seen = datetime.fromisoformat(request.POST.get("seen", ""))
-    except ValueError as error:
-        raise Http404 from error
+    form = ApprovalForm(request.POST)
+    if not form.is_valid():
+        raise Http404
 
     def approve() -> None:
         publication.approve_alert(
             alert=alert,
             user=ctx.user,
             role=ctx.role,
-            seen=seen,
-            override_reason=request.POST.get("override_reason", ""),
             accepted_shelter_ids=[parse_int(each, 0) for each in request.POST.getlist("shelter")],
+            **form.cleaned_data,
         )
 
     published = _("Published on this site. This page shows who is being reached. Boucle sounds no siren.")

@@ -46,7 +46,7 @@ def import_entries(request: HttpRequest, number: int) -> HttpResponseBase:
             error_message = str(error)
     rejected = [result for result in results or [] if result.refusal]
     context = {
-        "refusal": error_message,
+        "error_message": error_message,
         "summary": _format_import_summary(results) if results else "",
         "refused": rejected,
     }

@@ -34,7 +34,7 @@ def submit_statement(request: HttpRequest, participant: Participant, code: str) 
         "row": consultation,
         "code": code,
         "submitted_text": text[:600],
-        "most": MAX_STATEMENT_LENGTH,
+        "max_length": MAX_STATEMENT_LENGTH,
     }
     context["key"] = _parse_form_key(request.POST.get("key", ""))
     template = "consultations/participate/submit_statement.html"
