@@ -1,6 +1,7 @@
 """What a cell says beside its value: a unit in its number format, or a request for secrecy."""
 
 import io
+import zipfile
 
 import xlsxwriter
 
@@ -30,6 +31,27 @@ def test_a_number_keeps_the_unit_that_its_format_shows() -> None:
             sheet.write(index, 0, "Forage")
             sheet.write(index, 1, value, workbook.add_format({"num_format": code}))
     assert [line.cells[1] for line in workbooks.read_worksheet(file).lines] == [case[2] for case in cases]
+
+
+def test_an_ods_number_keeps_the_unit_that_it_displays() -> None:
+    cases = [
+        ("float", 2, "2 jours", "2 jours"),
+        ("float", 1500, "1\u202f500<text:s/>L", "1500 L"),
+        ("float", 1.5, "2 t", "1,5 t"),
+        ("percentage", 0.1, "10,0 %", "10,0 %"),
+        ("currency", 12.5, "12,50 €", "12.5"),
+        ("float", 1200, "1,2 k€", "1200"),
+        ("float", 1200, "1,20E+03", "1200"),
+    ]
+    cell = '<table:table-cell office:value-type="{}" office:value="{}"><text:p>{}</text:p></table:table-cell>'
+    label = '<table:table-cell office:value-type="string"><text:p>Forage</text:p></table:table-cell>'
+    rows = "".join(f"<table:table-row>{label}{cell.format(*case)}</table:table-row>" for case in cases)
+    file = io.BytesIO()
+    with zipfile.ZipFile(file, "w") as archive:
+        archive.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
+        archive.writestr("META-INF/manifest.xml", "<manifest/>")
+        archive.writestr("content.xml", f'<table:table table:name="A">{rows}</table:table>')
+    assert [line.cells[1] for line in workbooks.read_worksheet(file).lines] == [case[3] for case in cases]
 
 
 def test_a_request_for_secrecy_is_told_from_a_confidential_service() -> None:

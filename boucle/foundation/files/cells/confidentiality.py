@@ -33,6 +33,31 @@ LABEL = re.compile(rf"(?:^|[(\[,;.:/]| [-–—]) ?((?:strictement |strictly )?{
 # Beside these words, a lone “confidentiel” describes the service: “gratuit, anonyme, confidentiel”.
 SERVICE = re.compile(r"\b(anon[iy]|gratuit|gratis|free\b|[ée]coute|entretien|consultation|d[ée]pistage)", re.I)
 HINT = re.compile(r"confidenti|secr|vertrouw|geheim|undisclosed|\b(?:pas|jamais|non|not|don.t|never|niet)\b", re.I)
+# Stems of folded text. The "weak" ones also have common meanings that ask for nothing.
+STEMS = re.compile(
+    r"\b(?<!non )(?<!pas )(?:confidenti\w*|secrete?s?|vertrouwelijk\w*|geheime?|liste rouge"
+    r"|diffusion (?:restr|limit)\w+"
+    r"|(?:pas|jamais|non)[ -](?:a |etre |rendre )?(?:diffus|publi[ceq]|communi[qc]|divulg)\w*"
+    r"|not (?:for )?publi\w+|(?P<weak>internes?|internal|privee?s?|private))\b"
+)
+HARMLESS = re.compile(
+    r"\b(?:ecole|college|lycee|clinique|creche|hopital|enseignement|secteur|parking|medecine|vie)s?"
+    r" (?:prive|interne)\w*"
+    r"|\b(?:ecoute|accueil|entretien|consultation|depistage|anonyme|gratuit|free)\w*(?:,| et| and)? confidenti\w+"
+    r"|\b(?:code|rue) secret\w*|\bpas (?:communiquer|divulguer) (?:vos|votre)"
+)
+
+
+def find_hint(cell: str) -> str:
+    """Return words that may ask for secrecy, or "". Unlike `find_request`, it leaves the decision to a person."""
+    folded = text.fold(cell)
+    found = list(STEMS.finditer(HARMLESS.sub("", folded))) if STEMS.search(folded) else []
+    return min(found, key=lambda each: bool(each["weak"]))[0] if found else ""
+
+
+def is_weak_hint(words: str) -> bool:
+    found = STEMS.fullmatch(words)
+    return bool(found and found["weak"])
 
 
 def find_request(cell: str) -> str:

@@ -20,7 +20,7 @@ UNIT_SUFFIX = re.compile(r"(?<=[\d.,])\s*(?:€|euros?|eur|m[23]|[a-z][a-z/. -]{
 SUPERSCRIPTS = str.maketrans({"¹": "^1", "²": "^2", "³": "^3"})  # folding would turn them into digits
 HOURS_MINUTES = re.compile(r"(\d+)\s*(?::|h)\s*(\d{1,2})(?::\d{2}(?:[.,]\d+)?|\s*(?:min(?:utes?)?|mn|m)\.?)?", re.ASCII)
 DURATION_PART = re.compile(
-    r"(\d+(?:[.,]\d+)?)\s*(jours?|days?|j|d|heures?|hours?|hrs?|h|minutes?|mins?|mn|m)\b\.?(?:\s*et)?\s*",
+    r"(\d+(?:[.,]\d+)?)\s*(journees?|jours?|days?|j|d|heures?|hours?|hrs?|h|minutes?|mins?|mn|m)\b\.?(?:\s*et)?\s*",
     re.ASCII,
 )
 PACKS = re.compile(
@@ -30,6 +30,9 @@ DEGREES = re.compile(
     r"([NSEWO-]?) ?(\d{1,3}(?:\.\d+)?) ?(?:[°º] ?(?:([0-5]?\d(?:\.\d+)?) ?(?:['’′] ?"
     r"(?:([0-5]?\d(?:\.\d+)?) ?(?:[\"”″]|''|’’)?)?)?)?)? ?([NSEWO]?)"
 )
+FRACTIONS = {"1/2": 0.5, "demi": 0.5, "1/4": 0.25, "3/4": 0.75}
+DURATION_FRACTION = re.compile(r"(?:une? )?(1/2|demi|1/4|3/4)e?[ -]?(?:de |d['’] ?)?(journee|jour|j|day|heure|hour|h)")
+DURATION_RANGE = re.compile(r"(?:de |entre )?(\d[^-–]{0,20}?) ?(?:-|–| a | et | ou | to ) ?(\d[\d.,:]* ?(\D*).*)")
 HOURS_PER_UNIT = {"j": 24.0, "d": 24.0, "h": 1.0, "m": 1 / 60}
 
 THOUSANDS_NOTE = _("“%(cell)s” is read as %(value)s: the sign between its digits marks thousands.")
@@ -120,9 +123,23 @@ def parse_hours(cell: str, decimal_separator: str = "") -> ParsedCell[float]:
     if clock := HOURS_MINUTES.fullmatch(normalized):
         minutes = int(clock[2])
         return ParsedCell(int(clock[1]) + minutes / 60) if minutes < 60 else ParsedCell(is_unclear=True)
+    if fraction := DURATION_FRACTION.fullmatch(normalized.replace("⁄", "/")):
+        hours = FRACTIONS[fraction[1]] * HOURS_PER_UNIT[fraction[2][0]]
+        return ParsedCell(hours, APPROXIMATION_NOTE, {"cell": cell, "value": f"{hours:g} h"})
     parts = list(DURATION_PART.finditer(normalized))
     if parts and "".join(part[0] for part in parts) == normalized:
         return ParsedCell(sum(float(part[1].replace(",", ".")) * HOURS_PER_UNIT[part[2][0]] for part in parts))
     parsed = parse_number(cell, decimal_separator)
     has_word = any(sign.isalpha() for sign in normalized) and normalized not in EMPTY_VALUES
     return ParsedCell(is_unclear=True) if has_word and not NUMBER.fullmatch(normalized) else parsed
+
+
+def split_duration_range(cell: str, default_unit: str) -> tuple[str, str] | None:
+    """Return the bounds of a range with their units: `4 à 6 h` gives `4 h` and `6 h`. Return None for other cells."""
+    found = DURATION_RANGE.fullmatch(APPROXIMATION.sub("", _normalize_cell(cell)))
+    if found is None or not parse_hours(cell).is_unclear:  # “1 jour et 2 h” is a sum
+        return None
+    unit = found[3].strip() or default_unit
+    low, high = (f"{each} {unit}" if NUMBER.fullmatch(each) else each for each in found.group(1, 2))
+    shortest, longest = parse_hours(low).value, parse_hours(high).value
+    return (low, high) if shortest is not None and longest is not None and shortest < longest else None

@@ -7,6 +7,7 @@ from itertools import chain, islice
 
 from boucle.foundation.core import text
 from boucle.foundation.core.errors import gettext_noop as _
+from boucle.foundation.files.cells import confidentiality
 from boucle.foundation.files.engine import headers
 from boucle.foundation.files.engine.table import Line, Note, Row, UnreadableFileError
 
@@ -14,6 +15,7 @@ HEADER_SEARCH_LINES = 60
 MAX_FOOTER_LINES = 20
 PREAMBLE_NOTE = _("Read from line %(line)s on: what stands above is no part of the list.")
 FOOTER_NOTE = _("Line %(line)s stands under the list and is no row: “%(said)s”.")
+CONFIDENTIAL_NOTE = _("A line above the list says “%(said)s”: the list may be confidential.")
 HIDDEN_COLUMN_NOTE = _("The column “%(hidden_column)s” is hidden in the workbook.")
 NO_HEADER_NOTE = _("The first line holds no names of columns: say what each column is.")
 TOTAL = re.compile(r"tota(l|ux)( general| generaux| (de|des|du) .*)?|sous[- ]?tota(l|ux)\b.*|grand total|somme|sum")
@@ -51,6 +53,8 @@ def extract_table(
         names, top, first_row = headers.read_header(sample, header_index, known)
     if top:
         notes.append(Note("above", PREAMBLE_NOTE, {"line": sample[top].number}))
+    if words := confidentiality.find_hint(" | ".join(cell for line in sample[:top] for cell in line.cells)):
+        notes.append(Note("confidential", CONFIDENTIAL_NOTE, {"said": words}))
     if not header:
         notes.append(Note("unnamed", NO_HEADER_NOTE))
     filled = {index for line in sample[first_row:] for index, cell in enumerate(line.cells) if cell}

@@ -38,6 +38,10 @@ UNPUBLISHED_NOTE = _("%(count)s things of the list are not published where it co
 FORMULAS_NOTE = _(
     "Some formulas have no result yet: open the workbook in your spreadsheet, save it, and import it again."
 )
+XLS_NOTE = _(
+    "In an xls workbook, units in number formats (“2 days”, “500 L”) and hidden or struck-through rows cannot be read."
+    " If it has any, save it as xlsx and import that."
+)
 MAX_LISTED_WORKSHEETS = 5
 WORKSHEET_NOTE = _("The sheet “%(sheet)s” was read. The workbook has others: %(others)s.")
 
@@ -85,6 +89,8 @@ def _read_workbook(file: BinaryIO, wanted: str, known: Container[str]) -> Table:
     )
     notes = [Note("sheet", WORKSHEET_NOTE, {"sheet": sheet.name, "others": other_names})] if others else []
     notes += [Note("formulas", FORMULAS_NOTE)] if workbooks.has_uncomputed_formulas(file) else []
+    file.seek(0)
+    notes += [Note("xls", XLS_NOTE)] if file.read(len(OLE_MAGIC)) == OLE_MAGIC else []
     found = workbooks.read_marks(file, sheet.name)
     hidden = {index for index, number in enumerate(sheet.column_numbers) if -number in (found or ())}
     columns, rows = layout.extract_table(sheet.lines, known, notes, hidden=hidden)

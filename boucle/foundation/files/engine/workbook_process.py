@@ -14,7 +14,8 @@ import resource
 import sys
 import zipfile
 from bisect import bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from itertools import islice
 from typing import Any
 from xml.etree import ElementTree
@@ -36,6 +37,13 @@ PERCENT_FORMATS = {"9": "0%", "10": "0.00%"}  # built in: ECMA-376, part 1, 18.8
 UNIT_FORMAT = re.compile(r'(?!0000)(?:General|[#0,]*[#0](?:\.(0*)#*)?)((?:"[^"]*"|\\.|[ \u00a0%€/])+)(?:;.*)?')
 FORMAT_LAYOUT = re.compile(r"\[[^\]]*\]|[_*].|(?<=#)\\? (?=#)")  # colours, padding and thousands spaces
 UNIT = re.compile(r"(?!(?:eur|euros?)$)(?:%|[^\W\d]|[€/].*[^\W\d]).*", re.IGNORECASE)
+ODS_NUMBER_CELL = re.compile(
+    rb'<table:table-cell ([^<>]*?\boffice:value="(-?\d[\d.eE+-]*)"[^<>]*)(?<!/)>\s*'
+    rb"(?:<office:annotation.*?</office:annotation>\s*)?<text:p>((?:[^<]|</?text:s[^<>]*>)*)</text:p>",
+    re.DOTALL,
+)
+ODS_VALUE = re.compile(rb'\b(?:office|calcext):value(?:-type)?="[^"]*"')
+SHOWN_AMOUNT = re.compile(r"[-−]?(\d[\d\s.,]*+)(\D+[23]?)")
 
 
 def main() -> None:
@@ -69,20 +77,32 @@ def read_workbook(content: bytes, wanted: str) -> Iterator[Any]:
 
 
 def _spell_out_units(content: bytes) -> bytes:
-    """Turn the xlsx numbers whose format shows a unit into text such as `3 jours`, because calamine drops formats."""
+    """Turn the numbers whose format shows a unit into text such as `3 jours`, because calamine drops formats."""
     if not zipfile.is_zipfile(io.BytesIO(content)):
         return content
-    archive, result = zipfile.ZipFile(io.BytesIO(content)), io.BytesIO()
-    if not (units := _find_unit_styles(archive)):
-        return content
+    archive = zipfile.ZipFile(io.BytesIO(content))
+    if "content.xml" in archive.namelist():
+        spell_out = partial(ODS_NUMBER_CELL.sub, _spell_out_ods_cell)
+        return _rewrite_cells(archive, re.compile(r"content\.xml"), b"</table:table-cell>", spell_out)
+    if units := _find_unit_styles(archive):
+        spell_out = partial(NUMBER_CELL.sub, lambda cell: _spell_out_cell(cell, units))
+        return _rewrite_cells(archive, WORKSHEET, b"</c>", spell_out)
+    return content
+
+
+def _rewrite_cells(
+    archive: zipfile.ZipFile, parts: re.Pattern[str], closing_tag: bytes, rewrite: Callable[[bytes], bytes]
+) -> bytes:
+    """Copy the archive, passing the matching parts through `rewrite` in blocks of whole cells."""
+    result = io.BytesIO()
     with zipfile.ZipFile(result, "w", zipfile.ZIP_DEFLATED, compresslevel=1) as rewritten:
         for name in archive.namelist():
             with archive.open(name) as source, rewritten.open(name, "w") as target:
                 rest = b""
                 while block := source.read(BLOCK_BYTES):
-                    if WORKSHEET.fullmatch(name):
-                        cells, end, rest = (rest + block).rpartition(b"</c>")
-                        block = NUMBER_CELL.sub(lambda cell: _spell_out_cell(cell, units), cells + end)
+                    if parts.fullmatch(name):
+                        cells, end, rest = (rest + block).rpartition(closing_tag)
+                        block = rewrite(cells + end)
                     target.write(block)
                 target.write(rest)
     return result.getvalue()
@@ -110,10 +130,32 @@ def _spell_out_cell(cell: re.Match[bytes], units: dict[int, tuple[str, int, int]
     if int(cell[2]) not in units or b' t="' in b" " + attributes:
         return cell[0]
     unit, decimals, factor = units[int(cell[2])]
+    amount = _format_amount(float(cell[3]) * factor, decimals, unit)
+    return b'<c %s t="inlineStr"><is><t>%s</t></is></c>' % (attributes, amount)
+
+
+def _spell_out_ods_cell(cell: re.Match[bytes]) -> bytes:
+    """Take the unit from the displayed text, which an ods cell stores beside its value."""
+    shown = SHOWN_AMOUNT.fullmatch(html.unescape(re.sub(r"<[^>]*>", " ", cell[3].decode())).strip())
+    if not shown or not UNIT.fullmatch(unit := shown[2].strip()):
+        return cell[0]
+    value = float(cell[2]) * (100 if b'"percentage"' in cell[1] else 1)
+    digits = float(re.sub(r"\D", "", shown[1]))
+    decimals = next((count for count in range(7) if abs(abs(value) * 10**count - digits) <= 0.501), None)
+    if decimals is None:  # the format scales the number, as in “1,2 k€” for 1200
+        return cell[0]
+    amount = _format_amount(value, decimals, unit)
+    return b'<table:table-cell %s office:value-type="string"><text:p>%s</text:p>' % (
+        ODS_VALUE.sub(b"", cell[1]),
+        amount,
+    )
+
+
+def _format_amount(value: float, decimals: int, unit: str) -> bytes:
     # The number is not rounded to its format, so that 2.5 days do not become 3.
-    whole, _point, fraction = f"{float(cell[3]) * factor:.6f}".rstrip("0").partition(".")
+    whole, _point, fraction = f"{value:.6f}".rstrip("0").partition(".")
     number = f"{whole},{fraction.ljust(decimals, '0')}".rstrip(",")
-    return b'<c %s t="inlineStr"><is><t>%s</t></is></c>' % (attributes, html.escape(f"{number} {unit}").encode())
+    return html.escape(f"{number} {unit}").encode()
 
 
 def _compact_xlsx(content: bytes) -> tuple[bytes, list[int], list[int]]:
