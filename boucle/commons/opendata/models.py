@@ -89,7 +89,8 @@ class ImportRun(models.Model):
 class ImportRow(models.Model):
     # A value of `problem`, for a hidden or struck-through row; it is imported but never published.
     WITHDRAWN = "withdrawn"
-    READABLE = ("", WITHDRAWN)
+    SECRET = "secret"  # likewise, for a row that may be confidential
+    READABLE = ("", WITHDRAWN, SECRET)
 
     run = models.ForeignKey(ImportRun, models.CASCADE, related_name="rows")
     number = models.PositiveIntegerField()  # line in the file, or position in a list of features

@@ -37,7 +37,8 @@ def test_a_list_publishes_nothing_private_or_closed(bron: Territory) -> None:
             "Th,Fr,Sa,Su unknown; Mo 09:00-12:00; We 14:00-17:00",
         ),
         ({"Ouverture": "9h", "Fermeture": "12h", "Jours": "lundi"}, "Mo 09:00-12:00"),
-        ({"Lundi": "sur RDV", "Mardi": "14h-16h"}, '"lundi sur RDV, mardi 14h-16h"'),
+        ({"Lundi": "sur RDV", "Mardi": "14h-16h"}, 'Mo unknown "sur RDV"; We,Th,Fr,Sa,Su unknown; Tu 14:00-16:00'),
+        ({"Lundi matin": "sur RDV", "Mardi": "14h-16h"}, '"lundi sur RDV, mardi 14h-16h"'),
         ({"opening_hours": "09:00-12:00"}, "09:00-12:00"),
     ],
 )

@@ -20,7 +20,7 @@ from boucle.commons.opendata.queries import imports
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle import rules as lifecycle_rules
-from boucle.foundation.lifecycle.enums import Origin, State
+from boucle.foundation.lifecycle.enums import Origin, Reason, State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 
@@ -64,6 +64,16 @@ class FicheWriter:
 
     def flush(self) -> None:
         lifecycle_actions.propose_many(proposals=self.pending, publisher=self.by)
+        self.pending = []
+
+    def withdraw(self, fiche: Contribution | None) -> str:
+        """Archive the fiche of a confidential row and hide its page. Return a sentence for the report, or ""."""
+        if fiche is None or fiche.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED):
+            return ""
+        if self.is_dry_run:
+            return _("Its fiche, imported earlier, will be taken offline.")
+        lifecycle_actions.archive(contribution=fiche, by=self.by, reason=Reason.PERSONAL)
+        return _("Its fiche, imported earlier, was taken offline. A referent can restore it.")
 
     def _create(self, draft: Draft, content: Content, place: Territory, *, publishes: bool) -> Contribution:
         fields: dict[str, Any] = {

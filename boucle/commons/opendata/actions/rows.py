@@ -66,6 +66,8 @@ class RowImporter:
         draft = self.drafts[row.pk]
         row.key = draft.key
         first = self.first.setdefault(draft.key, row) if draft.has_identifier or draft.data["title"] else row
+        if refusal := self._find_refusal(row):
+            return self._refuse(row, first, refusal)
         if first is not row:
             return RowResult(
                 Outcome.KNOWN,
@@ -89,21 +91,55 @@ class RowImporter:
             return RowResult(Outcome.SKIPPED, self.format_errors(self.form, draft), draft.data["title"])
         return self._save_row(row, draft, notes)
 
+    def _find_refusal(self, row: ImportRow) -> str:
+        """Return an error message if the file says that this row must not be published, or else ""."""
+        if words := next(filter(None, map(confidentiality.find_request, row.cells.values())), ""):
+            return _("Not imported, because the row says “%(words)s”.") % {"words": words}
+        about_publication = {
+            column: cell for column, cell in row.cells.items() if cells.is_about_publication(f"{column} {cell}")
+        }
+        if column := cells.find_excluding_column(about_publication, self.flag_columns):
+            # The cell is not quoted: it may be personal, and the report is stored.
+            return _("Not imported, because of its column “%(column)s”.") % {"column": column[:60]}
+        return ""
+
+    def _refuse(self, row: ImportRow, first: ImportRow, refusal: str) -> RowResult:
+        """Skip a confidential row, and withdraw the fiche that an earlier import or its duplicate `first` made."""
+        draft = self.drafts[row.pk]
+        if first is row:
+            self.form.data = self.build_form_data(draft, [])
+            self.form.full_clean()
+            content = {**draft.data, "territory": self.form.data["territory"]}
+            fiche = self.writer.matcher.find(draft, content if self.form.errors else self.form.content())
+        else:
+            self.writer.flush()
+            fiche = first.contribution
+        withdrawal = self.writer.withdraw(fiche) or _("If it is already on the site, remove it.")
+        return RowResult(Outcome.SKIPPED, f"{refusal} {withdrawal}", draft.data["title"], fiche)
+
     def _find_exclusion(self, row: ImportRow) -> str:
-        """Return an error message if the file marks this row as closed or not to be published, or else ""."""
+        """Return an error message if the file marks this row as closed, or else ""."""
         closed = _("Its status is “%(status)s”, so it is not imported. If it was published earlier, archive it.")
         if status := cells.find_closed_status(row.cells, self.status_columns):
             return closed % {"status": status[:60]}
-        if words := next(filter(None, map(confidentiality.find_request, row.cells.values())), ""):
-            message = _("Not imported, because the row says “%(words)s”. If it was imported earlier, remove it.")
-            return message % {"words": words}
         if column := cells.find_excluding_column(row.cells, self.flag_columns):
-            # The cell is not quoted: it may be personal, and the report is stored.
             message = _("Not imported, because of its column “%(column)s”. If it was imported earlier, remove it.")
             return message % {"column": column[:60]}
         if closure := cells.find_closure(row.cells, self.run.mapping, self.remark_columns):
             return closed % {"status": closure}
         return ""
+
+    def _report_doubt(self, row: ImportRow, result: RowResult) -> RowResult:
+        """Report a row that may be confidential. If that is new and clear enough, withdraw its published fiche."""
+        around = (str(values.get("said", "")) for _message, values in self.run.notes)
+        words = confidentiality.find_hint(" | ".join([*row.cells.values(), *around]))
+        warning = _("The file may mark this row as confidential (“%(words)s”).") % {"words": words or "…"}
+        fiche, effect = result.contribution, _("A referent decides whether to publish it.")
+        if fiche and fiche.state == State.PUBLISHED:
+            was_reviewed = ImportRow.objects.filter(contribution=fiche, problem=ImportRow.SECRET).exclude(digest="")
+            is_kept = confidentiality.is_weak_hint(words) or was_reviewed.exists()
+            effect = _("Its fiche stays online: check it.") if is_kept else self.writer.withdraw(fiche)
+        return replace(result, message=f"{warning} {effect} {result.message}".strip())
 
     def _save_row(self, row: ImportRow, draft: drafts.Draft, notes: list[str]) -> RowResult:
         details = privacy.find_personal_details(
@@ -112,14 +148,14 @@ class RowImporter:
         if any(map(statuses.mentions_death, (row.cells.get(column, "") for column in self.remark_columns))):
             details.append(_("the mention of a death"))
         row.has_personal_data = bool(details)
-        publishes = self.run.publishes and (self.run.publishes_personal_data or not details)
+        publishes = self.run.publishes and (self.run.publishes_personal_data or not details) and not row.problem
         if row.problem == ImportRow.WITHDRAWN:
-            publishes = False
             notes.insert(0, _("This row is hidden or struck through in the file, so the import does not publish it."))
         content, place = self.form.content(), self.form.place
         if content.get("address") and place == self.run.territory and place.level != Level.COMMUNE:
             notes.append(_("No commune was found: the fiche is listed for all of %(name)s.") % {"name": place})
         result = self.writer.save(row, draft, content, place, " ".join(notes), publishes=publishes)
+        result = self._report_doubt(row, result) if row.problem == ImportRow.SECRET else result
         return self._add_privacy_warning(result, details, publishes=publishes) if details else result
 
     def _add_privacy_warning(self, result: RowResult, details: list[str], *, publishes: bool) -> RowResult:

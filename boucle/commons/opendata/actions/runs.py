@@ -21,6 +21,7 @@ from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, text
+from boucle.foundation.files.cells import confidentiality
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
@@ -77,6 +78,7 @@ def create_run(
         created_at=clock.now(),
     )
     run.total = _save_rows(run, table.rows)
+    _flag_rows_from_notes(run, table)
     # Put the notes on hidden columns first, so that MAX_NOTES does not drop them. `_drop_hidden_columns` reads them.
     notes = sorted(table.notes, key=lambda note: "hidden_column" not in note.values)
     run.notes = [[note.message, dict(note.values)] for note in notes[:MAX_NOTES]]
@@ -112,7 +114,7 @@ def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
                     run_id=run.pk,
                     number=row.line,
                     cells={name: text.clean(value)[:MAX_CELL_LENGTH] for name, value in row.cells.items()},
-                    problem=row.problem or (ImportRow.WITHDRAWN if row.is_withdrawn else ""),
+                    problem=row.problem or _find_doubt(row),
                 )
                 for row in batch
             ]
@@ -120,6 +122,23 @@ def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
     if not count:
         raise rules.ImportRefusedError(_("The file contains only the header row."))
     return count
+
+
+def _find_doubt(row: files.Row) -> str:
+    if row.is_withdrawn:
+        return ImportRow.WITHDRAWN
+    return ImportRow.SECRET if confidentiality.find_hint(" | ".join(row.cells.values())) else ""
+
+
+def _flag_rows_from_notes(run: ImportRun, table: files.Table) -> None:
+    """Flag the rows that a comment may mark as confidential, or all rows if a title, footer or worksheet name does."""
+    hints = [note for note in table.notes if confidentiality.find_hint(note.values.get("said", ""))]
+    lines = {note.values.get("line", 0) for note in hints}
+    rows = run.rows.filter(problem="")
+    if confidentiality.find_hint(table.worksheet) or (lines and run.rows.filter(number__in=lines).count() < len(lines)):
+        rows.update(problem=ImportRow.SECRET)
+    elif lines:
+        rows.filter(number__in=lines).update(problem=ImportRow.SECRET)
 
 
 @transaction.atomic

@@ -23,6 +23,10 @@ TRAILING_HOURS = re.compile(r"(?: [-–à]|,| de)? \d\d? ?h(?:\d\d)?(?: ?[-–à
 OPEN_PERIOD = re.compile(r"[àa] partir|d[èe]s |depuis|from |since ", re.IGNORECASE)
 NEITHER_NOTE = _("“%(cell)s” is neither yes nor no: the place is not marked as full.")
 REMARK_NOTE = _("In “%(cell)s”, only the yes or no is imported.")
+PUBLICATION = re.compile(
+    r"publi|diffus|affich|communiquer|divulg|masqu|visible|figurer|appara|liste rouge|confidenti|secr|vertrouw|geheim",
+    re.IGNORECASE,
+)
 
 
 def normalize_degrees(value: str) -> str:
@@ -114,6 +118,10 @@ def list_flag_columns(columns: Iterable[str]) -> dict[str, tuple[bool | None, ..
         synonyms.CONSENT_HEADER: (False, None),
     }
     return {column: patterns[each] for column, name in headers.items() for each in patterns if each.fullmatch(name)}
+
+
+def is_about_publication(words: str) -> bool:
+    return PUBLICATION.search(words) is not None
 
 
 def find_excluding_column(cells: Mapping[str, str], flags: Mapping[str, tuple[bool | None, ...]]) -> str:

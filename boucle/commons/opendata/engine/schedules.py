@@ -4,6 +4,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import lru_cache
+from itertools import starmap
 
 from boucle.foundation import files
 from boucle.foundation.core import text
@@ -38,6 +39,32 @@ def classify_column(column: str) -> tuple[str, str]:
 
 def parse_hours(cells: Mapping[str, str], columns: Sequence[str], *, is_one_day: bool) -> ParsedCell[str]:
     """Join and parse the cells of these columns. Only a one-day event may have hours without days."""
+    remarks = {column: cells[column] for column in columns if _is_day_remark(column, cells.get(column, ""))}
+    if remarks:
+        others = _parse_columns({key: cells[key] for key in cells if key not in remarks}, columns, is_one_day=False)
+        if others.value and not others.note:
+            return replace(others, value="; ".join([*starmap(_format_day_remark, remarks.items()), others.value]))
+    return _parse_columns(cells, columns, is_one_day=is_one_day)
+
+
+def _is_day_remark(column: str, cell: str) -> bool:
+    """Return whether a whole day's cell has words instead of hours, such as “sur RDV”."""
+    is_day = bool(classify_column(column)[1]) and not _is_part_of_day(column)
+    return (
+        is_day
+        and any(map(str.isalpha, cell))
+        and scalars.parse_boolean(cell) is None
+        and not HOURS_OR_CLOSED.search(cell)
+    )
+
+
+def _format_day_remark(column: str, cell: str) -> str:
+    names = classify_column(column)[1].replace("week end", "sam-dim").split("-")
+    days = "-".join(weekly_hours.DAYS[opening_hours.DAY_NUMBERS[name]] for name in names)
+    return f"{days} unknown {opening_hours.keep_unparsed(text.clean_line(cell)).value}"
+
+
+def _parse_columns(cells: Mapping[str, str], columns: Sequence[str], *, is_one_day: bool) -> ParsedCell[str]:
     joined, has_day_without_hours = "", False
     for column in sorted(columns, key=lambda each: classify_column(each)[0] != "days"):
         (part, days), cell = classify_column(column), cells.get(column, "")

@@ -126,6 +126,8 @@ def get_review_warning(fiche: Contribution) -> str:
     row = ImportRow.objects.filter(contribution=fiche).order_by("pk").last()
     if row and row.problem == ImportRow.WITHDRAWN:
         return gettext("Its row was hidden or struck through in the imported file. Check that it still applies.")
+    if row and row.problem == ImportRow.SECRET:
+        return gettext("The imported file may mark it as confidential. Ask the file’s author before publishing it.")
     if row and row.has_personal_data:
         return gettext(
             "The import found what may be a person’s name, mobile, email or home address. Publish it only with their"
