@@ -134,7 +134,8 @@ def test_a_workbook_is_imported_on_the_page(made: Inventory, client: Client) -> 
     rows = [line.split(";") for line in FRENCH.splitlines()]
     file = SimpleUploadedFile("services.xlsx", write_xlsx({"Services": rows}))
     checked = client.post(reverse("dominos:import", args=[made.slug]), {"services": file})["Location"]
-    assert "sépare les milliers" in client.get(checked).content.decode()
+    page = client.get(checked).text
+    assert "sépare les milliers" in page and "desservies 8400, redémarrage 30" in page
     client.post(checked)
     people = Service.objects.order_by("code").values_list("code", "people")
     assert list(people) == [
@@ -164,3 +165,29 @@ def test_a_service_marked_confidential_is_private(made: Inventory) -> None:
     contents = read(made, "Nom;Type;Confidentiel;Note\nA;école;oui;\nB;école;non;\nC;école;;ne pas diffuser\n")
     assert [service.is_open for service in contents.services] == [False, True, False]
     assert sorted(line for line, _sentence, _is_kept in list_problems(contents)) == [1, 2, 4]
+
+
+def test_fractions_and_ranges_of_durations_are_read_and_reported(made: Inventory) -> None:
+    needs = "service;dépend de;Autonomie (h)\na;b;1/2 journée\nc;a;4 à 6\nb;c;longue\n"
+    contents = read(made, "id;redémarrage\na;30 min à 1 h\nb;1 jour et 2 h\nc;\n", needs)
+    assert [each.restart for each in contents.services] == [60, 26 * 60, 0]
+    assert [each.fields["likely"] for each in contents.needs] == [720, 240]
+    assert list_problems(contents) == [
+        (2, "“30 min à 1 h” is a range: its prudent end, 1 h, is used.", True),
+        (2, "“1/2 journée” is read as 12 h.", True),
+        (3, "“4 à 6” is a range: its prudent end, 4 h, is used.", True),
+        (4, "“longue” is not a number of hours, 0 or more, in the column “Autonomie (h)”.", False),
+    ]
+
+
+def test_a_corrected_row_warns_about_the_one_that_stays(made: Inventory) -> None:
+    needs, cuts = "service;supplier\na;", "event;day;service;from;to\nSoir;24/11/2026;b;"
+    first = read(made, "id;nom\na;École\nb;Poste\nc;Forage\n", f"{needs}b", f"{cuts}8:00;10:00")
+    files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=first)
+    assert list_problems(read(made, "", f"{needs}b\na;c", f"{cuts}8:00;10:00")) == []
+    services = f"id;nom;vital;adresse\nd;École;;\ne;{'x' * 121};;\nf;Puits;parfois;\ng;Relais;;1 rue Haute\n"
+    problems = list_problems(read(made, services, f"{needs}c", f"{cuts}18:00;20:00"))
+    expected = ("too long", "no addresses", "already exists", "neither yes nor no", "depends on “b”", "(08:00–10:00)")
+    assert [words in text and is_kept for words, (_line, text, is_kept) in zip(expected, problems, strict=True)] == [
+        True
+    ] * 6

@@ -5,7 +5,7 @@ import os
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import islice
+from itertools import filterfalse, islice
 from typing import Any, BinaryIO
 
 import numpy as np
@@ -30,6 +30,8 @@ DURATION_COLUMNS = frozenset({"restart", "autonomy", "autonomy_min", "autonomy_m
 HEADER_UNIT = re.compile(r"(?:\((?:en )?|\ben )(min|mn|minutes?|j|jours?|days?|h|heures?)\)?$", re.IGNORECASE)
 BOUND = re.compile(r"\((min|max)i?\.?\)", re.IGNORECASE)
 BARE_NUMBER = re.compile(r"\d+([.,]\d+)?")
+PLAIN_DURATION = re.compile(r"[\d.,:]*")
+PRUDENT_BOUND = _("“%(cell)s” is a range: its prudent end, %(value)s, is used.")
 
 
 @dataclass(frozen=True)
@@ -54,6 +56,7 @@ class Block:
 
     columns: dict[str, Sequence[str]]
     lines: Longs
+    headers: Mapping[str, str] = field(default_factory=dict)  # column name → its header in the file
 
     def get(self, name: str) -> Sequence[str]:
         return self.columns.get(name) or [""] * len(self.lines)
@@ -83,7 +86,11 @@ def iter_blocks(
     blocks = _iter_csv_blocks(file, table, header, problems) if is_fast else _iter_table_blocks(table, header, problems)
     for block in blocks:
         filled |= {name for name in written.keys() - used if any(block.columns[name])}
-        yield replace(block, columns=block.columns | {name: _add_unit(block.get(name), units[name]) for name in units})
+        durations = {
+            name: _resolve_durations(block, name, units.get(name, ""), problems)
+            for name in sorted(DURATION_COLUMNS & written.keys())
+        }
+        yield replace(block, columns=block.columns | durations, headers=written)
     if ignored := ", ".join(column for name, column in written.items() if name in filled):
         problems.append(Problem(1, IGNORED_COLUMNS, {"names": ignored}, is_kept=True))
     problems += [Problem(note.values.get("line", 1), note.message, note.values, is_kept=True) for note in table.notes]
@@ -110,6 +117,23 @@ def _find_units(written: Mapping[str, str]) -> dict[str, str]:
     """Return the unit of each duration column whose header gives one, as in “Autonomie (jours)”."""
     found = {name: HEADER_UNIT.search(written[name]) for name in DURATION_COLUMNS & written.keys()}
     return {name: unit[1] for name, unit in found.items() if unit and (name, unit[0]) != ("autonomy_min", "(min)")}
+
+
+def _resolve_durations(block: Block, column: str, unit: str, problems: list[Problem]) -> Sequence[str]:
+    """Add the header's unit to bare numbers, and replace a range with the shorter autonomy or the longer delay."""
+    cells, bounds = block.get(column), {}
+    notes: dict[str, tuple[str, Mapping[str, Any]]] = {}
+    for cell in filterfalse(PLAIN_DURATION.fullmatch, set(cells)):
+        if ends := numbers.split_duration_range(cell, unit or "h"):
+            bounds[cell] = ends[0] if column in ("autonomy", "autonomy_min") else ends[1]
+            notes[cell] = PRUDENT_BOUND, {"cell": cell, "value": bounds[cell]}
+        elif (parsed := numbers.parse_hours(cell)).note:
+            notes[cell] = parsed.note, parsed.values
+    if notes:
+        listed = zip(block.lines.tolist(), cells, strict=True)
+        problems += [Problem(line, *notes[cell], is_kept=True) for line, cell in listed if cell in notes]
+        cells = [bounds.get(cell, cell) for cell in cells]
+    return _add_unit(cells, unit) if unit else cells
 
 
 def _add_unit(cells: Sequence[str], unit: str) -> Sequence[str]:
@@ -141,7 +165,9 @@ def reject_rows(
     is_valid[rejected] = False
     cells = block.get(column)
     problems += [
-        Problem(int(block.lines[position]), message, {"value": cells[position], "column": column})
+        Problem(
+            int(block.lines[position]), message, {"value": cells[position], "column": block.headers.get(column, column)}
+        )
         for position in rejected.tolist()
     ]
 

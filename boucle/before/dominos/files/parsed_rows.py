@@ -1,6 +1,7 @@
 """Containers for parsed inventory files, and the parsing of dependency rows."""
 
-from collections.abc import Collection, Iterable
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any, BinaryIO
@@ -10,7 +11,7 @@ from boucle.before.dominos.engine.model import Dependencies, Services
 from boucle.before.dominos.engine.table_reader import Problem
 from boucle.before.dominos.enums import Confidence
 from boucle.before.dominos.inventory import queries as inventory_queries
-from boucle.before.dominos.models import Service
+from boucle.before.dominos.models import Dependency, Inventory, Service
 from boucle.before.dominos.models.provenance import DEPENDENCY_FIGURES
 from boucle.before.dominos.queries.figures import FigureSource
 from boucle.foundation.core import errors
@@ -24,6 +25,10 @@ INVALID_CONFIDENCE = errors.gettext_noop(
     "“%(value)s” is not a confidence level: measured, declared, estimated or assumed."
 )
 INVALID_DATE = errors.gettext_noop("“%(value)s” is not a date such as 2026-11-18.")
+FORMER_SUPPLIER = errors.gettext_noop(
+    "“%(id)s” already depends on “%(value)s”, which this file does not list. That dependency is kept: if this row "
+    "corrects it, delete it from the service’s page."
+)
 CONFIDENCE_SYNONYMS = {
     "measured": "mesure|releve",
     "declared": "declare|dit par qui le fait tourner|dit par l exploitant",
@@ -100,7 +105,9 @@ def parse_choice(values: Iterable[str], value: str, message: str) -> str:
     return value
 
 
-def parse_dependencies_file(services_by_code: dict[str, Service], file: BinaryIO, file_contents: ParsedFiles) -> None:
+def parse_dependencies_file(
+    inventory: Inventory, services_by_code: dict[str, Service], file: BinaryIO, file_contents: ParsedFiles
+) -> None:
     problems: list[Problem] = []
     services = inventory_queries.build_service_arrays(list(services_by_code.values()))
     arrays = dependency_parser.parse_dependencies(file, services, problems, DEPENDENCY_ALIASES)
@@ -112,9 +119,24 @@ def parse_dependencies_file(services_by_code: dict[str, Service], file: BinaryIO
         except errors.TranslatableError as error:
             line = extra[_get_dependency_key(services, arrays, row, groups)][0]
             problems.append(Problem(line, error.message, error.values))
+    problems += _list_former_suppliers(inventory, file_contents.needs, extra)
     file_contents.problems += [
         ("dependencies", problem) for problem in sorted(problems, key=lambda problem: problem.line)
     ]
+
+
+def _list_former_suppliers(inventory: Inventory, needs: list[NewDependency], extra: ExtraCells) -> Iterator[Problem]:
+    """Warn about each new dependency that may be the correction of a stored one."""
+    stored: dict[str, set[str]] = defaultdict(set)
+    dependencies = Dependency.objects.filter(service__inventory=inventory)
+    for service, supplier in dependencies.values_list("service__code", "supplier__code"):
+        stored[service].add(supplier)
+    lines = {key[:2]: line for key, (line, _cells) in extra.items()}
+    for need in needs:
+        former = sorted(each for each in stored[need.service] if (need.service, each) not in lines)
+        if former and need.supplier not in stored[need.service]:
+            values = {"id": need.service, "value": ", ".join(former)}
+            yield Problem(lines[need.service, need.supplier], FORMER_SUPPLIER, values, is_kept=True)
 
 
 def _read_dependency_extras(file: BinaryIO) -> tuple[list[str], ExtraCells]:

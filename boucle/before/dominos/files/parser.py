@@ -76,7 +76,7 @@ def parse_files(
         if services is not None:
             _parse_services_file(inventory, services_by_code, services, file_contents)
         if needs is not None:
-            parsed_rows.parse_dependencies_file(services_by_code, needs, file_contents)
+            parsed_rows.parse_dependencies_file(inventory, services_by_code, needs, file_contents)
         if cuts is not None:
             schedule_parser.parse_cuts(inventory, services_by_code, cuts, file_contents)
     except errors.TranslatableError as error:

@@ -1,7 +1,7 @@
 """Parse a schedules file, separating new cuts from those that the inventory already has."""
 
 import math
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import date
 from typing import BinaryIO
@@ -11,7 +11,7 @@ from boucle.before.dominos.engine.table_reader import Problem
 from boucle.before.dominos.files.parsed_rows import INVALID_DATE, NewCut, NewSchedule, ParsedFiles
 from boucle.before.dominos.models import Inventory, Schedule, Service
 from boucle.foundation.core import errors, text
-from boucle.foundation.files.cells import dates
+from boucle.foundation.files.cells import dates, weekly_hours
 
 HEADER_ALIASES = {
     **reading_plan.SCHEDULE_HEADERS,
@@ -30,6 +30,10 @@ AMBIGUOUS_NAME = errors.gettext_noop("Several schedules are named “%(value)s�
 MISSING_END = errors.gettext_noop("The cut has no end.")
 OVERLAPPING_CUT = errors.gettext_noop("Another cut of the same item has not ended by then.")
 DUPLICATE_ROW = errors.gettext_noop("The row duplicates row %(line)s.")
+FORMER_CUT = errors.gettext_noop(
+    "“%(value)s” already has a cut that this file does not list (%(times)s). It is kept: if this row corrects it, "
+    "delete it from the schedule."
+)
 
 Target = tuple[str, str]  # (tranche, service code); exactly one is set
 TimeSpan = tuple[int, int]  # minutes from midnight of the schedule's day
@@ -64,10 +68,21 @@ def parse_cuts(
                 problems.append(Problem(line, error.message, error.values))
     if not lines and not problems:
         problems.append(Problem(1, reading_plan.EMPTY_SCHEDULE, is_kept=True))
+    problems += [problem for known_schedule in known_schedules for problem in _list_former_cuts(known_schedule)]
     file_contents.schedules = [
         known_schedule.imported for known_schedule in known_schedules if known_schedule.imported.cuts
     ]
     file_contents.problems += [("schedules", problem) for problem in sorted(problems, key=lambda problem: problem.line)]
+
+
+def _list_former_cuts(schedule: KnownSchedule) -> Iterator[Problem]:
+    """Warn about each new cut that may be the correction of a stored one."""
+    for cut in schedule.imported.cuts:
+        target = cut.tranche, cut.service
+        if former := [span for span in schedule.cuts[target] if (target, span) not in schedule.lines]:
+            times = ", ".join("–".join(map(weekly_hours.format_time, span)) for span in former)
+            line = schedule.lines[target, (cut.start, cut.end)]
+            yield Problem(line, FORMER_CUT, {"value": cut.tranche or cut.service, "times": times}, is_kept=True)
 
 
 def _build_known_schedule(schedule: Schedule) -> KnownSchedule:

@@ -3,6 +3,7 @@
 import io
 import secrets
 from dataclasses import dataclass
+from itertools import islice
 from typing import Any
 
 from django.core.cache import cache
@@ -17,10 +18,12 @@ from boucle.before.dominos.files.forms import UploadForm
 from boucle.before.dominos.files.parsed_rows import ParsedFiles
 from boucle.before.dominos.inventory import access
 from boucle.before.dominos.models import Inventory
+from boucle.before.dominos.queries import formatting
 from boucle.commons.opendata.views.wizard import ImportWizard
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.files.cells import weekly_hours
 from boucle.foundation.lifecycle.views import form_actions
 
 UPLOAD_TTL_SECONDS = 60 * 60
@@ -71,6 +74,7 @@ class InventoryImport(ImportWizard[ParsedFiles]):
         return {
             "parsed": upload,
             "counts": _format_counts(upload),
+            "values": _format_values(upload),
             "schedules": upload.schedules[:MAX_ROWS_SHOWN],
             "schedules_more": max(0, len(upload.schedules) - MAX_ROWS_SHOWN),
             "aside": [_format_problem(file, problem) for file, problem in skipped[:MAX_ROWS_SHOWN]],
@@ -122,6 +126,36 @@ def _format_counts(parsed: ParsedFiles) -> list[str]:
         ngettext("%(count)s new cut", "%(count)s new cuts", cuts): cuts,
     }
     return [message % {"count": count} for message, count in counts_by_message.items() if count]
+
+
+def _format_values(parsed: ParsedFiles) -> list[str]:
+    """Describe the first rows of each file as they were understood."""
+    services = [
+        _("%(name)s (%(kind)s): people served %(people)s, restart %(restart)s")
+        % {
+            "name": each.name,
+            "kind": each.get_kind_display(),
+            "people": each.people,
+            "restart": formatting.format_duration(each.restart),
+        }
+        for each in parsed.services[:MAX_ROWS_SHOWN]
+    ]
+    needs = [
+        _("%(service)s depends on %(supplier)s, autonomy: %(autonomy)s")
+        % {
+            "service": each.service,
+            "supplier": each.supplier,
+            "autonomy": formatting.format_autonomy(*(each.fields[name] for name in ("low", "likely", "high"))),
+        }
+        for each in parsed.needs[:MAX_ROWS_SHOWN]
+    ]
+    cuts = (
+        f"{schedule.name} · {cut.tranche or cut.service} · "
+        + "–".join(map(weekly_hours.format_time, (cut.start, cut.end)))
+        for schedule in parsed.schedules
+        for cut in schedule.cuts
+    )
+    return [*services, *needs, *islice(cuts, MAX_ROWS_SHOWN)]
 
 
 def _format_problem(file: str, item: Any) -> tuple[str, int, str]:
