@@ -116,3 +116,10 @@ def test_plan_lists_read_x_y_a_deputy_number_and_an_on_call_column():
     mayor = parse("directory", {"Fonction": "Maire", "Tél. suppléant": "639980001", "Astreinte 24h/24": "oui"})
     assert mayor.deputy == MOBILE
     assert mayor.data["on_call"]
+
+
+def test_a_panel_reads_a_category_as_the_group_and_says_that_consent_was_read():
+    notes = []
+    content = "Nom;Organisme;Catégorie;Accord\nHuc;CCAS;Élus;oui\n"
+    assert [each.group for each in imports.parse_people(upload(content), notes)] == ["Élus"]
+    assert [note.rpartition(" ")[2] for note in notes] == ["Accord.", "Organisme."]

@@ -16,9 +16,11 @@ FIRST = "Lise Adam;lise@example.org;Habitants\nIda Cros;ida@example.org;Soins\nT
 CORRECTED = "Lise Adam;lise@example.org;Soins\nIda Cros;cros@example.org;Soins\nTom Brun;tom@example.org;Soins\n"
 
 
-def send(row, lines):
+def send(row, lines, corrects=True):
     client = client_for(consultations.facilitator(row))
-    return client.post(consultation_url(row, "panel_list"), {"text": f"Nom;Courriel;Groupe\n{lines}"}).text
+    return client.post(
+        consultation_url(row, "panel_list"), {"text": f"Nom;Courriel;Groupe\n{lines}", "corrects": corrects}
+    ).text
 
 
 def list_panel(row):
@@ -31,6 +33,9 @@ def test_corrections_apply_and_revoke_the_old_link_until_the_person_takes_part()
     consultations.open_round(row)
     row.refresh_from_db()
     old = code_in(OutgoingEmail.objects.get(contact__email="ida@example.org"))
+    before = list_panel(row)
+    assert "Possible duplicate" in send(row, "Ida Cros;namesake@example.org;Habitants\n", corrects=False)
+    assert list_panel(row) == before and lookups.find_panellist_by_code(old)
     assert "Group corrected (before: Habitants)" in send(row, CORRECTED)
     corrected = [(f"{name}@example.org", "Soins") for name in ("lise", "cros", "tom")]
     assert list_panel(row) == corrected and lookups.find_panellist_by_code(old) is None

@@ -179,11 +179,13 @@ def parse_totals(file: BinaryIO, items: Sequence[Item]) -> dict[Item, int]:
     for row in rows:
         # Prefer the title: the number may be a row number rather than the project's number.
         label = row.cells.get(matched.get("title") or matched["number"], "")
-        item, cell = find_item(items, label), row.cells.get(matched["votes"], "0")
+        item, cell = find_item(items, label), row.cells.get(matched["votes"], "")
         votes = _parse_whole_number(cell)
         if item is None or item in totals:
             message = _("“%(name)s” is not a project of this vote, or is listed twice.") % {"name": label[:60]}
             errors.append(format_error(row.line, message))
+        elif not cell:
+            errors.append(format_error(row.line, _("The number of votes is missing. Write 0 if there are none.")))
         elif votes is None:
             errors.append(_format_not_a_number(row.line, cell))
         else:

@@ -16,6 +16,7 @@ COLUMN_ALIASES: Mapping[str, str] = {
 }  # fmt: skip
 MISSING_COLUMN = _("“%(name)s”: the column “%(column)s” is missing from the first line.")
 MALFORMED_ROW = _("“%(name)s”, line %(line)s: a quotation mark is never closed, or there are too many cells.")
+WITHDRAWN_ROW = _("“%(name)s”, line %(line)s: the row is hidden or struck through. Delete it, or show it normally.")
 
 
 Rows = Iterator[tuple[int, dict[str, str]]]
@@ -35,6 +36,8 @@ def read_rows(file: BinaryIO, required: Sequence[str], name: str) -> Rows:
     for row in table.rows:
         if row.problem in ("quote", "cells", "table"):
             raise errors.TranslatableError(MALFORMED_ROW, name=name, line=row.line)
+        if row.is_withdrawn:
+            raise errors.TranslatableError(WITHDRAWN_ROW, name=name, line=row.line)
         yield row.line, {canonical: clean_line(row.cells.get(column, "")) for column, canonical in columns.items()}
 
 

@@ -23,7 +23,8 @@ def build_identity(name: str, email: str, group: str) -> Identity:
 class Matcher:
     """Compares the rows of a list with the panel as it was before the import."""
 
-    def __init__(self, consultation: Consultation, rows: Sequence[Identity]) -> None:
+    def __init__(self, consultation: Consultation, rows: Sequence[Identity], *, corrects: bool) -> None:
+        self.corrects = corrects  # whether the user chose to replace the details of people already invited
         self.emails = {row.email for row in rows} - {""}
         self.panel: dict[tuple[str, ...], list[tuple[Identity, Panellist]]] = defaultdict(list)
         self.rows: dict[tuple[str, ...], set[Identity]] = defaultdict(set)

@@ -52,6 +52,7 @@ COLUMN_ALIASES = {
     "email": ("email", "e mail", "mail", "courriel", "adresse electronique", "adresse mail", "adresse e mail"),
     "group": ("group", "groupe", "famille", "famille d acteurs", "college"),
 }
+FALLBACK_GROUP_HEADERS = ("categorie", "category", "organisme", "organisation", "structure")  # best first
 
 
 class InvalidListError(Exception):
@@ -90,9 +91,23 @@ def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedP
         raise InvalidListError(_("The list contains only the header row."))
     if notes is not None:
         notes += [_(note.message) % note.values for note in table.notes]
-        if unused := [column for column in table.columns if column not in columns.values()]:
-            notes.append(_("Columns not imported: %(names)s.") % {"names": ", ".join(unused)})
+        notes += _list_column_notes([each for each in table.columns if each not in columns.values()], answers)
     return people
+
+
+def _list_column_notes(others: list[str], yes_no_columns: list[str]) -> Iterator[str]:
+    """Say which of the remaining columns decide who is invited, and which are left out."""
+    consent = [
+        column
+        for column in others
+        for header in [files.normalize_header(column)]
+        if CONSENT_COLUMN.search(header)
+        or (column in yes_no_columns and (OPT_IN_COLUMN.search(header) or OPT_OUT_COLUMN.search(header)))
+    ]
+    if consent:
+        yield _("Columns read as consent or refusal: %(names)s.") % {"names": ", ".join(consent)}
+    if unused := [column for column in others if column not in consent]:
+        yield _("Columns not imported: %(names)s.") % {"names": ", ".join(unused)}
 
 
 def _find_person_columns(columns: list[str]) -> dict[str, str]:
@@ -110,6 +125,9 @@ def match_columns(columns: list[str]) -> dict[str, str]:
         matching += [column for column in columns if _strip_person_words(column) in aliases]
         if matching:
             matches[name] = matching[0]
+    fallbacks = (each for name in FALLBACK_GROUP_HEADERS for each in columns if files.normalize_header(each) == name)
+    if group := next(fallbacks, ""):
+        matches.setdefault("group", group)
     return matches
 
 
@@ -177,12 +195,15 @@ class InvitedRow:
 
 
 @transaction.atomic
-def invite_many(*, consultation: Consultation, user: User, people: Sequence[ListedPerson]) -> list[InvitedRow]:
+def invite_many(
+    *, consultation: Consultation, user: User, people: Sequence[ListedPerson], corrects: bool = False
+) -> list[InvitedRow]:
+    """Invite the listed people. A row replaces the details of a panellist of the same name only with `corrects`."""
     rules.check_facilitate(consultation, user)
     rules.check_not_closed(consultation)
     groups = {group.name.lower(): group for group in consultation.groups.all()}
     identities = [corrections.build_identity(each.name, each.email, each.group) for each in people]
-    matcher = corrections.Matcher(consultation, identities)
+    matcher = corrections.Matcher(consultation, identities, corrects=corrects)
     rows: list[InvitedRow] = []
     first_rows: dict[corrections.Identity, InvitedRow] = {}
     for person, identity in zip(people, identities, strict=True):
@@ -206,6 +227,8 @@ def _import_row(
     if namesakes := matcher.list_unlisted_namesakes(identity):
         panellist, is_correction = namesakes[0], matcher.is_correction(identity)
         obstacle = corrections.find_obstacle(panellist) if is_correction and person.email else ""
+        if is_correction and not obstacle and not matcher.corrects:
+            obstacle = _("If it is the same person, send the list again and tick “This list corrects an earlier one”.")
         if obstacle or not is_correction:
             problem = _(
                 "Possible duplicate: somebody with this name is already invited, with other details, and is left"

@@ -73,6 +73,13 @@ class ImportPeopleForm(forms.Form):
         required=False,
         widget=forms.FileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
     )
+    corrects = forms.BooleanField(
+        label=gettext_lazy("This list corrects an earlier one"),
+        help_text=gettext_lazy(
+            "A new email address replaces that of the person with the same name, and revokes their link."
+        ),
+        required=False,
+    )
 
     def clean(self) -> dict[str, Any]:
         data = super().clean() or self.cleaned_data
@@ -222,7 +229,9 @@ def _invite_list(
         people = imports.parse_people(source, notes)
     except imports.InvalidListError as error:
         raise NotAllowedError(str(error)) from error
-    return imports.invite_many(consultation=consultation, user=user, people=people)
+    return imports.invite_many(
+        consultation=consultation, user=user, people=people, corrects=form.cleaned_data["corrects"]
+    )
 
 
 @require_POST

@@ -1,5 +1,6 @@
 """Input parsing shared by the `boucle recompute` subcommands."""
 
+import sys
 from argparse import ArgumentTypeError
 from pathlib import Path
 from typing import NoReturn
@@ -15,15 +16,18 @@ DELIMITERS = ",;\t"
 
 
 def read_text(path: Path) -> str:
+    """Return a file as text. What the reader noticed in a workbook, such as hidden rows, goes to standard error."""
+    notes: list[files.Note] = []
     try:
         with path.open("rb") as file:
-            text = csv_text.read_as_csv(file)
+            text = csv_text.read_as_csv(file, notes)
     except OSError as error:
         raise CommandError(_("%(file)s cannot be read: %(why)s.") % {"file": path, "why": error.strerror}) from None
     except files.UnreadableFileError as error:
         raise CommandError(f"{path}: {_(error.message) % error.values}") from None
     if not text.strip():
         raise CommandError(_("%(file)s is empty.") % {"file": path})
+    sys.stderr.writelines(f"{path}: {_(note.message) % note.values}\n" for note in notes)
     return text
 
 
