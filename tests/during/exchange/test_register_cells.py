@@ -2,7 +2,7 @@
 
 import io
 
-from boucle.during.exchange.register import parser
+from boucle.during.exchange.register import parser, refusals
 
 
 def test_a_numeric_birth_date_is_read_and_a_contact_is_labelled_once():
@@ -29,3 +29,13 @@ def test_a_move_or_a_past_exit_date_is_reported_and_the_person_is_kept() -> None
     parsed = parser.parse_register(io.BytesIO(content.encode()), "registre.csv")
     assert len(parsed.people) == 3
     assert [warning.split()[0] for warning in parsed.warnings if "déménagement" in warning] == ["Durand", "Noel"]
+
+
+def test_only_a_refusal_to_be_registered_leaves_a_person_out():
+    content = (
+        "Nom;Accord inscription;Accord SMS;Remarques\nRoy;non;;\nHuc;oui;non;refuse l’aide à domicile\n"
+        "Gay;;;Ne souhaite pas être inscrite\nPic;non renseigné;;refuse l’inscription au portage de repas\n"
+    )
+    parsed = refusals.drop_refusals(parser.parse_register(io.BytesIO(content.encode()), "list.csv"))
+    assert [person.name for person in parsed.people] == ["Huc", "Pic"]
+    assert [warning[:3] for warning in parsed.warnings] == ["Roy", "Gay"]

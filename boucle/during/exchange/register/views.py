@@ -15,7 +15,7 @@ from boucle.during.exchange.board.access import get_board_territory, private_log
 from boucle.during.exchange.enums import Access
 from boucle.during.exchange.models import Campaign, RegisterAccess, RegisteredPerson
 from boucle.during.exchange.models.calls import REGISTER_RETENTION
-from boucle.during.exchange.register import actions, parser, preview
+from boucle.during.exchange.register import actions, parser, preview, refusals
 from boucle.during.exchange.register.forms import ImportForm, PersonForm
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
@@ -68,7 +68,8 @@ def _preview_or_import_file(request: HttpRequest, territory: Territory, file: An
 
 
 def _parse_file(request: HttpRequest, territory: Territory, file: Any) -> parser.ParsedRegister:
-    return parser.parse_register(file, file.name, territory.country, preview.get_chosen_roles(request))
+    parsed = parser.parse_register(file, file.name, territory.country, preview.get_chosen_roles(request))
+    return refusals.drop_refusals(parsed)
 
 
 def import_file(request: HttpRequest, territory: Territory, file: Any) -> dict[str, Any]:
