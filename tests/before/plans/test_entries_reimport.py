@@ -46,3 +46,14 @@ def test_a_corrected_amount_or_condition_is_applied(db):
         assert outcomes(run_import(section, f"{header}Sable;4;tonnes;\nTractopelle;1;;bon\nPompe;1;;")) == expected
     stored = dict(Means.objects.values_list("name", "variety"))
     assert stored == {"Sable · 4 tonnes": "other", "Tractopelle": "machine", "Pompe · en panne": "water"}
+
+
+def test_a_stock_of_zero_is_kept_and_a_count_of_pupils_is_recognised(db):
+    section = plan_entries.section(Content.MEANS)
+    run_import(section, "Matériel;Quantité\nSacs de sable;0")
+    assert list(Means.objects.values_list("name", "quantity")) == [("Sacs de sable · 0 en stock", None)]
+    run_import(section, "Matériel;Quantité\nSacs de sable;40")
+    assert list(Means.objects.values_list("name", "quantity")) == [("Sacs de sable", 40)]
+    run_import(section, "Matériel;Quantité\nSacs de sable;0")
+    assert list(Means.objects.values_list("name", "quantity")) == [("Sacs de sable · 0 en stock", None)]
+    assert engine.guess_column_mapping(["Nb élèves / résidents"], Content.STAKES) == {"Nb élèves / résidents": "people"}

@@ -101,6 +101,9 @@ def test_a_chronology_becomes_injects_once(client: Client) -> None:
     first, last = scenario.injects.order_by("minutes")
     assert (first.minutes, first.title, last.minutes) == (0, "L’eau monte", 60)
     assert first.text.endswith("RTBF")
+    page = send("Date;Fait\n15/07/2021 08:00;Alerte\n15/07/2021 09:00;Repli\nplus tard;Décrue\n01/01/2020;Ancien\n")
+    assert scenario.injects.get(title="Repli").minutes == 60
+    assert "date valide\u00a0: 4." in page and "période jouée\u00a0: 5." in page
     assert "Il faut deux colonnes" in send("Nom;Rue\nA;B\n")
     assert "Aucune ligne n’a de date valide" in send("Date;Fait\nun jour;Il pleut\n")
 
@@ -109,7 +112,7 @@ def test_a_chronology_becomes_injects_once(client: Client) -> None:
 @pytest.mark.skipif(not CHRONOLOGIES.exists(), reason="the public chronologies are not here")
 def test_the_flood_of_the_vesdre_is_played_in_two_hours() -> None:
     with (CHRONOLOGIES / "vesdre-2021.csv").open("rb") as file:
-        events = chronologies.parse_events(file, file.name)
+        events = chronologies.parse_events(file, file.name, [])
     start, end = engine.find_busiest_window(events)
     assert (start.date(), end.date()) == (date(2021, 7, 13), date(2021, 7, 15))
     timed = engine.rescale_times(events, start, end, 120)

@@ -132,3 +132,17 @@ def test_an_exported_log_keeps_its_order_strikes_links_and_authors_on_another_si
     assert (found[1].strike.reason, found[1].strike.correction, found[2].settles) == ("Faux", found[3], found[0])
     assert [each.role for each in found[2:]] == ["Radio, Telephone", "Mayor"]
     assert not other.room.signals.exists()
+
+
+def test_a_log_import_reports_shifted_undated_and_repeated_rows_and_unused_columns(crew: Crew) -> None:
+    row, notes = "14/07/2021;23h10;Le pont ferme;Trooz\n", []
+    typed = f"Date;Heure;Quoi;Lieu\n{row}{row};0h20;Il rouvre;\n14/07/2021;23h30;Eau; boue;Trooz\n"
+    file = BytesIO(typed.encode())
+    results = import_entries(room=crew.room, file=file, name="a.csv", user=crew.phone, role="", notes=notes)
+    assert [(each.number, each.is_duplicate) for each in results] == [
+        (1, False),
+        (1, True),
+        (None, False),
+        (None, False),
+    ]
+    assert "Lieu" in notes[-1]

@@ -14,6 +14,8 @@ PEOPLE_HEADERS = (
     "personnes|people|effectif|capacite|nombre de personnes|effectifs|capacite d'accueil"
     "|eleves residents|eleves|residents|nombre d'eleves|nombre de residents"
 )
+PEOPLE_WORDS = frozenset("effectif eleves residents enfants personnes occupants patients".split())
+COUNT_WORDS = frozenset("nb nbr nbre nombre de ou et".split())
 SHIFT_WORDS = frozenset({"jour", "nuit", "max", "maximum", "total"})
 TYPE_HEADERS = "type|variete|categorie|nature|kind|famille"
 PHONE_HEADERS = "telephone|tel|phone|numero"  # generic headers, which do not say whose number it is
@@ -113,6 +115,9 @@ def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]
         fields_by_column |= dict.fromkeys(position, "point")
     if "people" in HEADERS[content]:
         fields_by_column |= {each: "people" for each in columns if folded[each] - SHIFT_WORDS == {"effectif"}}
+    if "people" in HEADERS[content].keys() - fields_by_column.values():
+        counts = [each for each in columns if (words := folded[each] - COUNT_WORDS) and words <= PEOPLE_WORDS]
+        fields_by_column |= dict.fromkeys(counts[:1], "people")
     if "quantity" in fields:
         fields_by_column |= {each: "quantity" for each in columns if folded[each] == {"unite"}}
     return {column: fields_by_column.get(column, "") for column in columns}

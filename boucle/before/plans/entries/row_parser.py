@@ -139,6 +139,8 @@ class RowParser:
                 notes.append(_("“%(cell)s” is an area, not a count: it is left out.") % {"cell": cell[:60]})
                 return ""
             parsed = parse(cell, self.decimal_separators[column])
+            if name == "quantity" and parsed.value == 0:  # a stored quantity is at least 1, so this goes in the name
+                return _("0 in stock")
             return _format_parsed_number(cell, parsed, notes, lambda value: f"{value:.0f}")
         if name == "access" and (answer := scalars.parse_boolean(cell)) is not None:
             return f"{column} : {_('yes') if answer else _('no')}"

@@ -110,7 +110,7 @@ TYPES: tuple[EntryType, ...] = (
         Means,
         f"{FORMS_MODULE}.MeansForm",
         {
-            "name": _("Type"),
+            "name": pgettext_lazy("entry", "Name"),
             "variety": pgettext_lazy("entry", "Kind"),
             "quantity": _("How many"),
             "ownership": _("Owner"),

@@ -1,5 +1,6 @@
 """Import the chronology of a past crisis as an exercise's injects."""
 
+import re
 from typing import Any, BinaryIO
 
 from django import forms
@@ -27,6 +28,8 @@ from boucle.foundation.files.engine.headers import normalize_header
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 
+MAX_LISTED_LINES = 30
+TIME_IN_DATE = re.compile(r"(?<=[ T])\d{1,2} ?[h:] ?(?:\d\d)?")
 HEADER_ALIASES = {
     "day": ("date", "jour", "day"),
     "hour": ("heure", "hour", "time", "moment", "horaire"),
@@ -67,16 +70,21 @@ def upload_chronology(request: HttpRequest, slug: str, number: int) -> HttpRespo
     scenario, user = activations.get_scenario_or_404(plan, number), current_user.get_member(request)
     form = ChronologyForm(form_actions.get_post_data(request), request.FILES or None)
     counts: list[int] = []
-    if form_actions.run_form_action(form, lambda: counts.append(_import_chronology(scenario, user, form.cleaned_data))):
+    notes: list[str] = []
+    if form_actions.run_form_action(
+        form, lambda: counts.append(_import_chronology(scenario, user, form.cleaned_data, notes))
+    ):
         message = ngettext("%(number)d inject was added.", "%(number)d injects were added.", counts[0])
         messages.success(request, message % {"number": counts[0]})
+        if notes:
+            messages.warning(request, " ".join(notes))
         return redirect(reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects")
     context = {"plan": plan, "scenario": scenario, "form": form}
     return activations.render_activation_page(request, "chronology", context, status=form_actions.get_form_status(form))
 
 
-def _import_chronology(scenario: Scenario, user: User, cleaned: dict[str, Any]) -> int:
-    events = parse_events(cleaned["file"], cleaned["file"].name)
+def _import_chronology(scenario: Scenario, user: User, cleaned: dict[str, Any], notes: list[str]) -> int:
+    events = parse_events(cleaned["file"], cleaned["file"].name, notes)
     if not any(event.at for event in events):
         raise NotAllowedError(_("No row has a valid date: use the format 14/07/2021."))
     start, end = engine.find_busiest_window(events)
@@ -85,12 +93,22 @@ def _import_chronology(scenario: Scenario, user: User, cleaned: dict[str, Any]) 
         end = max(event.at for event in events if event.at)
     if cleaned["ends_at"]:
         end = cleaned["ends_at"].replace(tzinfo=None)
+    undated = [event.line for event in events if event.at is None]
+    outside = [event.line for event in events if event.at and not start <= event.at <= end]
+    notes += _format_lines(_("Lines not imported, because they have no valid date: %(lines)s."), undated)
+    notes += _format_lines(_("Lines not imported, because they are outside the period played: %(lines)s."), outside)
     return create_injects(
         scenario=scenario, user=user, timed=engine.rescale_times(events, start, end, cleaned["minutes"])
     )
 
 
-def parse_events(file: BinaryIO, name: str) -> list[engine.Event]:
+def _format_lines(message: str, lines: list[int]) -> list[str]:
+    listed = [*map(str, lines[:MAX_LISTED_LINES]), *["…"] * (len(lines) > MAX_LISTED_LINES)]
+    return [message % {"lines": ", ".join(listed)}] if lines else []
+
+
+def parse_events(file: BinaryIO, name: str, notes: list[str]) -> list[engine.Event]:
+    """Return the file's events, and add to `notes` what the reader noticed or left out."""
     names = {alias: field for field, aliases in HEADER_ALIASES.items() for alias in aliases}
     try:
         table = files.read_table(file, name=name, known=list(names))
@@ -105,14 +123,17 @@ def parse_events(file: BinaryIO, name: str) -> list[engine.Event]:
     if not {"day", "what"} <= set(fields):
         raise NotAllowedError(_("Two columns are needed: “date” and “event”. Rename them and import the file again."))
     order = dates.detect_date_order(row.cells.get(fields["day"], "") for row in rows)
-    lines = []
+    lines, unread = [], []
     for row in rows:
         cells = {field: text.clean_line(row.cells.get(column, "")) for field, column in fields.items()}
-        if not cells["what"]:
+        if row.problem or not cells["what"]:
+            unread.append(row.line)
             continue
         day = dates.parse_date(cells["day"], order).value if cells["day"] else None
-        hour = text.fold(cells.get("hour", ""))
+        hour = text.fold(cells.get("hour") or "".join(TIME_IN_DATE.findall(cells["day"])[:1]))
         lines.append((row.line, day, hour, cells["what"], _format_origin(cells)))
+    notes += [_(note.message) % note.values for note in table.notes]
+    notes += _format_lines(_("Lines not imported, because they are malformed or have no event: %(lines)s."), unread)
     return engine.build_events(lines)
 
 

@@ -59,10 +59,12 @@ class RowResult:
     refusal: str = ""
 
 
-def import_entries(*, room: Room, file: BinaryIO, name: str, user: User, role: str) -> list[RowResult]:
-    """Import each row separately; a second import adds nothing. Raises NotAllowedError for an unusable file."""
+def import_entries(
+    *, room: Room, file: BinaryIO, name: str, user: User, role: str, notes: list[str] | None = None
+) -> list[RowResult]:
+    """Import each row once, and add the reader's remarks to `notes`. Raises NotAllowedError for an unusable file."""
     try:
-        rows = list(islice(_parse_rows(file, name), MAX_ROWS + 1))
+        rows = list(islice(_parse_rows(file, name, [] if notes is None else notes), MAX_ROWS + 1))
     except errors.TranslatableError as error:
         raise NotAllowedError(_(error.message) % error.values) from error
     if len(rows) > MAX_ROWS:
@@ -81,6 +83,7 @@ def import_entries(*, room: Room, file: BinaryIO, name: str, user: User, role: s
         links = {"settles": numbers.get(data.get("settles")), "signal": None} if is_numbered else {}
         fields = {**data, **_parse_datetimes(data, order), **links, "uid": uid}
         results.append(_import_row(room, row_number, fields, user, role, is_duplicate=uid in known))
+        known |= {uid} if results[-1].number else set()
         if is_numbered:
             numbers[data["number"]] = results[-1].number
     for (_row_number, data), result in zip(rows, results, strict=True):
@@ -91,7 +94,7 @@ def import_entries(*, room: Room, file: BinaryIO, name: str, user: User, role: s
     return results
 
 
-def _parse_rows(file: BinaryIO, name: str) -> Iterator[tuple[int, dict[str, Any]]]:
+def _parse_rows(file: BinaryIO, name: str, notes: list[str]) -> Iterator[tuple[int, dict[str, Any]]]:
     fields = {name: field for field, names in COLUMN_ALIASES.items() for name in names}
     table = files.read_table(file, name=name, known=list(fields), has_headings=False)
     columns = {column: fields.get(files.normalize_header(column), "") for column in table.columns}
@@ -100,8 +103,22 @@ def _parse_rows(file: BinaryIO, name: str) -> Iterator[tuple[int, dict[str, Any]
         for column, field in columns.items():
             if field and row.cells.get(column):
                 data.setdefault(field, _parse_cell(field, row.cells[column]))
+        if refusal := _find_refusal(row, data, has_date_column="day" in columns.values()):
+            data["refusal"] = refusal
         if data:
             yield row.line, data
+    notes += [_(note.message) % note.values for note in table.notes]
+    if unused := [column for column, field in columns.items() if not field]:
+        notes.append(_("Columns not imported: %(names)s.") % {"names": ", ".join(unused)})
+
+
+def _find_refusal(row: files.Row, data: Mapping[str, Any], *, has_date_column: bool) -> str:
+    if row.problem in ("quote", "cells", "table", "json"):
+        return _("This row does not fit the columns: check its separators and quotation marks.")
+    is_bare_time = datetimes.TRAILING_TIME.fullmatch(text.fold(data.get("happened_at", "")))
+    if has_date_column and is_bare_time and "day" not in data:  # it would otherwise be dated today
+        return _("This row has a time but no date.")
+    return ""
 
 
 def _parse_datetimes(data: Mapping[str, Any], order: str) -> dict[str, Any]:
@@ -142,6 +159,8 @@ def _import_row(
     room: Room, row_number: int, data: dict[str, Any], user: User, role: str, *, is_duplicate: bool
 ) -> RowResult:
     excerpt = str(data.get("text", ""))[:160]
+    if "refusal" in data:
+        return RowResult(row_number, excerpt, refusal=data["refusal"])
     # The importing user becomes the entry's author, so the original author's name is appended to the role.
     author_role = text.clean_line(", ".join(filter(None, (data.pop("role", ""), data.get("author")))))[:60]
     form = EntryForm(data, room=room)

@@ -39,9 +39,10 @@ def import_entries(request: HttpRequest, number: int) -> HttpResponseBase:
     """Import log entries from a file when their device cannot sync them."""
     ctx = get_room_context(request, number)
     error_message, results = "", None
+    notes: list[str] = []
     if request.method == "POST":
         try:
-            results = _import_upload(request, ctx)
+            results = _import_upload(request, ctx, notes)
         except NotAllowedError as error:
             error_message = str(error)
     rejected = [result for result in results or [] if result.refusal]
@@ -49,16 +50,19 @@ def import_entries(request: HttpRequest, number: int) -> HttpResponseBase:
         "error_message": error_message,
         "summary": _format_import_summary(results) if results else "",
         "refused": rejected,
+        "notes": notes,
     }
     return render_room(request, ctx, "watch/offline/bring.html", context, status=422 if error_message else 200)
 
 
-def _import_upload(request: HttpRequest, ctx: RoomContext) -> list[RowResult]:
+def _import_upload(request: HttpRequest, ctx: RoomContext, notes: list[str]) -> list[RowResult]:
     upload = request.FILES.get("file")
     if upload is None:
         raise NotAllowedError(_("Choose a file first."))
     content = io.BytesIO(upload.read())
-    return importer.import_entries(room=ctx.room, file=content, name=upload.name or "", user=ctx.user, role=ctx.role)
+    return importer.import_entries(
+        room=ctx.room, file=content, name=upload.name or "", user=ctx.user, role=ctx.role, notes=notes
+    )
 
 
 def _format_import_summary(results: list[RowResult]) -> str:
