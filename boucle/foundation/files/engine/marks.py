@@ -1,12 +1,13 @@
-"""Report the hidden rows, struck-through rows, coloured rows and cell comments of a worksheet."""
+"""Report the hidden rows, struck-through rows, coloured rows, comments and merged numbers of a worksheet."""
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import groupby
 
 from boucle.foundation.core.errors import gettext_noop as _
-from boucle.foundation.files.engine.table import Note, Row
+from boucle.foundation.files.engine.table import Line, Note, Row
 
 MAX_ROW_NOTES = 15  # per kind of mark; further rows share one note
 MAX_RANGES = 200
@@ -22,6 +23,8 @@ OTHER_ROWS_NOTES = {
     "comment": _("Other lines with a comment, which is not imported (%(count)s): %(lines)s."),
 }
 COLOUR_NOTE = _("Lines coloured unlike the rest, imported like the rest: %(lines)s. Check what the colour means.")
+MERGED_NOTE = _("A merged number is repeated on these lines: %(lines)s. Check that it is not counted twice.")
+AMOUNT = re.compile(r"(?:0|[1-9]\d{0,3})(?:[.,]\d{1,3})?(?: [^\W\d]+)?")  # not a phone number or a coordinate
 UNCHECKED_NOTE = _("Hidden rows, struck-through rows and comments could not be looked for: check the workbook.")
 
 
@@ -55,6 +58,17 @@ def report_marks(
         if others := lines[MAX_ROW_NOTES:]:
             found.append(Note(kind, OTHER_ROWS_NOTES[kind], {"count": len(others), "lines": _format_ranges(others)}))
     notes[:0] = found + _report_colours(lines_by_colour)
+
+
+def report_merged_numbers(lines: Iterable[Line], notes: list[Note]) -> Iterator[Line]:
+    """Yield every line, then add a note on those that repeat a merged number, which may be a total."""
+    found = []
+    for line in lines:
+        if any(AMOUNT.fullmatch(line.cells[index]) for index in line.repeated):
+            found.append(line.number)
+        yield line
+    if found:
+        notes.append(Note("merged", MERGED_NOTE, {"lines": _format_ranges(found)}))
 
 
 def _report_colours(lines_by_colour: Mapping[str, Sequence[int]]) -> list[Note]:

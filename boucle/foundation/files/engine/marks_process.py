@@ -125,33 +125,57 @@ def _scan_xlsx(archive: ZipFile, sheet: str) -> Iterator[Mark]:
 
 
 def _scan_ods(archive: ZipFile, sheet: str) -> Iterator[Mark]:
-    styles: set[str] = set()
+    styles: dict[str, tuple[bool, str]] = {}  # name → whether it is struck through, and its colours
     marks: list[Mark] = []
-    line = column = 1
+    column_styles: list[str] = []
+    line = 1
     for element in _iter_elements(archive, "content.xml", "style", "table-column", "table-row", "table"):
         if element.tag.endswith("}style"):
-            if any(_get_attribute(each, "text-line-through-style") not in ("", "none") for each in element):
-                styles.add(_get_attribute(element, "name"))
+            styles[_get_attribute(element, "name")] = _read_ods_style(element)
         elif element.tag.endswith("}table-column"):
-            first, column = column, column + int(_get_attribute(element, "number-columns-repeated") or 1)
-            marks += _mark_columns(first, column - 1) if _get_attribute(element, "visibility") == "collapse" else []
+            first, count = len(column_styles) + 1, _count_repeats(element, "columns")
+            column_styles += [_get_attribute(element, "default-cell-style-name")] * min(count, MAX_COLUMNS)
+            if _get_attribute(element, "visibility") == "collapse":
+                marks += _mark_columns(first, len(column_styles))
         elif element.tag.endswith("}table-row"):
-            marks += [(line, kind, text) for kind, text in _scan_ods_row(element, styles)]
-            line += int(_get_attribute(element, "number-rows-repeated") or 1)
+            first, line = line, line + _count_repeats(element, "rows")
+            if found := list(_scan_ods_row(element, styles, column_styles)):
+                marks += [(each, *mark) for each in range(first, min(line, first + MAX_MARKS)) for mark in found]
         elif _get_attribute(element, "name") == sheet:
             yield from marks
             return
         else:
-            marks, line, column = [], 1, 1
+            marks, line, column_styles = [], 1, []
 
 
-def _scan_ods_row(row: Element, struck_styles: set[str]) -> Iterator[tuple[str, str]]:
-    filled = [cell for cell in row if cell.find("{*}p") is not None]
-    if filled and _get_attribute(row, "visibility") in ("collapse", "filter"):
+def _count_repeats(element: Element, axis: str) -> int:
+    return int(_get_attribute(element, f"number-{axis}-repeated") or 1)
+
+
+def _read_ods_style(style: Element) -> tuple[bool, str]:
+    values = {key.rpartition("}")[2]: value for each in style for key, value in each.items()}
+    is_link = values.get("text-underline-style", "none") != "none"
+    colours = ("" if is_link else values.get("color", ""), values.get("background-color", ""))
+    colour = "".join(each for each in colours if each.lower() not in ("#000000", "#ffffff", "transparent"))
+    return values.get("text-line-through-style", "none") != "none", colour
+
+
+def _scan_ods_row(
+    row: Element, styles: dict[str, tuple[bool, str]], column_styles: list[str]
+) -> Iterator[tuple[str, str]]:
+    cell_styles, text_styles, column = set(), set(), 0
+    for cell in row:
+        first, column = column, column + _count_repeats(cell, "columns")
+        if cell.find("{*}p") is not None:  # a cell without a style has that of its row, or else of its column
+            own = _get_attribute(cell, "style-name") or _get_attribute(row, "default-cell-style-name")
+            cell_styles.update([own] if own else column_styles[first:column] or [""])
+            text_styles.update(_get_attribute(each, "style-name") for each in cell.iterfind("{*}p//*"))
+    if cell_styles and _get_attribute(row, "visibility") in ("collapse", "filter"):
         yield "hidden", ""
-    parts = (part for cell in filled for part in cell.iter())
-    if struck_styles and any(_get_attribute(part, "style-name") in struck_styles for part in parts):
+    if any(styles[name][0] for name in (cell_styles | text_styles) & styles.keys()):
         yield "struck", ""
+    if colours := {styles[name][1] for name in cell_styles & styles.keys()} - {""}:
+        yield "colour", " ".join(sorted(colours))
     for comment in row.iterfind("*/{*}annotation"):
         yield "comment", " ".join("".join(each.itertext()) for each in comment.iterfind("{*}p"))
 

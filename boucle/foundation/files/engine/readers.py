@@ -39,9 +39,10 @@ FORMULAS_NOTE = _(
     "Some formulas have no result yet: open the workbook in your spreadsheet, save it, and import it again."
 )
 XLS_NOTE = _(
-    "In an xls workbook, units in number formats (“2 days”, “500 L”) and hidden or struck-through rows cannot be read."
-    " If it has any, save it as xlsx and import that."
+    "In an xls workbook, units in number formats (“2 days”, “500 L”), hidden rows and columns, struck-through rows,"
+    " colours and comments cannot be read. If it has any, save it as xlsx and import that."
 )
+HIDDEN_WORKSHEET_NOTE = _("The sheet “%(sheet)s” is hidden in the workbook. Check that it should be imported.")
 MAX_LISTED_WORKSHEETS = 5
 WORKSHEET_NOTE = _("The sheet “%(sheet)s” was read. The workbook has others: %(others)s.")
 
@@ -88,12 +89,13 @@ def _read_workbook(file: BinaryIO, wanted: str, known: Container[str]) -> Table:
         f" (+{len(others) - MAX_LISTED_WORKSHEETS})" if len(others) > MAX_LISTED_WORKSHEETS else ""
     )
     notes = [Note("sheet", WORKSHEET_NOTE, {"sheet": sheet.name, "others": other_names})] if others else []
+    notes += [Note("hidden sheet", HIDDEN_WORKSHEET_NOTE, {"sheet": sheet.name})] if sheet.is_hidden else []
     notes += [Note("formulas", FORMULAS_NOTE)] if workbooks.has_uncomputed_formulas(file) else []
     file.seek(0)
     notes += [Note("xls", XLS_NOTE)] if file.read(len(OLE_MAGIC)) == OLE_MAGIC else []
     found = workbooks.read_marks(file, sheet.name)
     hidden = {index for index, number in enumerate(sheet.column_numbers) if -number in (found or ())}
-    columns, rows = layout.extract_table(sheet.lines, known, notes, hidden=hidden)
+    columns, rows = layout.extract_table(marks.report_merged_numbers(sheet.lines, notes), known, notes, hidden=hidden)
     rows = marks.report_marks(rows, found, notes)
     return Table(columns, rows, notes, worksheet=sheet.name, worksheets=sheet.all_names)
 

@@ -1,6 +1,6 @@
 """Parsed tables, with their rows, notes and errors."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -51,6 +51,7 @@ class Line:
     number: int
     cells: list[str]
     problem: str = ""
+    repeated: Sequence[int] = ()  # indexes of the cells that repeat a merged cell above
 
 
 @dataclass(frozen=True)

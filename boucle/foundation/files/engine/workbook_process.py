@@ -14,7 +14,7 @@ import resource
 import sys
 import zipfile
 from bisect import bisect_right
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from itertools import islice
 from typing import Any
@@ -43,6 +43,9 @@ ODS_NUMBER_CELL = re.compile(
     re.DOTALL,
 )
 ODS_VALUE = re.compile(rb'\b(?:office|calcext):value(?:-type)?="[^"]*"')
+ODS_TABLE = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
+ODS_ROW_SPAN = re.compile(rb"""number-rows-spanned=["'](?!1["'])""")
+MAX_COLUMNS = 1024
 SHOWN_AMOUNT = re.compile(r"[-−]?(\d[\d\s.,]*+)(\D+[23]?)")
 
 
@@ -58,22 +61,26 @@ def main() -> None:
 
 
 def read_workbook(content: bytes, wanted: str) -> Iterator[Any]:
-    """Yield a header, which names the worksheet or an error, then a [line number, cells] pair per non-empty row."""
+    """Yield a header, which names the worksheet or an error, then a record per non-empty row.
+
+    A record holds the line number, the cells, and the indexes of the cells that repeat a merged cell above.
+    """
     try:
         content, line_numbers, column_numbers = _compact_xlsx(_spell_out_units(content))
         workbook = calamine.load_workbook(io.BytesIO(content))
         header = _choose_worksheet(workbook, wanted)
         sheet = None if "error" in header else workbook.get_sheet_by_name(header["name"])
+        merged = _find_merged_cells(content, sheet) if sheet else {}
     except calamine.PasswordError:
         header, sheet = {"error": "password"}, None
-    except (calamine.CalamineError, OSError, ValueError, zipfile.BadZipFile):
+    except (calamine.CalamineError, OSError, ValueError, zipfile.BadZipFile, ElementTree.ParseError):
         header, sheet = {"error": "damaged"}, None
     if sheet and sheet.height:  # each cell's column in the original worksheet, counted from 1
         span = range((sheet.start or (0, 0))[1], (sheet.end or (0, 0))[1] + 1)
         header["columns"] = [column_numbers[each] if each < len(column_numbers) else each + 1 for each in span]
     yield header
-    for index, cells in _iter_lines(sheet) if sheet else ():
-        yield [line_numbers[index] if index < len(line_numbers) else index + 1, cells]
+    for index, *record in _iter_lines(sheet, merged) if sheet else ():
+        yield [line_numbers[index] if index < len(line_numbers) else index + 1, *record]
 
 
 def _spell_out_units(content: bytes) -> bytes:
@@ -208,12 +215,13 @@ def _choose_worksheet(workbook: calamine.CalamineWorkbook, wanted: str) -> dict[
         matching = [name for name in names if name.casefold() == wanted.strip().casefold()]
         if not matching:
             return {"error": "sheet", "values": {"sheet": wanted, "sheets": ", ".join(names)}}
-        return {"name": matching[0], "others": names}
+        return {"name": matching[0], "others": names, "is_hidden": matching[0] in hidden}
     scores = {name: _score_worksheet(workbook.get_sheet_by_name(name)) for name in names}
     filled = [name for name in names if scores[name]]
     if not filled:
         return {"error": "empty"}
-    return {"name": max(filled, key=lambda name: (name not in hidden, scores[name])), "others": filled}
+    best = max(filled, key=lambda name: (name not in hidden, scores[name]))
+    return {"name": best, "others": filled, "is_hidden": best in hidden}
 
 
 def _score_worksheet(sheet: calamine.CalamineSheet) -> int:
@@ -228,25 +236,61 @@ def _sample_rows(sheet: calamine.CalamineSheet) -> Sequence[list[Any]]:
     return list(islice(sheet.iter_rows(), SAMPLE_ROWS)) if sheet.height else []
 
 
-def _iter_lines(sheet: calamine.CalamineSheet) -> Iterator[tuple[int, list[str]]]:
+def _find_merged_cells(content: bytes, sheet: calamine.CalamineSheet) -> dict[tuple[int, int], int]:
+    """Map the row and column of each cell that is merged downwards to its last row, all counted from 0."""
+    if (ranges := sheet.merged_cell_ranges) is not None:
+        return {(first[0], first[1]): last[0] for first, last in ranges if last[0] > first[0]}
+    # calamine does not read the merged cells of an ods file.
+    if not zipfile.is_zipfile(io.BytesIO(content)):
+        return {}
+    archive = zipfile.ZipFile(io.BytesIO(content))
+    if "content.xml" not in archive.namelist():
+        return {}
+    with archive.open("content.xml") as part:  # searching is much faster than parsing, and most files merge nothing
+        tail = b""
+        while (block := part.read(BLOCK_BYTES)) and not ODS_ROW_SPAN.search(tail + block):
+            tail = block[-40:]
+    return _find_ods_merged_cells(archive, sheet.name) if block else {}
+
+
+def _find_ods_merged_cells(archive: zipfile.ZipFile, name: str) -> dict[tuple[int, int], int]:
+    merged: dict[tuple[int, int], int] = {}
+    row = 0
+    for _event, element in ElementTree.iterparse(archive.open("content.xml")):
+        if element.tag == ODS_TABLE + "table-row":
+            column = 0
+            for cell in element:
+                first, column = column, column + int(cell.get(ODS_TABLE + "number-columns-repeated", 1))
+                if (span := int(cell.get(ODS_TABLE + "number-rows-spanned", 1))) > 1:
+                    merged |= {(row, each): row + span - 1 for each in range(first, min(column, MAX_COLUMNS))}
+            row += int(element.get(ODS_TABLE + "number-rows-repeated", 1))
+            element.clear()
+        elif element.tag == ODS_TABLE + "table":
+            if element.get(ODS_TABLE + "name") == name:
+                break
+            merged, row = {}, 0
+    return merged
+
+
+def _iter_lines(
+    sheet: calamine.CalamineSheet, merged: Mapping[tuple[int, int], int]
+) -> Iterator[tuple[int, list[str], list[int]]]:
     """Yield the non-empty rows with their index. A cell that is merged downwards is repeated on each of its rows."""
     if not sheet.height:
         return
     left = (sheet.start or (0, 0))[1]  # the reader skips empty columns on the left, but not empty rows at the top
-    merged = {
-        (first[0], first[1] - left): last[0] for first, last in sheet.merged_cell_ranges or () if last[0] > first[0]
-    }
-    repeated: dict[int, tuple[int, str]] = {}  # column → (last row of the merged cell, its value)
+    above: dict[int, tuple[int, str]] = {}  # column → (last row of the merged cell, its value)
     for index, row in enumerate(sheet.iter_rows()):
         cells = [_format_cell(cell) for cell in row]
-        is_empty = not any(cells)
+        is_empty, repeated = not any(cells), []
         for column, cell in enumerate(cells if merged else ()):
-            if (index, column) in merged:
-                repeated[column] = merged[index, column], cell
-            elif not cell and index <= repeated.get(column, (-1, ""))[0]:
-                cells[column] = repeated[column][1]
+            if (index, left + column) in merged:
+                above[column] = merged[index, left + column], cell
+            elif not cell and index <= above.get(column, (-1, ""))[0]:
+                cells[column] = above[column][1]
+                repeated.append(column)
         if not is_empty:
-            yield index, cells
+            yield index, cells, repeated
 
 
 def _format_cell(value: Any) -> str:

@@ -31,6 +31,7 @@ class Worksheet:
     all_names: tuple[str, ...]
     lines: Iterator[Line]
     column_numbers: tuple[int, ...] = ()  # each cell's column in the workbook, counted from 1
+    is_hidden: bool = False
 
 
 def read_worksheet(file: BinaryIO, wanted: str = "") -> Worksheet:
@@ -46,8 +47,8 @@ def read_worksheet(file: BinaryIO, wanted: str = "") -> Worksheet:
     if code := header.get("error"):
         is_encrypted = code == "damaged" and _is_encrypted(file)
         raise UnreadableFileError("password" if is_encrypted else code, **header.get("values", {}))
-    lines = (Line(number, cells) for number, cells in records)
-    return Worksheet(header["name"], tuple(header["others"]), lines, tuple(header.get("columns", ())))
+    lines = (Line(number, cells, repeated=repeated) for number, cells, repeated in records)
+    return Worksheet(header["name"], tuple(header["others"]), lines, tuple(header.get("columns", ())), header["is_hidden"])
 
 
 def read_marks(file: BinaryIO, sheet: str) -> dict[int, dict[str, str]] | None:
