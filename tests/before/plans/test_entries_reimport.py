@@ -2,7 +2,7 @@
 
 from boucle.before.plans.entries import engine
 from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Means
+from boucle.before.plans.models import Means, Refuge
 from boucle.foundation.lifecycle.models import ContactReading
 from tests.before.plans.test_entries_import import outcomes, run_import
 from tests.factories import plan_entries
@@ -57,3 +57,9 @@ def test_a_stock_of_zero_is_kept_and_a_count_of_pupils_is_recognised(db):
     run_import(section, "Matériel;Quantité\nSacs de sable;0")
     assert list(Means.objects.values_list("name", "quantity")) == [("Sacs de sable · 0 en stock", None)]
     assert engine.guess_column_mapping(["Nb élèves / résidents"], Content.STAKES) == {"Nb élèves / résidents": "people"}
+
+
+def test_the_words_after_a_yes_or_no_are_kept(db):
+    section, cells = plan_entries.section(Content.REFUGES), ["oui, rampe à demander", "non (3 marches)", "oui sauf WC"]
+    run_import(section, "Nom;Accès PMR\n" + "\n".join(f"Salle {at};{cell}" for at, cell in enumerate(cells)))
+    assert set(Refuge.objects.values_list("access", flat=True)) == {f"Accès PMR : {cell}" for cell in cells}

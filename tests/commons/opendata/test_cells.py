@@ -2,6 +2,7 @@
 
 from datetime import date
 
+from boucle.commons.opendata.engine import cells, schedules
 from boucle.during.initiatives.models import Initiative
 from boucle.during.initiatives.queries import hours
 from boucle.foundation.files.cells import numbers
@@ -65,3 +66,12 @@ def test_two_telephones_stay_two_and_get_their_zero_back(bron: Territory) -> Non
 def test_a_fractional_quantity_is_not_rounded() -> None:
     assert numbers.parse_quantity("2,5 t").is_unclear
     assert numbers.parse_quantity("2,0").value == 2
+
+
+def test_a_reservation_after_a_yes_is_not_dropped() -> None:
+    flags = cells.list_flag_columns(["Accord diffusion"])
+    answers = ["oui (sauf le téléphone)", "oui (mail du 3 mai)"]
+    assert [bool(cells.find_excluding_column({"Accord diffusion": each}, flags)) for each in answers] == [True, False]
+    days = {"Lundi": "oui (sur RDV)", "Mardi": "9h-12h", "Jeudi": "non (sauf 1er du mois)"}
+    hours = schedules.parse_hours(days, list(days), is_one_day=False).value or ""
+    assert "sur RDV" in hours and "1er du mois" in hours

@@ -3,6 +3,7 @@
 import csv
 import io
 import re
+from uuid import uuid4
 
 import pytest
 from django.db import connection
@@ -13,7 +14,9 @@ from boucle.commons.opendata.actions import matching, runs
 from boucle.commons.opendata.engine import drafts
 from boucle.commons.opendata.models import ImportRun
 from boucle.commons.opendata.queries import imports
+from boucle.during.initiatives.actions import visitors
 from boucle.foundation.lifecycle import jobs
+from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 from tests.commons.opendata.test_import import read, run_import
@@ -133,3 +136,22 @@ def test_what_is_already_there_is_found_without_reading_every_fiche(bron: Territ
             cursor.execute("EXPLAIN QUERY PLAN " + query["sql"])
             assert "SCAN" not in " ".join(str(step[-1]) for step in cursor.fetchall())
     assert len(captured) == 2
+
+
+def test_a_corrected_list_updates_the_private_contact_unless_the_fiche_was_claimed(bron: Territory) -> None:
+    user, header = accounts.coordinator(bron), "Nom de la structure;Thème;Président;Portable;Courriel\nSoupe;manger;"
+    run_import(read(bron, f"{header}Jean Roux;06 39 98 00 01;jean@example.org", user=user))
+    fiche = Contribution.objects.get()
+    corrected = f"{header}Paul Blanc;;paul@example.org"
+    run = read(bron, corrected, user=user)
+    assert run_import(run) == {"revised": 1}
+    assert list(fiche.contacts.values_list("name", "phone", "email")) == [("Paul Blanc", "", "paul@example.org")]
+    assert "Contact privé modifié" in (message := run.rows.get().sentence) and "paul" not in message.lower()
+    assert Contribution.objects.get().secret_hash != fiche.secret_hash
+    assert run_import(read(bron, corrected, user=user)) == {"known": 1}
+    owner = ContactDetails(name="Ida", email="ida@example.org")
+    claim = visitors.create_claim(contribution=fiche, organisation="A", reason="B", contact=owner, form_key=uuid4())
+    visitors.approve_claim(claim=claim, user=user)
+    run = read(bron, corrected, user=user)
+    assert run_import(run) == {"known": 1} and "pas mis à jour" in run.rows.get().sentence
+    assert fiche.contacts.get().email == owner.email

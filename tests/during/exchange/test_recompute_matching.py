@@ -30,3 +30,11 @@ def test_an_empty_cell_is_reported(capsys):
     assert {**pairs, "n5": "o4"} == PAIRS and "n5" in note
     with pytest.raises(CommandError, match=r"ligne 2.*lat"):
         match(capsys, "needs-no-latitude")
+
+
+def test_a_reach_in_metres_is_converted(capsys, tmp_path):
+    (tmp_path / "needs.csv").write_text("id;lat;lon\nn1;43,785;4,09\n")
+    (tmp_path / "offers.csv").write_text("id;lat;lon;reach\no1;43,875;4,09;500 m\n")
+    call_command("recompute", "matching", tmp_path / "needs.csv", tmp_path / "offers.csv")
+    result = json.loads(capsys.readouterr().out)
+    assert result["unmet"] == ["n1"] and "500 m" in result["notes"][0]

@@ -66,7 +66,7 @@ def test_a_renamed_project_is_reported_as_kept(row):
 
 
 def test_a_cost_that_is_unclear_imports_nothing(row):
-    assert "12 k€" in upload(row, "projects_import", PROJECTS.replace("12 000 €", "12 k€")).text
+    assert "12 par an" in upload(row, "projects_import", PROJECTS.replace("12 000 €", "12 par an")).text
     assert not row.items.exists()
 
 

@@ -14,7 +14,7 @@ MAX_HOURS = 1_000_000.0  # more than a century
 MISSING, INVALID = math.nan, math.inf
 
 
-def parse_numbers(column: Sequence[str], *, is_whole: bool = False) -> Floats:
+def parse_numbers(column: Sequence[str], *, is_whole: bool = False, units: Mapping[str, float] | None = None) -> Floats:
     """Parse numbers written with a decimal point or comma.
 
     An empty cell gives MISSING, and a bad one INVALID. With `is_whole`, `1.200` is read as 1200, unless other cells of
@@ -22,7 +22,9 @@ def parse_numbers(column: Sequence[str], *, is_whole: bool = False) -> Floats:
     """
     distinct = set(column)
     decimal_mark = numbers.detect_decimal_separator(distinct)
-    return map_distinct(column, lambda cell: _to_float(numbers.parse_number(cell, decimal_mark, is_whole=is_whole)))
+    return map_distinct(
+        column, lambda cell: _to_float(numbers.parse_number(cell, decimal_mark, is_whole=is_whole, units=units))
+    )
 
 
 def parse_hours(column: Sequence[str]) -> Floats:
@@ -46,8 +48,8 @@ def _reject_over_max(found: float) -> float:
     return INVALID if abs(found) > MAX_HOURS else found
 
 
-def parse_number(cell: str) -> float:
-    return _to_float(numbers.parse_number(cell))
+def parse_number(cell: str, units: Mapping[str, float] | None = None) -> float:
+    return _to_float(numbers.parse_number(cell, units=units or {}))
 
 
 def parse_hour(cell: str) -> float:

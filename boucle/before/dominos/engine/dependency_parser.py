@@ -11,6 +11,7 @@ from boucle.before.dominos.engine import cells, table_reader
 from boucle.before.dominos.engine.model import ALL, GATES, SOME, Dependencies, Flags, Longs, Services, group_into_gates
 from boucle.before.dominos.engine.table_reader import Block, Problem
 from boucle.foundation.core.errors import gettext_noop as _
+from boucle.foundation.files.cells import numbers
 
 HEADER_ALIASES = table_reader.build_aliases({
     "service": "dependant|service dependant",
@@ -70,7 +71,7 @@ def _concatenate_parts(parts: list[Dependencies]) -> Dependencies:
 
 def _parse_block(block: Block, rows: dict[str, int], groups: cells.LabelEncoder) -> Dependencies:
     low, likely, high, refill = (cells.parse_hours(block.get(name)) for name in DURATION_COLUMNS)
-    need = cells.parse_numbers(block.get("k"))
+    need = cells.parse_numbers(block.get("k"), units={})
     codes = {gate: code for code, gate in enumerate(GATES)} | {"": GATES.index(ALL)}
     named = block.get("group")
     return Dependencies(
@@ -84,7 +85,7 @@ def _parse_block(block: Block, rows: dict[str, int], groups: cells.LabelEncoder)
         low=cells.to_minutes(np.where(np.isnan(low), likely, low)),
         likely=cells.to_minutes(likely),
         high=cells.to_minutes(np.where(np.isnan(high), likely, high)),
-        failure=np.nan_to_num(cells.parse_numbers(block.get("failure"))),
+        failure=np.nan_to_num(cells.parse_numbers(block.get("failure"), units=numbers.PROBABILITY)),
         refill=cells.to_minutes(refill),
     )
 
@@ -106,7 +107,7 @@ def _select_valid_rows(block: Block, part: Dependencies, problems: list[Problem]
     reject(is_bound & np.isnan(found["autonomy"]), MISSING_AUTONOMY, "autonomy")
     reject((part.low > part.likely) | (part.likely > part.high), AUTONOMY_OUT_OF_RANGE, "autonomy")
     reject((part.failure < 0) | (part.failure > 1), INVALID_PROBABILITY, "failure")
-    count = cells.parse_numbers(block.get("k"))
+    count = cells.parse_numbers(block.get("k"), units={})
     reject((part.gate == GATES.index(SOME)) & ~((count >= 1) & (count == np.rint(count))), INVALID_K, "k")
     return np.flatnonzero(is_valid)
 

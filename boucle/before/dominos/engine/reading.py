@@ -98,6 +98,11 @@ def _flag_valid_rows(block: Block, rows: dict[str, int], problems: list[Problem]
     if unclear := {cell for cell in set(block.get("vital")) if cell and scalars.parse_boolean(cell) is None}:
         listed = zip(block.lines.tolist(), block.get("vital"), strict=True)
         problems += [Problem(line, UNCLEAR_VITAL, {"value": cell}, True) for line, cell in listed if cell in unclear]
+    if remarks := set(filter(scalars.has_remark, set(block.get("vital")))):
+        listed = zip(block.lines.tolist(), block.get("vital"), strict=True)
+        problems += [
+            Problem(line, scalars.REMARK_NOTE, {"cell": cell}, True) for line, cell in listed if cell in remarks
+        ]
     is_valid = np.ones(len(block.lines), bool)
     table_reader.reject_rows(is_valid, (people < 0) | (people > MAX_PEOPLE), INVALID_PEOPLE, block, "people", problems)
     table_reader.reject_rows(is_valid, (restart < 0) | np.isinf(restart), INVALID_RESTART, block, "restart", problems)

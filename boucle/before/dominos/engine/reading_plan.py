@@ -13,6 +13,7 @@ from boucle.before.dominos.engine.table_reader import Block, Problem
 from boucle.before.dominos.engine.timeline import NEVER, Outages
 from boucle.before.dominos.enums import Change
 from boucle.foundation.core.errors import gettext_noop as _
+from boucle.foundation.files.cells import numbers
 from boucle.foundation.files.cells.kinds import find_kind
 
 SCHEDULE_HEADERS = table_reader.build_aliases({
@@ -142,7 +143,7 @@ def read_measures(file: BinaryIO, services: Services) -> tuple[list[Measure], li
                 continue
             parts.setdefault(name, []).append(_parse_part(row, rows))
             if row["price"]:
-                prices[name] = prices.get(name, 0.0) + cells.parse_number(row["price"])
+                prices[name] = prices.get(name, 0.0) + cells.parse_number(row["price"], numbers.EUROS)
     return [Measure(name, tuple(part), prices.get(name)) for name, part in parts.items()], problems
 
 
@@ -154,7 +155,7 @@ def _find_error(name: str, row: dict[str, str], rows: dict[str, int]) -> tuple[s
             return UNKNOWN_SERVICE, row[column]
     if row["change"] not in Change.values:
         return INVALID_CHANGE, row["change"]
-    value, price = _parse_value(row), cells.parse_number(row["price"])
+    value, price = _parse_value(row), cells.parse_number(row["price"], numbers.EUROS)
     max_value = 1.0 if row["change"] == Change.FAILURE else cells.MAX_HOURS
     if row["change"] != Change.SHELTERED and not 0 <= value <= max_value:
         return INVALID_VALUE, row["value"]
@@ -164,7 +165,9 @@ def _find_error(name: str, row: dict[str, str], rows: dict[str, int]) -> tuple[s
 
 
 def _parse_value(row: dict[str, str]) -> float:
-    return cells.parse_number(row["value"]) if row["change"] == Change.FAILURE else cells.parse_hour(row["value"])
+    if row["change"] == Change.FAILURE:
+        return cells.parse_number(row["value"], numbers.PROBABILITY)
+    return cells.parse_hour(row["value"])
 
 
 def _parse_part(row: dict[str, str], rows: dict[str, int]) -> measures.Part:

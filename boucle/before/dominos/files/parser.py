@@ -184,7 +184,7 @@ def _find_private_mark(cells_by_column: dict[str, str]) -> str:
     for column, cell in cells_by_column.items():
         answer = scalars.parse_boolean(cell)
         is_marked = answer is not False if CONFIDENTIAL.search(column) else CONFIDENTIAL.search(cell)
-        if cell and (is_marked or (column == "open" and answer is None)):
+        if cell and (is_marked or (column == "open" and scalars.parse_consent(cell) is None)):
             return cell[:60]
     return ""
 

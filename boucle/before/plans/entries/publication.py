@@ -84,7 +84,7 @@ class PublicationCheck:
         """
         if field := self.columns.get(column):
             return field == "need"
-        is_understood = column in self.flags and scalars.parse_boolean(cell) is not None
+        is_understood = column in self.flags and scalars.parse_consent(cell) is not None
         if is_understood or NEUTRAL_WORDS.intersection(text.tokenize(column)):
             return False
         return any(map(str.isalpha, cell)) or scalars.parse_boolean(cell) is not None

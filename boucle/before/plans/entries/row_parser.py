@@ -142,8 +142,8 @@ class RowParser:
             if name == "quantity" and parsed.value == 0:  # a stored quantity is at least 1, so this goes in the name
                 return _("0 in stock")
             return _format_parsed_number(cell, parsed, notes, lambda value: f"{value:.0f}")
-        if name == "access" and (answer := scalars.parse_boolean(cell)) is not None:
-            return f"{column} : {_('yes') if answer else _('no')}"
+        if name == "access":
+            return _format_access(column, cell)
         if name == "deputy_phone" and not phones.is_acceptable(cell):
             notes.append(_("Check the deputy’s phone number “%(number)s”.") % {"number": cell[:60]})
         if name in (*PHONE_FIELDS, "deputy_phone"):
@@ -184,6 +184,13 @@ class RowParser:
                 parsed.notes.append(note % {"kind": self.choices["variety"][found][0]})
                 parsed.has_inferred_type = not cell
         parsed.data["variety"] = found or cell
+
+
+def _format_access(column: str, cell: str) -> str:
+    """Put the column's header before a yes or a no, which means nothing alone. Keep any words that follow it."""
+    if (answer := scalars.parse_boolean(cell)) is not None and not scalars.has_remark(cell):
+        return f"{column} : {_('yes') if answer else _('no')}"
+    return f"{column} : {cell}" if re.match(r"(oui|non|yes|no)\b", cell, re.IGNORECASE) else cell
 
 
 def _has_own_unit(cells: Sequence[str]) -> bool:

@@ -1,17 +1,15 @@
 """Create or revise the fiches of an import's valid rows."""
 
 import hashlib
-import re
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 from typing import Any
 
 import orjson
-from django.core.exceptions import ValidationError
-from django.core.validators import validate_email
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from boucle.commons.opendata.actions import contacts
 from boucle.commons.opendata.actions.matching import FicheMatcher
 from boucle.commons.opendata.engine.drafts import Draft
 from boucle.commons.opendata.enums import Outcome, Stage
@@ -85,7 +83,7 @@ class FicheWriter:
             "source_key": self.matcher.choose_key(draft),
             "licence": self.run.licence,
         }
-        contact = _build_contact(draft.contact)
+        contact = contacts.build_details(draft.contact)
         if self.is_bulk:
             self.pending.append(lifecycle_actions.Proposal(Contribution(**fields), content, contact, publishes))
             return self.pending[-1].contribution
@@ -99,11 +97,19 @@ class FicheWriter:
     def _update(
         self, fiche: Contribution, content: Content, draft: Draft, digest: str, *, publishes: bool
     ) -> RowResult:
-        """Revise an already imported fiche if its row has changed."""
-        title = content["title"]
+        """Revise an already imported fiche and its private contact if its row has changed."""
         if fiche.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED) or fiche.merged_into_id:
             message = _("Already imported; status: %(state)s.") % {"state": fiche.get_state_display().lower()}
-            return RowResult(Outcome.KNOWN, message, title, fiche)
+            return RowResult(Outcome.KNOWN, message, content["title"], fiche)
+        is_changed, note = contacts.update_contact(run=self.run, fiche=fiche, given=draft.contact)
+        result = self._revise(fiche, content, draft, digest, publishes=publishes)
+        outcome = Outcome.REVISED if is_changed else result.outcome
+        return replace(result, outcome=outcome, message=f"{result.message} {note}".strip())
+
+    def _revise(
+        self, fiche: Contribution, content: Content, draft: Draft, digest: str, *, publishes: bool
+    ) -> RowResult:
+        title = content["title"]
         if _is_unchanged(fiche, content, digest):
             is_released = publishes and self.run.publishes_personal_data and not self.is_dry_run
             if is_released and fiche.state == State.PROPOSED:  # an earlier import left it for moderation
@@ -141,20 +147,3 @@ def _is_unchanged(fiche: Contribution, content: Content, digest: str) -> bool:
         return True
     last = ImportRow.objects.filter(contribution=fiche).exclude(digest="").order_by("-pk").values_list("digest").first()
     return last == (digest,) if last else any(matches)
-
-
-def _build_contact(given: dict[str, str]) -> lifecycle_actions.ContactDetails:
-    return lifecycle_actions.ContactDetails(
-        name=given.get("name", "")[:80],
-        email=next(filter(_is_email, re.findall(r"[^\s,;/<>]+", given.get("email", ""))), ""),
-        phone=given.get("phone", "")[:100],
-        street=given.get("street", "")[:200],
-    )
-
-
-def _is_email(value: str) -> bool:
-    try:
-        validate_email(value)
-    except ValidationError:
-        return False
-    return True

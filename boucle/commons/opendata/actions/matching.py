@@ -183,4 +183,4 @@ def _parse_uid(key: str) -> uuid.UUID | None:
 
 
 def _select_with_relations(contributions: QuerySet[Contribution]) -> QuerySet[Contribution]:
-    return contributions.select_related("territory", "theme").prefetch_related("revisions")
+    return contributions.select_related("territory", "theme").prefetch_related("revisions", "contacts")

@@ -281,6 +281,8 @@ def _list_contact_warnings(contact: dict[str, str]) -> list[str]:
         warnings.append(_("Check the private phone number: it is not a valid number."))
     if "email" in contact and not EMAILS.fullmatch(contact["email"][:200]):
         warnings.append(_("Check the private email address: it is not a valid address."))
+    elif contact.get("email", "").count("@") > 1:
+        warnings.append(_("Only the first private email address is kept."))
     return warnings
 
 

@@ -22,7 +22,6 @@ DEADLINE = re.compile(r"(jusqu.(au|en)|until) ", re.IGNORECASE)
 TRAILING_HOURS = re.compile(r"(?: [-–à]|,| de)? \d\d? ?h(?:\d\d)?(?: ?[-–à] ?\d\d? ?h(?:\d\d)?)?$")
 OPEN_PERIOD = re.compile(r"[àa] partir|d[èe]s |depuis|from |since ", re.IGNORECASE)
 NEITHER_NOTE = _("“%(cell)s” is neither yes nor no: the place is not marked as full.")
-REMARK_NOTE = _("In “%(cell)s”, only the yes or no is imported.")
 PUBLICATION = re.compile(
     r"publi|diffus|affich|communiquer|divulg|masqu|visible|figurer|appara|liste rouge|confidenti|secr|vertrouw|geheim",
     re.IGNORECASE,
@@ -73,7 +72,9 @@ def parse_is_full(value: str) -> ParsedCell[str]:
     answer = True if words in (["complet"], ["complete"], ["plein"], ["full"]) else scalars.parse_boolean(value)
     if answer is None:
         return ParsedCell("false", NEITHER_NOTE, {"cell": value[:60]})
-    return ParsedCell("true" if answer else "false", REMARK_NOTE if len(words) > 1 else "", {"cell": value[:60]})
+    return ParsedCell(
+        "true" if answer else "false", scalars.REMARK_NOTE if len(words) > 1 else "", {"cell": value[:60]}
+    )
 
 
 def list_status_columns(columns: Iterable[str]) -> list[str]:
@@ -127,7 +128,9 @@ def is_about_publication(words: str) -> bool:
 def find_excluding_column(cells: Mapping[str, str], flags: Mapping[str, tuple[bool | None, ...]]) -> str:
     """Return the column whose cell says that the row must not be published, or ""."""
     for column, value in cells.items():
-        is_flagged = column in flags and scalars.parse_boolean(value) in flags[column]
+        is_flagged = column in flags and any(
+            parse(value) in flags[column] for parse in (scalars.parse_boolean, scalars.parse_consent)
+        )
         if is_flagged or synonyms.EXCLUDING_REMARK.search(value):
             return column
     return ""

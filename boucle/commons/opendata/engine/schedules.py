@@ -50,12 +50,12 @@ def parse_hours(cells: Mapping[str, str], columns: Sequence[str], *, is_one_day:
 def _is_day_remark(column: str, cell: str) -> bool:
     """Return whether a whole day's cell has words instead of hours, such as “sur RDV”."""
     is_day = bool(classify_column(column)[1]) and not _is_part_of_day(column)
-    return (
-        is_day
-        and any(map(str.isalpha, cell))
-        and scalars.parse_boolean(cell) is None
-        and not HOURS_OR_CLOSED.search(cell)
-    )
+    return is_day and any(map(str.isalpha, cell)) and _parse_tick(cell) is None and not HOURS_OR_CLOSED.search(cell)
+
+
+def _parse_tick(cell: str) -> bool | None:
+    """Return a bare yes or no. A cell such as “oui (sur RDV)” is kept as text instead."""
+    return None if scalars.has_remark(cell) else scalars.parse_boolean(cell)
 
 
 def _format_day_remark(column: str, cell: str) -> str:
@@ -70,11 +70,11 @@ def _parse_columns(cells: Mapping[str, str], columns: Sequence[str], *, is_one_d
         (part, days), cell = classify_column(column), cells.get(column, "")
         if not cell or (len(columns) > 1 and _adds_no_hours(column, cells, columns)):
             continue
-        if days and scalars.parse_boolean(cell) and _is_part_of_day(column):
+        if days and _parse_tick(cell) and _is_part_of_day(column):
             cell, has_day_without_hours = column, True
         elif days:
-            has_day_without_hours |= not (scalars.parse_boolean(cell) or HOURS_OR_CLOSED.search(cell))
-            cell = days if scalars.parse_boolean(cell) else f"{days} {cell}"
+            has_day_without_hours |= not (_parse_tick(cell) or HOURS_OR_CLOSED.search(cell))
+            cell = days if _parse_tick(cell) else f"{days} {cell}"
         if LONE_TIME.fullmatch(cell) and LONE_TIME.fullmatch(joined.rpartition(", ")[2]):
             joined += f"-{cell}"
         else:
@@ -104,7 +104,7 @@ def _is_part_of_day(column: str) -> bool:
 def _adds_no_hours(column: str, cells: Mapping[str, str], columns: Sequence[str]) -> bool:
     """Return whether a cell only says "no hours here", with a no, a dash or a “fermé” for part of a day."""
     cell = cells[column]
-    if scalars.parse_boolean(cell) is False or DASH.fullmatch(cell):
+    if _parse_tick(cell) is False or DASH.fullmatch(cell):
         return True
     if not CLOSED.fullmatch(cell):
         return False

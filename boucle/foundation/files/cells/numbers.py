@@ -2,7 +2,7 @@
 
 import math
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from boucle.foundation.core import text
 from boucle.foundation.core.errors import gettext_noop as _
@@ -16,7 +16,16 @@ APPROXIMATION = re.compile(
     r"^(?:environ|env\.?|a peu pres|autour de|pres de|plus de|moins de|about|around|approx\.?|approximately|ca\.?"
     r"|circa|over|more than|less than|[~≈±><])\s*|\s*(?:environ|env\.?|approx\.?|\(env\.?\))$"
 )
-UNIT_SUFFIX = re.compile(r"(?<=[\d.,])\s*(?:€|euros?|eur|m[23]|[a-z][a-z/. -]{0,30}(?:\^[123])?)$")
+UNIT_SUFFIX = re.compile(r"(?<=[\d.,])\s*(?:%|[km]? ?€|m[23]|[a-z][a-z/. -]{0,30}(?:\^[123])?)$")
+BOUND = re.compile(r"plus de|moins de|over|more than|less than|[<>]")
+MULTIPLIERS = {"k": 1e3, "mille": 1e3, "millier": 1e3, "thousand": 1e3, "million": 1e6}
+# The units that a quantity accepts, in the singular, with their factors.
+KILOMETRES = {"km": 1, "kilometre": 1, "kilometer": 1, "m": 1e-3, "metre": 1e-3, "meter": 1e-3}
+DAYS = {"j": 1, "d": 1, "jour": 1, "day": 1, "semaine": 7, "week": 7}
+EUROS = {"€": 1, "eur": 1, "euro": 1, "k€": 1e3, "keur": 1e3, "m€": 1e6, "meur": 1e6, **MULTIPLIERS}
+PEOPLE = dict.fromkeys(("personne", "per", "people", "person", "membre", "participant", "place"), 1)
+VOTES = dict.fromkeys(("voix", "vote", "point", "pt"), 1)
+PROBABILITY = {"%": 0.01}
 SUPERSCRIPTS = str.maketrans({"¹": "^1", "²": "^2", "³": "^3"})  # folding would turn them into digits
 HOURS_MINUTES = re.compile(r"(\d+)\s*(?::|h)\s*(\d{1,2})(?::\d{2}(?:[.,]\d+)?|\s*(?:min(?:utes?)?|mn|m)\.?)?", re.ASCII)
 DURATION_PART = re.compile(
@@ -60,16 +69,21 @@ def _infer_decimal_separator(number: str) -> str:
     return "" if GROUPED_NUMBER.fullmatch(number) else marks[-1]
 
 
-def parse_number(cell: str, decimal_separator: str = "", *, is_whole: bool = False) -> ParsedCell[float]:
+def parse_number(
+    cell: str, decimal_separator: str = "", *, is_whole: bool = False, units: Mapping[str, float] | None = None
+) -> ParsedCell[float]:
     """Parse a number with the column's `decimal_separator`.
 
     If the separator is unknown, `1.200` is read as 1200 when `is_whole` is true and as 1.2 otherwise, with a note.
+    With `units`, these are converted, and any other unit or a bound (`plus de 30`) makes the cell unclear. Without,
+    words after the number are dropped, so the caller must show the note.
     """
     normalized = _normalize_cell(cell)
     if normalized in EMPTY_VALUES:
         return ParsedCell()
-    number = UNIT_SUFFIX.sub("", APPROXIMATION.sub("", normalized))
-    if not NUMBER.fullmatch(number):
+    number = UNIT_SUFFIX.sub("", amount := APPROXIMATION.sub("", normalized))
+    factor = _find_factor(amount.removeprefix(number), units)
+    if not NUMBER.fullmatch(number) or factor is None or (units is not None and BOUND.match(normalized)):
         return ParsedCell(is_unclear=True)
     has_groups = GROUPED_NUMBER.fullmatch(number) is not None
     is_certain = not has_groups or bool(decimal_separator) or bool(_infer_decimal_separator(number))
@@ -79,7 +93,9 @@ def parse_number(cell: str, decimal_separator: str = "", *, is_whole: bool = Fal
         or (next((sign for sign in number if sign in ".,"), "") if not is_whole else "")
     )
     plain = "".join("." if each == sign else "" if each in ".," else each for each in number)
-    value = float(plain)
+    value = float(plain) if factor == 1 else round(float(plain) * factor, 6 if factor > 1 else 12)
+    if factor != 1 and not is_certain:  # “1,500 M€”
+        return ParsedCell(is_unclear=True)
     if not math.isfinite(value) or (is_whole and not value.is_integer()):  # rounding "2,5 t" would misstate it
         return ParsedCell(is_unclear=True)
     if not is_certain:
@@ -88,6 +104,16 @@ def parse_number(cell: str, decimal_separator: str = "", *, is_whole: bool = Fal
     if number != normalized:
         return ParsedCell(value, APPROXIMATION_NOTE, {"cell": cell, "value": _format_number(value)})
     return ParsedCell(value)
+
+
+def _find_factor(suffix: str, units: Mapping[str, float] | None) -> float | None:
+    """Return the factor of the words after a number, or None if they are not accepted."""
+    words = [word.rstrip(".") if len(word) < 2 else word.rstrip(".").removesuffix("s") for word in suffix.split()]
+    if not words:
+        return 1
+    if units is not None:
+        return units.get("".join(words))
+    return None if "%" in suffix or "".join(words) in ("k€", "m€") else MULTIPLIERS.get(words[0], 1)
 
 
 def parse_quantity(cell: str, decimal_separator: str = "") -> ParsedCell[float]:
@@ -119,7 +145,15 @@ def _format_number(value: float) -> str:
 
 def parse_hours(cell: str, decimal_separator: str = "") -> ParsedCell[float]:
     """Parse a duration or time of day, in hours: `1:30`, `1h30`, `90 min`, `2 jours`, `0,5`."""
-    normalized = APPROXIMATION.sub("", _normalize_cell(cell))
+    normalized = _normalize_cell(cell)
+    exact = APPROXIMATION.sub("", normalized)
+    parsed = _parse_exact_hours(cell, exact, decimal_separator)
+    if exact == normalized or parsed.value is None or parsed.note:
+        return parsed
+    return ParsedCell(parsed.value, APPROXIMATION_NOTE, {"cell": cell, "value": f"{round(parsed.value, 2):g} h"})
+
+
+def _parse_exact_hours(cell: str, normalized: str, decimal_separator: str) -> ParsedCell[float]:
     if clock := HOURS_MINUTES.fullmatch(normalized):
         minutes = int(clock[2])
         return ParsedCell(int(clock[1]) + minutes / 60) if minutes < 60 else ParsedCell(is_unclear=True)

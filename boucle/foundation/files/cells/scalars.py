@@ -4,10 +4,16 @@ import re
 from collections.abc import Iterable
 
 from boucle.foundation.core import phones, text
+from boucle.foundation.core.errors import gettext_noop as _
 
 YES = frozenset("oui o yes y x vrai true 1 ok ✓ ✔ ☑ coche checked".split())
 NO = frozenset("non no n faux false 0 - ☐ ✗ ✘ aucun aucune none".split())
 REMARK = re.compile(r"(?:(?<=^oui)|(?<=^non)|(?<=^yes)|(?<=^no))\s*[(,;:–-]\s*(?<!\w-).*", re.DOTALL)
+RESERVATION = re.compile(
+    r"\b(sauf|mais|pas|ne|non|sans|si|hors|hormis|excepte|uniquement|seulement|seule?|jusqu|condition|reserve|confirmer"
+    r"|except|but|not|only|if|unless|until|without)\b|\?"
+)
+REMARK_NOTE = _("In “%(cell)s”, only the yes or no is imported.")
 PHONE_NUMBER = re.compile(r"\+?\(?\d[\d\s.()\u00a0\u202f-]*")
 
 
@@ -15,6 +21,17 @@ def parse_boolean(cell: str) -> bool | None:
     """Return the cell's yes or no, even if a remark follows it: “non (reste 12 places)”."""
     folded = REMARK.sub("", text.fold(cell).strip()).rstrip(". !")
     return True if folded in YES else False if folded in NO else None
+
+
+def has_remark(cell: str) -> bool:
+    """Return whether words follow a yes or a no. `parse_boolean` drops them, so its caller keeps or reports them."""
+    return REMARK.search(text.fold(cell).strip()) is not None
+
+
+def parse_consent(cell: str) -> bool | None:
+    """Return the cell's yes or no, or None for a yes with a reservation: “oui (sauf le téléphone)”."""
+    answer = parse_boolean(cell)
+    return None if answer and RESERVATION.search(text.fold(cell)) else answer
 
 
 def is_yes_no_column(cells: Iterable[str]) -> bool:

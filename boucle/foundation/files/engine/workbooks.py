@@ -48,7 +48,9 @@ def read_worksheet(file: BinaryIO, wanted: str = "") -> Worksheet:
         is_encrypted = code == "damaged" and _is_encrypted(file)
         raise UnreadableFileError("password" if is_encrypted else code, **header.get("values", {}))
     lines = (Line(number, cells, repeated=repeated) for number, cells, repeated in records)
-    return Worksheet(header["name"], tuple(header["others"]), lines, tuple(header.get("columns", ())), header["is_hidden"])
+    return Worksheet(
+        header["name"], tuple(header["others"]), lines, tuple(header.get("columns", ())), header["is_hidden"]
+    )
 
 
 def read_marks(file: BinaryIO, sheet: str) -> dict[int, dict[str, str]] | None:

@@ -98,7 +98,7 @@ def parse_projects(file: BinaryIO, *, needs_cost: bool) -> tuple[list[Project], 
     projects, errors = [], []
     for row in rows:
         cells = {name: row.cells.get(used.get(name, ""), "") for name in PROJECT_WORDS}
-        cost = _parse_whole_number(cells["cost"])
+        cost = _parse_whole_number(cells["cost"], numbers.EUROS)
         position = f"{cells['lat'].replace(',', '.')}, {cells['lon'].replace(',', '.')}".strip(", ")
         title, address = text.clean_line(cells["title"]), text.clean_line(cells["address"])
         project = Project(title, text.clean(cells["detail"]), cost, address, position, cells["image"])
@@ -118,10 +118,8 @@ def _list_project_errors(project: Project, cost_cell: str, *, needs_cost: bool) 
         yield _("The cost must be a whole number of euros, not “%(cell)s”.") % {"cell": cost_cell[:40]}
 
 
-def _parse_whole_number(cell: str) -> int | None:
-    if "k" in cell.lower() or "m" in cell.lower():  # the parser would read “12 k€” as 12
-        return None
-    value = numbers.parse_number(cell, is_whole=True).value
+def _parse_whole_number(cell: str, units: Mapping[str, float]) -> int | None:
+    value = numbers.parse_number(cell, is_whole=True, units=units).value
     return int(value) if value is not None and 0 <= value <= 10**12 and value == int(value) else None
 
 
@@ -161,8 +159,8 @@ def parse_ballots(file: BinaryIO, items: Sequence[Item]) -> list[PaperBallot]:
 
 
 def _parse_votes(cell: str) -> int | None:
-    is_ticked = scalars.parse_boolean(cell)
-    return _parse_whole_number(cell) if is_ticked is None else int(is_ticked)
+    is_ticked = None if scalars.has_remark(cell) else scalars.parse_boolean(cell)
+    return _parse_whole_number(cell, numbers.VOTES) if is_ticked is None else int(is_ticked)
 
 
 def _format_not_a_number(line: int, cell: str) -> str:
@@ -180,7 +178,7 @@ def parse_totals(file: BinaryIO, items: Sequence[Item]) -> dict[Item, int]:
         # Prefer the title: the number may be a row number rather than the project's number.
         label = row.cells.get(matched.get("title") or matched["number"], "")
         item, cell = find_item(items, label), row.cells.get(matched["votes"], "")
-        votes = _parse_whole_number(cell)
+        votes = _parse_whole_number(cell, numbers.VOTES)
         if item is None or item in totals:
             message = _("“%(name)s” is not a project of this vote, or is listed twice.") % {"name": label[:60]}
             errors.append(format_error(row.line, message))

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from boucle.foundation.core.text import fold
-from boucle.foundation.files.cells.numbers import parse_number
+from boucle.foundation.files.cells.numbers import PEOPLE, parse_number
 from boucle.together.consultations.engine import errors
 from boucle.together.consultations.engine.errors import gettext_noop as _
 
@@ -102,7 +102,7 @@ def _get_required_cell(row: Mapping[str, str], column: str, line: int, message: 
 
 def _parse_count(row: Mapping[str, str], column: str, line: int) -> int:
     cell = _get_required_cell(row, column, line)
-    number = parse_number(cell, is_whole=True).value
+    number = parse_number(cell, is_whole=True, units=PEOPLE).value
     if number is None or not number.is_integer() or not 0 <= number < MAX_PEOPLE:
         raise errors.TranslatableError(NOT_AN_INTEGER, line=line, column=column, value=cell)
     return int(number)

@@ -140,7 +140,7 @@ def _strip_person_words(column: str) -> str:
 def _list_consent_errors(row: files.Row, yes_no_columns: list[str]) -> Iterator[str]:
     for column in yes_no_columns:
         header, cell = files.normalize_header(column), row.cells.get(column, "")
-        answer = scalars.parse_boolean(cell)
+        answer = scalars.parse_consent(cell)
         is_opt_out = OPT_OUT_COLUMN.search(header)
         if (cell and answer is not False) if is_opt_out else (OPT_IN_COLUMN.search(header) and not answer):
             yield _("The column “%(column)s” does not show this person’s consent.") % {"column": column[:60]}

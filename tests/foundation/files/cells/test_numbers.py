@@ -94,3 +94,15 @@ def test_an_invalid_duration_is_marked_unclear(cell: str) -> None:
 def test_a_superscript_two_is_not_a_digit() -> None:
     assert [numbers.parse_number(cell).value for cell in ("30 m²", "30 m2", "1,5 km^2")] == [30, 30, 1.5]
     assert numbers.parse_number("5²").is_unclear
+
+
+def test_a_unit_is_converted_or_refused() -> None:
+    cases = [
+        (numbers.KILOMETRES, {"500 m": 0.5, "2,5 kms": 2.5, "3": 3, "10 min": None, "1.500 m": None}),
+        (numbers.EUROS, {"12 k€": 12_000, "1,5 M€": 1_500_000, "12 000 euros": 12_000, "plus de 9 €": None}),
+        (numbers.PROBABILITY, {"5 %": 0.05, "0,05": 0.05, "5 par an": None}),
+        (None, {"12 k habitants": 12_000, "12 k€": None, "5 %": None}),
+    ]
+    for units, expected in cases:
+        assert {cell: numbers.parse_number(cell, units=units).value for cell in expected} == expected
+    assert str(numbers.parse_hours("plus de 2 jours")) == "“plus de 2 jours” is read as 48 h."

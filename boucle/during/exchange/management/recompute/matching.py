@@ -12,6 +12,7 @@ from boucle.during.exchange.engine import pairing
 from boucle.during.exchange.enums import ANY_TIME_SLOT
 from boucle.foundation import files
 from boucle.foundation.core import errors, text
+from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.cells import numbers
 from boucle.foundation.files.engine.headers import normalize_header
 
@@ -22,6 +23,7 @@ COLUMN_ALIASES = {
     "latitude": "lat", "longitude": "lon", "lng": "lon", "materiel": "theme", "categorie": "theme", "type": "theme",
     "quantite": "people", "quantity": "people", "rayon": "reach",
 }  # fmt: skip
+UNITS = {"reach": numbers.KILOMETRES, "waited": numbers.DAYS, "people": numbers.PEOPLE, "helped": numbers.PEOPLE}
 MAX_THEME_LENGTH = 60
 MAX_THEMES = 62  # bits available in an int64 mask
 
@@ -119,14 +121,18 @@ def _load_rows(path: str, defaults: dict[str, int], notes: list[str]) -> list[di
     if ignored := ", ".join(column for column, name in names.items() if name in filled):
         notes.append(_("%(file)s: ignored columns: %(names)s.") % {"file": Path(path).name, "names": ignored})
     has_point = any("lat" in cells or "lon" in cells for _line, cells in rows)
-    return [_parse_row(path, line, cells, defaults, has_point=has_point) for line, cells in rows]
+    return [_parse_row(path, line, cells, defaults, notes, has_point=has_point) for line, cells in rows]
 
 
 def _parse_row(
-    path: str, line: int, cells: dict[str, str], defaults: dict[str, int], *, has_point: bool
+    path: str, line: int, cells: dict[str, str], defaults: dict[str, int], notes: list[str], *, has_point: bool
 ) -> dict[str, Any]:
     values: dict[str, Any] = {"lat": None if has_point else 0, "lon": None if has_point else 0, **defaults}
-    values |= {name: numbers.parse_number(cells[name]).value for name in values if name in cells}
+    for name in [name for name in values if name in cells]:
+        parsed = numbers.parse_number(cells[name], units=UNITS.get(name, {}))
+        values[name] = parsed.value
+        if parsed.note and name in defaults:
+            notes.append(f"{Path(path).name}:{line}: {name}: {files_queries.format_cell_note(parsed)}")
     for name, value in values.items():
         if value is None or (name in defaults and name != "reach" and value != int(value)):
             message = _("“%(path)s”, line %(line)s: “%(column)s” is missing or is not a valid number.")

@@ -133,7 +133,7 @@ def _format_row_error(problem: str) -> str:
 
 
 def _parse_coordinates(lat: str, lon: str) -> tuple[float | None, float | None]:
-    found = numbers.parse_number(lat).value, numbers.parse_number(lon).value
+    found = numbers.parse_number(lat, units={}).value, numbers.parse_number(lon, units={}).value
     if found[0] is None or found[1] is None or not any(found):
         return None, None
     return found if abs(found[0]) <= 90 and abs(found[1]) <= 180 else (None, None)

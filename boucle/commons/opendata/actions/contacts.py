@@ -1,0 +1,71 @@
+"""Build the private contact of an imported fiche, and keep it in line with later versions of the list."""
+
+import re
+from collections.abc import Mapping
+from dataclasses import asdict
+
+from django.core.exceptions import ValidationError
+from django.core.validators import validate_email
+from django.utils.translation import gettext as _
+
+from boucle.commons.opendata.enums import Stage
+from boucle.commons.opendata.models import ImportRun
+from boucle.foundation.core import ids, text
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.enums import Origin, Purpose
+from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.messages import actions as messages_actions
+
+
+def build_details(given: Mapping[str, str]) -> lifecycle_actions.ContactDetails:
+    return lifecycle_actions.ContactDetails(
+        name=given.get("name", "")[:80],
+        email=next(filter(_is_email, re.findall(r"[^\s,;/<>]+", given.get("email", ""))), ""),
+        phone=given.get("phone", "")[:100],
+        street=given.get("street", "")[:200],
+    )
+
+
+def _is_email(value: str) -> bool:
+    try:
+        validate_email(value)
+    except ValidationError:
+        return False
+    return True
+
+
+def update_contact(*, run: ImportRun, fiche: Contribution, given: Mapping[str, str]) -> tuple[bool, str]:
+    """Apply a row's private contact to its fiche. Return whether it changes, and a sentence for the report.
+
+    The sentence quotes no value, because the report is stored.
+    """
+    contact = next((each for each in fiche.contacts.all() if each.purpose == Purpose.AUTHOR), None)
+    new = asdict(build_details(given)) | {"email": text.clean_email(build_details(given).email)}
+    old = {part: getattr(contact, part, "") for part in new}
+    # An empty cell clears its field. A missing column or an invalid email address does not.
+    stated = [part for part in new if f"contact_{part}" in run.mapping.values() and (new[part] or part not in given)]
+    changes = {part: new[part] for part in stated if new[part] != old[part]}
+    details = lifecycle_actions.ContactDetails(**(old | changes))
+    if not changes or not (contact or details):
+        return False, ""
+    if run.user is None:
+        return False, _("The private contact differs and is not updated: only a coordinator corrects it.")
+    if fiche.origin != Origin.IMPORT or Contribution.objects.filter(pk=fiche.pk, claims__is_approved=True).exists():
+        return False, _("The private contact differs and is not updated, because the fiche has its own author.")
+    if run.stage != Stage.DRY_RUNNING:
+        _save_contact(fiche, contact, details)
+    labels = {"name": _("name"), "email": _("email address"), "phone": _("phone number"), "street": _("home address")}
+    message = _("Private contact changed: %(fields)s.") % {"fields": ", ".join(labels[part] for part in changes)}
+    if old["email"] and "email" in changes:
+        message += " " + _("Private links sent to the former address stop working.")
+    return True, message
+
+
+def _save_contact(fiche: Contribution, contact: Contact | None, details: lifecycle_actions.ContactDetails) -> None:
+    if contact and contact.email != details.email:  # two people must never share a private link
+        messages_actions.cancel_emails(contact.letters.all())
+        fiche.secret_hash = ids.hash_secret(ids.generate_secret())
+        fiche.save(update_fields=["secret_hash"])
+    if contact and not details:
+        contact.delete()
+    lifecycle_actions.save_contact(contribution=fiche, purpose=Purpose.AUTHOR, details=details, known=contact)
