@@ -63,3 +63,22 @@ def test_the_words_after_a_yes_or_no_are_kept(db):
     section, cells = plan_entries.section(Content.REFUGES), ["oui, rampe à demander", "non (3 marches)", "oui sauf WC"]
     run_import(section, "Nom;Accès PMR\n" + "\n".join(f"Salle {at};{cell}" for at, cell in enumerate(cells)))
     assert set(Refuge.objects.values_list("access", flat=True)) == {f"Accès PMR : {cell}" for cell in cells}
+
+
+def test_a_changed_deputy_is_reported_and_an_unchanged_one_is_not(db):
+    section = plan_entries.section(Content.DIRECTORY)
+    text = (
+        "Fonction;Nom;Portable;Mail pro;Suppléant\nMaire;Ida Roux;04 65 71 00 01 (ne plus utiliser) 06 39 98 00 01;"
+        "a@example.org / b@example.org;Luc Noir 06 39 98 00 02"
+    )
+    assert "première adresse" in run_import(section, text).rows[0].sentence
+    contact = section.persons.get(function="Maire").contact
+    assert (contact.email, contact.phone[:14]) == ("a@example.org", "06 39 98 00 01")
+    again = run_import(section, text)
+    assert again.notes == [] and "suppléant" not in again.rows[0].sentence
+    assert "suppléant diffère" in run_import(section, text.replace("00 02", "00 03")).rows[0].sentence
+
+
+def test_a_bare_number_among_durations_is_reported(db):
+    report = run_import(plan_entries.section(Content.MEANS), "Nom;Nombre total;Délai\nPompe;1;1h30\nTente;3;2")
+    assert "2 min" in report.rows[1].sentence and report.unused_columns == []

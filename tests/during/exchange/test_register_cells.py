@@ -2,6 +2,8 @@
 
 import io
 
+import xlsxwriter
+
 from boucle.during.exchange.register import parser, refusals
 
 
@@ -39,3 +41,17 @@ def test_only_a_refusal_to_be_registered_leaves_a_person_out():
     parsed = refusals.drop_refusals(parser.parse_register(io.BytesIO(content.encode()), "list.csv"))
     assert [person.name for person in parsed.people] == ["Huc", "Pic"]
     assert [warning[:3] for warning in parsed.warnings] == ["Roy", "Gay"]
+
+
+def test_a_hidden_column_stays_out_of_the_remarks_and_a_hidden_sheet_is_reported():
+    file = io.BytesIO()
+    with xlsxwriter.Workbook(file) as workbook:
+        for name in ("Nord", "Sud"):
+            sheet = workbook.add_worksheet(name)
+            sheet.write_row(0, 0, ["Nom", "Téléphone", "Revenus"])
+            sheet.write_row(1, 0, [f"Ida {name}", "06 39 98 00 01", "modestes"])
+            sheet.set_column(2, 2, options={"hidden": True})
+        sheet.hide()
+    parsed = parser.parse_register(file, "registre.xlsx")
+    assert [person.remarks for person in parsed.people] == ["", ""]
+    assert any("Sud" in each and "feuille" in each and "masquée" in each for each in parsed.warnings)

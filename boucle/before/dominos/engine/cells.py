@@ -1,7 +1,9 @@
 """Parse columns of text cells into arrays of numbers, minutes or codes; each distinct cell is parsed once."""
 
 import math
+import re
 from collections.abc import Callable, Mapping, Sequence
+from functools import lru_cache
 
 import numpy as np
 
@@ -11,6 +13,7 @@ from boucle.foundation.files.cells.kinds import find_kind
 from boucle.foundation.files.cells.result import ParsedCell
 
 MAX_HOURS = 1_000_000.0  # more than a century
+CLOCK_TIME = re.compile(r"\d{1,2} ?(?:[hH] ?(?:\d\d)?|:\d\d)")
 MISSING, INVALID = math.nan, math.inf
 
 
@@ -54,6 +57,15 @@ def parse_number(cell: str, units: Mapping[str, float] | None = None) -> float:
 
 def parse_hour(cell: str) -> float:
     return _reject_over_max(_to_float(numbers.parse_hours(cell)))
+
+
+@lru_cache(maxsize=1024)
+def resolve_overnight(start: str, end: str) -> str:
+    """Return the end of a cut, moved to the next day if it runs from an evening to a morning: `22h` to `2h`."""
+    if not (CLOCK_TIME.fullmatch(start) and CLOCK_TIME.fullmatch(end)):
+        return end
+    is_overnight = parse_hour(end) < 12 <= parse_hour(start) < 24
+    return "{}:{:02}".format(*divmod(round(60 * (parse_hour(end) + 24)), 60)) if is_overnight else end
 
 
 def normalize_kinds(column: Sequence[str], names: Mapping[str, str]) -> list[str]:

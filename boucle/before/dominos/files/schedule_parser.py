@@ -123,7 +123,7 @@ def _add_cut(
 
 
 def _parse_time_span(cell: dict[str, str]) -> TimeSpan:
-    start, end = cells.parse_hour(cell["from"]), cells.parse_hour(cell["to"])
+    start, end = cells.parse_hour(cell["from"]), cells.parse_hour(cells.resolve_overnight(cell["from"], cell["to"]))
     if not 0 <= start <= cells.MAX_HOURS:
         raise errors.TranslatableError(reading_plan.INVALID_START, value=cell["from"])
     if math.isnan(end):

@@ -138,6 +138,7 @@ def _format_values(parsed: ParsedFiles) -> list[str]:
             "people": each.people,
             "restart": formatting.format_duration(each.restart),
         }
+        + (_(", tranche %(tranche)s") % {"tranche": each.tranche} if each.tranche else "")
         for each in parsed.services[:MAX_ROWS_SHOWN]
     ]
     needs = [

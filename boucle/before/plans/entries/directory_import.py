@@ -6,7 +6,8 @@ from collections.abc import Sequence
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries.actions.editing import EntryDraft
-from boucle.before.plans.models import Entry
+from boucle.before.plans.entries.row_parser import ParsedRow
+from boucle.before.plans.models import Entry, Person
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.lifecycle.actions import ContactDetails
 
@@ -30,13 +31,38 @@ def build_deputies(principals: Sequence[Entry], drafts: Sequence[EntryDraft], ce
     for principal, cell in zip(principals, cells, strict=True):
         if not tokenize(cell):
             continue
-        name = " ".join(PHONE.sub("", cell).replace("()", "").split()).strip(" ,;:/–-")
+        name = _parse_deputy_name(cell)
         own = contacts.get(frozenset(tokenize(name)), ContactDetails(name=name[:80]))
         phone = ", ".join(PHONE.findall(cell))[:100] or own.phone
         function = _("Deputy: %(function)s") % {"function": principal}
         fields = {"function": function[:120], "stands_in_for": principal}
         deputies.append(EntryDraft(fields, ContactDetails(name=own.name, phone=phone, email=own.email)))
     return deputies
+
+
+def _parse_deputy_name(cell: str) -> str:
+    return " ".join(PHONE.sub("", cell).replace("()", "").split()).strip(" ,;:/–-")
+
+
+def list_unapplied_changes(person: Person, parsed: ParsedRow, people: Sequence[Person]) -> list[str]:
+    """Say if a row's call order or deputy differs from the plan's, since an import changes neither."""
+    notes = []
+    if parsed.data.get("rank") and parsed.data["rank"] != str(person.rank):
+        notes.append(_("The call order differs from the plan’s, and is not updated."))
+    deputies = (each for each in people if each.stands_in_for_id == person.pk)
+    if tokenize(parsed.deputy) and not any(_is_same_deputy(each, parsed.deputy, people) for each in deputies):
+        notes.append(_("The deputy differs from the plan’s, and is not updated: change it by hand."))
+    return notes
+
+
+def _is_same_deputy(deputy: Person, cell: str, people: Sequence[Person]) -> bool:
+    name, phone = (getattr(deputy.contact, part, "") for part in ("name", "phone"))
+    digits = re.sub(r"\D", "", phone)
+    has_numbers = all(re.sub(r"\D", "", each)[-8:] in digits for each in PHONE.findall(cell))
+    words = set(tokenize(_parse_deputy_name(cell)))
+    # The cell may give the job title of a deputy who has their own row.
+    functions = (set(tokenize(each.function)) for each in people if each.contact and each.contact.name == name)
+    return has_numbers and (words <= set(tokenize(name)) or words in functions)
 
 
 def rank_in_file_order(drafts: list[EntryDraft], principals: Sequence[str]) -> bool:

@@ -33,7 +33,8 @@ CONTACT_HEADERS = {
     "|directeur|directrice|directeur/trice|chef d'etablissement|gerant|exploitant",
     "contact_phone": "portable|mobile|telephone prive|tel portable|telephone portable|tel mobile|telephone du contact"
     "|gsm|portable perso|portable personnel|tel perso",
-    "contact_email": "courriel|email|e-mail|mail|adresse mail",
+    "contact_email": "courriel|email|e-mail|mail|adresse mail|mail pro|email pro|courriel pro|mail professionnel"
+    "|courriel professionnel|mail perso|email perso|courriel perso|mail personnel|courriel personnel",
 }
 
 # Accepted headers by content type and field, separated by "|". The first one found in the file is used.
@@ -66,7 +67,8 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
     "means": {
         "name": f"materiel|moyen|equipement|{NAME_HEADERS}|vehicule|vehicules|engin|enseigne",
         "variety": TYPE_HEADERS,
-        "quantity": "quantite|nombre|qte|quantity|nb",
+        "quantity": "quantite|nombre|qte|quantity|nb|nombre disponible|quantite disponible|qte disponible"
+        "|nombre total|quantite totale|qte totale",
         "ownership": "propriete|appartenance|statut|ownership",
         "holder": "detenteur|proprietaire|service|organisme|holder|fournisseur",
         "place": f"{ADDRESS_HEADERS}|site|depot|place|lieu de stockage|stockage|localisation|lieu de remisage",

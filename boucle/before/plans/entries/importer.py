@@ -174,6 +174,7 @@ class RowImporter:
         related = ("contact",) if type_.has_contact else ()
         self.existing = {self.get_key(entry): entry for entry in entries.select_related(*related)}
         self.first_lines: dict[tuple[str, ...], int] = {}
+        self.with_deputy: set[int] = set()  # the existing entries whose row names a deputy
         self.corrections: list[corrections.Correction] = []
         self.is_staff = False  # whether the report may quote stored values
         self.suffixes = self.find_suffixes(rows) if type_.model is Means else {}
@@ -247,6 +248,10 @@ class RowImporter:
         if isinstance(entry, Means) and (revised := revise_name(entry.name, parsed)) != entry.name:
             form = self.build_form({**parsed.data, "name": revised}, [])
             given |= {"name": revised, "quantity": parsed.amount or given.get("quantity", "")}
+        if isinstance(entry, Person):
+            people = [each for each in self.existing.values() if isinstance(each, Person)] if parsed.deputy else []
+            parsed.notes += directory_import.list_unapplied_changes(entry, parsed, people)
+            self.with_deputy |= {entry.pk} if parsed.deputy else set()
         correction = corrections.find_correction(entry, form, given, is_staff=self.is_staff)
         is_public = entry.is_open and self.type.is_public_by_default
         if is_public and (refusal := self.check.find_file_refusal(row)):
@@ -297,7 +302,10 @@ class RowImporter:
 
     def list_missing_entry_notes(self) -> list[str]:
         """Return a note that lists the existing entries missing from the file. The import does not delete them."""
-        names = [_format_entry(entry) for key, entry in self.existing.items() if key not in self.first_lines]
+        missing = (entry for key, entry in self.existing.items() if key not in self.first_lines)
+        names = [
+            _format_entry(each) for each in missing if getattr(each, "stands_in_for_id", 0) not in self.with_deputy
+        ]
         known = {key[0] for key in self.existing}
         shared = sum(key[0] in known for key in self.first_lines)
         # The file is a different list, not a new version of this one.

@@ -34,6 +34,7 @@ WORKING_STATE = re.compile(r"(en )?(tres )?bon(ne)?( etat)?|ok|neu(f|ve)|reparee
 AREA = re.compile(r"(?<![^\W\d])m[2²]")
 DURATION_UNITS = {"minutes": "min", "hours_without_power": "h"}
 HEADER_UNIT = re.compile(r"\b(heures?|h|jours?|j|minutes?|min)\b")
+WRITTEN_UNIT = re.compile(r"\d ?[hjm:]", re.IGNORECASE)
 SEPARATORS = {"on_call": "; ", "remark": "; ", "point": " ; ", "contact_phone": ", ", "public_phone": ", "}
 AVAILABILITY_HEADERS = ("disponible", "dispo", "en service", "operationnel", "fonctionne", "utilisable", "actif")
 REMARK_SEPARATOR, MAX_NAME_LENGTH = " · ", 160
@@ -76,6 +77,12 @@ class RowParser:
             column: numbers.detect_decimal_separator({row.cells.get(column, "") for row in rows})
             for column, name in columns.items()
             if name in COUNT_FIELDS
+        }
+        self.columns_with_units = {
+            column
+            for column, name in columns.items()
+            if name in DURATION_UNITS and not HEADER_UNIT.search(text.fold(column))
+            if any(WRITTEN_UNIT.search(row.cells.get(column, "")) for row in rows)
         }
         self.columns_by_field: dict[str, list[str]] = {}
         for column in sorted(filter(columns.get, columns), key=engine.is_longitude):
@@ -130,7 +137,13 @@ class RowParser:
 
     def parse_cell(self, column: str, name: str, cell: str, notes: list[str]) -> str:
         if name in DURATION_UNITS:
+            if column in self.columns_with_units and numbers.NUMBER.fullmatch(cell):
+                note = _("“%(cell)s” has no unit, unlike other rows: it is read as %(cell)s %(unit)s.")
+                notes.append(note % {"cell": cell[:20], "unit": DURATION_UNITS[name]})
             return _parse_duration(column, name, cell, notes)
+        if name == "contact_email" and (first := scalars.find_first_email(cell)):
+            notes.append(_("Only the first email address is kept."))
+            return first
         if name == "quantity" and AMOUNT_WITH_UNIT.fullmatch(cell):
             return cell
         if name in COUNT_FIELDS:

@@ -3,10 +3,10 @@
 import re
 
 from boucle.foundation.core import text
+from boucle.foundation.files.cells import scalars
 
 NOT_THEIRS = re.compile(
-    r"\b(ancien(ne)?s?|obsolete|perimee?|resiliee?|erronee?|invalide|hs|hors service|plus (attribue|valable|utilise)e?"
-    r"|ne (marche|fonctionne) plus|old|fille|fils|gendre|niece|neveu|soeur|frere|mere|pere|amie?|voisine?s?"
+    rf"{scalars.OUTDATED.pattern}|\b(fille|fils|gendre|niece|neveu|soeur|frere|mere|pere|amie?|voisine?s?"
     r"|(tut|curat)(eur|rice)|aidante?|infirmier?e?|medecin|docteur|dr|gardien(ne)?|auxiliaire|daughter|neighbou?r)\b"
 )
 # Matches a label that describes the preceding value: text in brackets, or the words up to the next separator.

@@ -178,6 +178,7 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
     first = list(islice(rows, SAMPLE_ROWS))
     by_header = {each: parsed.chosen.get(each, role) for each, role in columns.classify_columns(table.columns).items()}
     roles = _guess_roles(by_header, [row.cells for row in first], parsed, country)
+    roles |= _ignore_hidden_remarks(table, roles, parsed)
     people: list[ListedPerson] = []
     former: list[ListedPerson] = []
     section, street = people, ""
@@ -221,6 +222,14 @@ def _guess_roles(
     return columns.guess_phone_columns(
         columns.guess_name_column(roles, rows, parsed.chosen), rows, parsed.chosen, is_phone
     )
+
+
+def _ignore_hidden_remarks(table: files.Table, roles: dict[str, str], parsed: ParsedRegister) -> dict[str, str]:
+    """Leave out the hidden columns that callers would read as remarks, unless the user chose their role."""
+    hidden = [note.values["hidden_column"] for note in table.notes if "hidden_column" in note.values]
+    ignored = [each for each in hidden if roles.get(each) in ("other", "remarks") and each not in parsed.chosen]
+    parsed.warnings += [_("The hidden column “%(column)s” was not imported.") % {"column": each} for each in ignored]
+    return dict.fromkeys(ignored, "ignored")
 
 
 def _report_columns(table: files.Table, roles: dict[str, str], sheet: str, parsed: ParsedRegister) -> None:

@@ -14,6 +14,10 @@ RESERVATION = re.compile(
     r"|except|but|not|only|if|unless|until|without)\b|\?"
 )
 REMARK_NOTE = _("In “%(cell)s”, only the yes or no is imported.")
+OUTDATED = re.compile(
+    r"\b(ancien(ne)?s?|obsolete|perimee?|resiliee?|erronee?|invalide|hs|hors service|plus (attribue|valable|utilise)e?"
+    r"|ne (marche|fonctionne) plus|ne (plus|pas) utiliser|ne plus appeler|old)\b"
+)
 PHONE_NUMBER = re.compile(r"\+?\(?\d[\d\s.()\u00a0\u202f-]*")
 
 
@@ -40,16 +44,25 @@ def is_yes_no_column(cells: Iterable[str]) -> bool:
     return bool(answers) and 2 * answers.count(None) <= len(answers)
 
 
+def find_first_email(cell: str) -> str:
+    """Return the first address of a cell that has several, or else ""."""
+    emails = [word for word in re.split(r"[\s,;/<>()]+", cell) if "@" in word]
+    return emails[0] if len(emails) > 1 and not OUTDATED.search(text.fold(cell)) else ""
+
+
 def parse_phones(cell: str, country: str = "FR") -> list[str]:
     return [restore_phone_prefix(part, country) for part in phones.split(text.clean_line(cell))]
 
 
 def format_phones(cell: str, country: str = "FR", max_length: int = 30) -> str:
-    """Join a cell's phone numbers with commas.
+    """Join a cell's phone numbers with commas, the outdated ones last.
 
     If the result is longer than `max_length` characters, the spaces and punctuation inside the numbers are removed.
     """
     numbers = parse_phones(cell, country)
+    if OUTDATED.search(text.fold(cell)):
+        parts = filter(None, (part.strip() for each in numbers for part in phones.split_after_numbers(each)))
+        numbers = sorted(parts, key=lambda each: bool(OUTDATED.search(text.fold(each))))
     joined = ", ".join(numbers)
     return joined if len(joined) <= max_length else ", ".join(_compact(each) for each in numbers)
 

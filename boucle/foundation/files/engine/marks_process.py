@@ -157,7 +157,7 @@ def _read_ods_style(style: Element) -> tuple[bool, str]:
     is_link = values.get("text-underline-style", "none") != "none"
     colours = ("" if is_link else values.get("color", ""), values.get("background-color", ""))
     colour = "".join(each for each in colours if each.lower() not in ("#000000", "#ffffff", "transparent"))
-    return values.get("text-line-through-style", "none") != "none", colour
+    return any(values.get(f"text-line-through-{each}", "none") != "none" for each in ("style", "type")), colour
 
 
 def _scan_ods_row(

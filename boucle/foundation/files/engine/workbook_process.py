@@ -45,6 +45,7 @@ ODS_NUMBER_CELL = re.compile(
 ODS_VALUE = re.compile(rb'\b(?:office|calcext):value(?:-type)?="[^"]*"')
 ODS_TABLE = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
 ODS_ROW_SPAN = re.compile(rb"""number-rows-spanned=["'](?!1["'])""")
+ODS_DURATION = re.compile(r"PT(\d+)H(\d\d)M[\d.]+S")  # calamine leaves a duration of a day or more as text
 MAX_COLUMNS = 1024
 SHOWN_AMOUNT = re.compile(r"[-−]?(\d[\d\s.,]*+)(\D+[23]?)")
 
@@ -295,7 +296,7 @@ def _iter_lines(
 
 def _format_cell(value: Any) -> str:
     if isinstance(value, str):
-        return value.strip()
+        return f"{found[1]}:{found[2]}" if (found := ODS_DURATION.fullmatch(value)) else value.strip()
     if isinstance(value, bool):
         return "true" if value else "false"
     if isinstance(value, float):
@@ -307,7 +308,7 @@ def _format_cell(value: Any) -> str:
         return value.isoformat("minutes")
     if isinstance(value, datetime.timedelta):
         minutes = round(value.total_seconds() / 60)
-        return f"{minutes // 60}:{minutes % 60:02}"
+        return f"{minutes // 60:02}:{minutes % 60:02}"
     return "" if value is None else str(value)
 
 

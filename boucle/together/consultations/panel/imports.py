@@ -49,7 +49,10 @@ COLUMN_ALIASES = {
         "prenom et nom",
         "personne",
     ),
-    "email": ("email", "e mail", "mail", "courriel", "adresse electronique", "adresse mail", "adresse e mail"),
+    "email": (
+        *("email", "e mail", "mail", "courriel", "adresse electronique", "adresse mail", "adresse e mail"),
+        *(f"{word} {use}" for word in ("email", "mail", "courriel") for use in ("pro", "professionnel", "perso")),
+    ),
     "group": ("group", "groupe", "famille", "famille d acteurs", "college"),
 }
 FALLBACK_GROUP_HEADERS = ("categorie", "category", "organisme", "organisation", "structure")  # best first
@@ -92,6 +95,9 @@ def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedP
     if notes is not None:
         notes += [_(note.message) % note.values for note in table.notes]
         notes += _list_column_notes([each for each in table.columns if each not in columns.values()], answers)
+        note = _("Line %(line)d has several email addresses: only the first is used.")
+        several = (row for row in rows if scalars.find_first_email(row.cells.get(columns.get("email", ""), "")))
+        notes += [note % {"line": row.line} for row in several]
     return people
 
 
@@ -150,8 +156,9 @@ def _parse_person(row: files.Row, columns: dict[str, str], yes_no_columns: list[
     cells = {name: text.clean_line(row.cells.get(column, "")) for name, column in columns.items()}
     name = " ".join(cells[part] for part in ("first_name", "name") if cells.get(part))
     name = "" if VACANT.fullmatch(text.fold(name)) else name
-    named = NAMED_EMAIL.fullmatch(cells.get("email", ""))
-    person = ListedPerson(row.line, name, named[1] if named else cells.get("email", ""), cells.get("group", ""))
+    named = NAMED_EMAIL.fullmatch(email := cells.get("email", ""))
+    email = named[1] if named else scalars.find_first_email(email) or email
+    person = ListedPerson(row.line, name, email, cells.get("group", ""))
     problem = next(_list_row_errors(row, person), "") or next(_list_consent_errors(row, yes_no_columns), "")
     return replace(person, problem=problem)
 
