@@ -20,10 +20,12 @@ UNIT_SUFFIX = re.compile(r"(?<=[\d.,])\s*(?:%|[km]? ?€|m[23]|[a-z][a-z/. -]{0,
 BOUND = re.compile(r"plus de|moins de|over|more than|less than|[<>]")
 MULTIPLIERS = {"k": 1e3, "mille": 1e3, "millier": 1e3, "thousand": 1e3, "million": 1e6}
 # The units that a quantity accepts, in the singular, with their factors.
-KILOMETRES = {"km": 1, "kilometre": 1, "kilometer": 1, "m": 1e-3, "metre": 1e-3, "meter": 1e-3}
-DAYS = {"j": 1, "d": 1, "jour": 1, "day": 1, "semaine": 7, "week": 7}
+KILOMETRES: Mapping[str, float] = {"km": 1, "kilometre": 1, "kilometer": 1, "m": 1e-3, "metre": 1e-3, "meter": 1e-3}
+DAYS: Mapping[str, float] = {"j": 1, "d": 1, "jour": 1, "day": 1, "semaine": 7, "week": 7}
 EUROS = {"€": 1, "eur": 1, "euro": 1, "k€": 1e3, "keur": 1e3, "m€": 1e6, "meur": 1e6, **MULTIPLIERS}
-PEOPLE = dict.fromkeys(("personne", "per", "people", "person", "membre", "participant", "place"), 1)
+PEOPLE: Mapping[str, float] = dict.fromkeys(
+    ("personne", "per", "people", "person", "membre", "participant", "place"), 1
+)
 VOTES = dict.fromkeys(("voix", "vote", "point", "pt"), 1)
 PROBABILITY = {"%": 0.01}
 SUPERSCRIPTS = str.maketrans({"¹": "^1", "²": "^2", "³": "^3"})  # folding would turn them into digits

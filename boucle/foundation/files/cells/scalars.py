@@ -61,8 +61,9 @@ def format_phones(cell: str, country: str = "FR", max_length: int = 30) -> str:
     """
     numbers = parse_phones(cell, country)
     if OUTDATED.search(text.fold(cell)):
-        parts = filter(None, (part.strip() for each in numbers for part in phones.split_after_numbers(each)))
-        numbers = sorted(parts, key=lambda each: bool(OUTDATED.search(text.fold(each))))
+        parts = [part.strip() for each in numbers for part in phones.split_after_numbers(each) if part.strip()]
+        ordered = sorted(parts, key=lambda each: bool(OUTDATED.search(text.fold(each))))
+        numbers = numbers if ordered == parts else ordered
     joined = ", ".join(numbers)
     return joined if len(joined) <= max_length else ", ".join(_compact(each) for each in numbers)
 

@@ -163,7 +163,9 @@ def _read_ods_style(style: Element) -> tuple[bool, str]:
 def _scan_ods_row(
     row: Element, styles: dict[str, tuple[bool, str]], column_styles: list[str]
 ) -> Iterator[tuple[str, str]]:
-    cell_styles, text_styles, column = set(), set(), 0
+    cell_styles: set[str] = set()
+    text_styles: set[str] = set()
+    column = 0
     for cell in row:
         first, column = column, column + _count_repeats(cell, "columns")
         if cell.find("{*}p") is not None:  # a cell without a style has that of its row, or else of its column
