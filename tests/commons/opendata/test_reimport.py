@@ -12,7 +12,7 @@ from django.test.utils import CaptureQueriesContext
 
 from boucle.commons.opendata.actions import matching, runs
 from boucle.commons.opendata.engine import drafts
-from boucle.commons.opendata.models import ImportRun
+from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports
 from boucle.during.initiatives.actions import visitors
 from boucle.foundation.lifecycle import jobs
@@ -149,6 +149,9 @@ def test_a_corrected_list_updates_the_private_contact_unless_the_fiche_was_claim
     assert "Contact privé modifié" in (message := run.rows.get().sentence) and "paul" not in message.lower()
     assert Contribution.objects.get().secret_hash != fiche.secret_hash
     assert run_import(read(bron, corrected, user=user)) == {"known": 1}
+    run = read(bron, f"{header}Jean Roux;;jean@example.org", user=user)
+    run.rows.update(problem=ImportRow.WITHDRAWN)
+    assert run_import(run) == {"known": 1} and "barrée" in run.rows.get().sentence
     owner = ContactDetails(name="Ida", email="ida@example.org")
     claim = visitors.create_claim(contribution=fiche, organisation="A", reason="B", contact=owner, form_key=uuid4())
     visitors.approve_claim(claim=claim, user=user)

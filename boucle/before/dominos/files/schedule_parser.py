@@ -157,6 +157,6 @@ def _get_or_add_schedule(known_schedules: list[KnownSchedule], cell: dict[str, s
 
 def _parse_day(raw: str) -> date | None:
     parsed = dates.parse_date(raw)
-    if parsed.is_unclear:
+    if parsed.is_unclear or parsed.note == dates.NO_DAY_NOTE:  # a month alone would put the cuts on its first day
         raise errors.TranslatableError(INVALID_DATE, value=raw)
     return parsed.value

@@ -9,7 +9,7 @@ from django.core.validators import validate_email
 from django.utils.translation import gettext as _
 
 from boucle.commons.opendata.enums import Stage
-from boucle.commons.opendata.models import ImportRun
+from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.foundation.core import ids, text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Origin, Purpose
@@ -34,7 +34,9 @@ def _is_email(value: str) -> bool:
     return True
 
 
-def update_contact(*, run: ImportRun, fiche: Contribution, given: Mapping[str, str]) -> tuple[bool, str]:
+def update_contact(
+    *, run: ImportRun, row: ImportRow, fiche: Contribution, given: Mapping[str, str]
+) -> tuple[bool, str]:
     """Apply a row's private contact to its fiche. Return whether it changes, and a sentence for the report.
 
     The sentence quotes no value, because the report is stored.
@@ -48,6 +50,8 @@ def update_contact(*, run: ImportRun, fiche: Contribution, given: Mapping[str, s
     details = lifecycle_actions.ContactDetails(**(old | changes))
     if not changes or not (contact or details):
         return False, ""
+    if row.problem == ImportRow.WITHDRAWN:
+        return False, _("The private contact differs and is not updated, because the row is hidden or struck through.")
     if run.user is None:
         return False, _("The private contact differs and is not updated: only a coordinator corrects it.")
     if fiche.origin != Origin.IMPORT or Contribution.objects.filter(pk=fiche.pk, claims__is_approved=True).exists():

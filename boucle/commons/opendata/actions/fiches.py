@@ -52,7 +52,7 @@ class FicheWriter:
     ) -> RowResult:
         digest = hashlib.sha256(orjson.dumps(content)).hexdigest()
         if fiche := self.matcher.find(draft, content):
-            result = self._update(fiche, content, draft, digest, publishes=publishes)
+            result = self._update(row, fiche, content, draft, digest, publishes=publishes)
         else:
             created = None if self.is_dry_run else self._create(draft, content, place, publishes=publishes)
             result = RowResult(Outcome.IMPORTED, "", content["title"], created)
@@ -95,13 +95,13 @@ class FicheWriter:
 
     @transaction.atomic
     def _update(
-        self, fiche: Contribution, content: Content, draft: Draft, digest: str, *, publishes: bool
+        self, row: ImportRow, fiche: Contribution, content: Content, draft: Draft, digest: str, *, publishes: bool
     ) -> RowResult:
         """Revise an already imported fiche and its private contact if its row has changed."""
         if fiche.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED) or fiche.merged_into_id:
             message = _("Already imported; status: %(state)s.") % {"state": fiche.get_state_display().lower()}
             return RowResult(Outcome.KNOWN, message, content["title"], fiche)
-        is_changed, note = contacts.update_contact(run=self.run, fiche=fiche, given=draft.contact)
+        is_changed, note = contacts.update_contact(run=self.run, row=row, fiche=fiche, given=draft.contact)
         result = self._revise(fiche, content, draft, digest, publishes=publishes)
         outcome = Outcome.REVISED if is_changed else result.outcome
         return replace(result, outcome=outcome, message=f"{result.message} {note}".strip())
