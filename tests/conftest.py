@@ -291,6 +291,8 @@ def forgotten_counts() -> None:
 @pytest.fixture(autouse=True)
 def forgotten_places() -> None:
     """Clear in-process caches: each test's territories and events reuse the ids of earlier tests."""
+    from django.core.cache import caches
+
     from boucle.after.lessons.queries import facts
     from boucle.commons.search.fulltext import vocabulary
     from boucle.during.watch.log import listing
@@ -298,6 +300,7 @@ def forgotten_places() -> None:
     from boucle.foundation.live import queries as live_queries
     from boucle.foundation.territories import queries as territories_queries
 
+    caches["template_fragments"].clear()
     territories_queries.clear_revision_caches()
     vocabulary.load_enclosing_area.cache_clear()
     facts.get_cached_event_facts.cache_clear()

@@ -26,6 +26,7 @@ from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 
@@ -99,6 +100,7 @@ def landing_page(request: HttpRequest, slug: str) -> HttpResponseBase:
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @accepts_help_requests
+@cache_blank_form
 def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Request help, without an account."""
     territory, visitor = layout.enter_territory(request, slug), guard_rules.get_visitor(request)

@@ -27,6 +27,7 @@ from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
@@ -111,6 +112,7 @@ PAGES = ReportPages()
 @accepts_help_requests
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
+@cache_blank_form
 def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Report an observation to the crisis room without an account. With no open situation, shows whom to call."""
     requested = get_watched_territory(slug)

@@ -1,0 +1,47 @@
+"""Anonymous visitors share the rendering of a blank form, but never its tokens."""
+
+import re
+
+import pytest
+from django.test import Client
+
+from boucle.foundation.guard.rules import CSRF_FAILED
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.territories.actions import bump_revision
+from tests import scenes
+from tests.factories import watch
+
+HIDDEN_FIELD = re.compile(r'<input type="hidden" name="(\w+)" value="([^"]*)"')
+ANSWERS = {"address": "3 rue du Lac", "phone": "0639980001", "in_danger": "no", "theme": "manger"}
+
+
+@scenes.scene
+def crew() -> watch.Crew:
+    return watch.crew()
+
+
+@pytest.fixture(params=["report/", "neighbours/ask/"])
+def url(request, crew):
+    return f"/t/{crew.room.situation.territory.slug}/{request.param}"
+
+
+def test_two_visitors_of_a_cached_form_each_submit_their_own(url):
+    visitors = [Client(enforce_csrf_checks=True) for _ in range(3)]
+    pages = [visitor.get(url) for visitor in visitors]
+    assert [bool(page.templates) for page in pages] == [True, False, False]
+    for number, (visitor, page) in enumerate(zip(visitors, pages, strict=True)):
+        assert "no-store" in page["Cache-Control"]
+        form = {**dict(HIDDEN_FIELD.findall(page.text)), **ANSWERS, "text": f"La cave numéro {number} est inondée"}
+        response = visitor.post(url, form)
+        assert response.status_code < 400
+        assert CSRF_FAILED not in response.wsgi_request.META
+    assert Contribution.objects.filter(text__startswith="La cave numéro").count() == 3
+
+
+def test_the_form_is_rendered_again_after_a_change_in_another_language_and_for_a_member(url, crew, client):
+    client.get(url)
+    assert client.get(url, headers={"Accept-Language": "en"}).templates
+    bump_revision(territory_id=crew.room.situation.territory_id)
+    assert client.get(url).templates
+    client.force_login(crew.mayor)
+    assert client.get(url).templates
