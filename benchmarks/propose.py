@@ -5,6 +5,7 @@ python -m benchmarks.propose [--postgresql]
 Both write to the same tables in turn; SQLite syncs each transaction (`synchronous=FULL`).
 """
 
+import contextlib
 import os
 import random
 import selectors
@@ -23,7 +24,7 @@ from tests import postgresql
 from tests.journeys import servers
 
 TARGET_RATIO, MIN_RATIO = 1 / 4, 1 / 20
-WRITERS = 16
+FICHES, WRITERS = 100_000, 16
 ROUNDS = 3  # alternating, so that other load affects both
 PROPOSED = int(os.environ.get("BENCH_PROPOSED", "600"))  # per round
 INSERTED = 5 * PROPOSED
@@ -41,51 +42,66 @@ def main() -> None:
 
 
 def measure() -> None:
-    key = _prepare_database()
-    server = servers.start(dict(os.environ), "--workers", "2", "--without-worker")
+    requests = _generate_requests(_prepare_database())
+    with _serve(requests, "--without-worker") as port:
+        before = _count_rows()
+        with raw.capture_inserts() as statements:
+            _send_proposals(port, requests, 1)
+    each = [now - then for now, then in zip(_count_rows(), before, strict=True)]
+    proposed, inserted, failures = 0.0, 0.0, 0
+    for _ in range(ROUNDS):
+        with _serve(requests) as port:
+            before = _count_rows()
+            seconds, failed = _send_proposals(port, requests, PROPOSED)
+        if _count_rows() != [then + (PROPOSED - failed) * more for then, more in zip(before, each, strict=True)]:
+            raise SystemExit("Some acknowledged fiches were not stored.")
+        proposed, failures = proposed + seconds, failures + failed
+        inserted += raw.replay_inserts(statements, INSERTED, WRITERS)
+        _clear_worker_queues()
+    _report_results(ROUNDS * PROPOSED / proposed, ROUNDS * INSERTED / inserted, failures, requests)
+
+
+def _prepare_database() -> str:
+    """Set up a database with every commune and `FICHES` fiches, and return an API key that may write there."""
+    if os.environ.get("DATABASE_URL"):
+        ground.setup_with_fiches(FICHES)
+    else:  # work on a copy, so that the other benchmarks keep their database
+        seed = f"from benchmarks import ground; ground.setup_with_fiches({FICHES})"
+        subprocess.run([sys.executable, "-c", seed], check=True)
+        shutil.rmtree(ground.DATA_DIR / "propose", ignore_errors=True)
+        shutil.copytree(ground.DATA_DIR / f"sqlite-{FICHES}", ground.DATA_DIR / "propose")
+        ground.setup_database("propose")
+    from boucle.commons.opendata.actions import keys
+
+    return keys.create_key(name="benchmark", per_hour=1_000_000)
+
+
+@contextlib.contextmanager
+def _serve(requests: Iterator[bytes], *options: str) -> Iterator[int]:
+    """Run one web process and, by default, its worker. Yield the port once every thread is warmed up."""
+    environment = {**os.environ, "BOUCLE_MAIL_BACKEND": "django.core.mail.backends.dummy.EmailBackend"}
+    server = servers.start(environment, "--workers", "1", *options)
     try:
-        _compare(int(server.address.rsplit(":", 1)[1]), _generate_requests(key))
+        port = int(server.address.rsplit(":", 1)[1])
+        _send_proposals(port, requests, WRITERS)
+        yield port
     finally:
         server.stop()
 
 
-def _prepare_database() -> str:
-    """Create a database with every French commune and one open town, and return an API key that may write there."""
-    shutil.rmtree(ground.DATA_DIR / "propose", ignore_errors=True)
-    ground.setup_database("propose")
-    from boucle.commons.opendata.actions import keys
-    from boucle.foundation.situations import actions as situations_actions
-    from boucle.foundation.territories import actions, data
-    from boucle.foundation.territories.models import Territory
+def _clear_worker_queues() -> None:
+    """Drop the work that the raw inserts queued, or the worker would do it during the next round."""
+    from boucle.foundation.lifecycle.models import Delivery
+    from boucle.foundation.messages.models import OutgoingEmail
 
-    actions.load_territories(places=data.list_places(countries=["FR"]))
-    situations_actions.load_themes()
-    actions.open_territory(territory=Territory.objects.get(code=TOWN))
-    return keys.create_key(name="benchmark", per_hour=1_000_000)
-
-
-def _compare(port: int, requests: Iterator[bytes]) -> None:
-    _send_proposals(port, requests, WRITERS)  # warm up every process's connections
-    before = _count_rows()
-    with raw.capture_inserts() as statements:
-        _send_proposals(port, requests, 1)
-    each = [now - then for now, then in zip(_count_rows(), before, strict=True)]
-    proposed, inserted, failures = 0.0, 0.0, 0
-    for _ in range(ROUNDS):
-        before = _count_rows()
-        seconds, failed = _send_proposals(port, requests, PROPOSED)
-        if _count_rows() != [then + (PROPOSED - failed) * more for then, more in zip(before, each, strict=True)]:
-            raise SystemExit("Rows of fiches that were acknowledged are not there.")
-        proposed, failures = proposed + seconds, failures + failed
-        inserted += raw.replay_inserts(statements, INSERTED, WRITERS)
-    _report_results(ROUNDS * PROPOSED / proposed, ROUNDS * INSERTED / inserted, failures, requests)
+    Delivery.objects.all().delete()
+    OutgoingEmail.objects.update(next_at=None)
 
 
 def _count_rows() -> list[int]:
-    from boucle.foundation.lifecycle.models import Contact, Contribution, Delivery, Revision, Transition
-    from boucle.foundation.messages.models import OutgoingEmail
+    from boucle.foundation.lifecycle.models import Contact, Contribution, Revision, Transition
 
-    return [table.objects.count() for table in (Contribution, Revision, Transition, Contact, Delivery, OutgoingEmail)]
+    return [table.objects.count() for table in (Contribution, Revision, Transition, Contact)]
 
 
 def _report_results(ours: float, baseline: float, failures: int, requests: Iterator[bytes]) -> None:
