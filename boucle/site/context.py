@@ -34,6 +34,7 @@ def layout(request: HttpRequest) -> dict[str, Any]:
     return {
         "site_name": settings.BOUCLE["NAME"],
         "site_logo": settings.BOUCLE["LOGO"],
+        "accessibility_audit": settings.BOUCLE["AUDIT"],
         "territory": territory,
         "home_territory": home,
         "alerts_now": SimpleLazyObject(lambda: banner.list_banner_alerts(home)),

@@ -10,12 +10,13 @@ from typing import Any, TypeVar
 from uuid import UUID
 
 from django.db import connection
-from django.db.models import BooleanField, DateField, DateTimeField, Field, Model, UUIDField
+from django.db.models import BooleanField, DateField, DateTimeField, Field, Model, QuerySet, UUIDField
 from django.db.models.expressions import Col
 
 M = TypeVar("M", bound=Model)
 Converter = Callable[[Any], Any]
 Rows = tuple[tuple[Any, ...], ...]
+MAX_STATEMENTS = 512  # per decorated function
 
 
 def get_by_unique_field(model: type[M], name: str, value: str | int | UUID) -> M | None:
@@ -27,6 +28,28 @@ def get_by_unique_field(model: type[M], name: str, value: str | int | UUID) -> M
 def select(model: type[M], sql_suffix: str, *parameters: Any) -> list[M]:
     """Run a SELECT and return model instances. `sql_suffix` follows the table name and must not hold user input."""
     return build_instances(model, fetch_rows(model, sql_suffix, *parameters))
+
+
+def cache_sql(build: Callable[[int], QuerySet[M]]) -> Callable[[int], list[M]]:
+    """Decorate a function that builds a queryset from an id, to compile it once per id and return its rows.
+
+    Only the SQL is cached, never the rows. The queryset must not depend on the time, and must select the model's own
+    columns only.
+    """
+
+    @functools.lru_cache(maxsize=MAX_STATEMENTS)
+    def compile_query(key: int) -> tuple[type[M], str, tuple[Any, ...]]:
+        queryset = build(key)
+        return queryset.model, *queryset.query.sql_with_params()
+
+    @functools.wraps(build)
+    def run(key: int) -> list[M]:
+        model, sql, parameters = compile_query(key)
+        with connection.cursor() as cursor:
+            cursor.execute(sql, parameters)
+            return build_instances(model, tuple(cursor.fetchall()))
+
+    return run
 
 
 def fetch_rows(model: type[Model], sql_suffix: str, *parameters: Any) -> Rows:

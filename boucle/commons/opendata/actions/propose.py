@@ -18,7 +18,6 @@ from boucle.foundation.territories.models import Territory
 IDEMPOTENCY_NAMESPACE = uuid.UUID("0199f2a4-7c1e-7b7a-9a53-5d0c6a1e4b11")
 
 
-@transaction.atomic
 def propose_via_api(
     *,
     key: ApiKey,
@@ -30,19 +29,22 @@ def propose_via_api(
     idempotency_key: str = "",
 ) -> lifecycle_actions.ProposalResult:
     """Submit a contribution. Repeating a call with the same API key and `idempotency_key` creates nothing."""
-    proposed = lifecycle_actions.propose(
-        kind=kind,
-        territory=territory,
-        content=content,
-        by=rules.ANONYMOUS,
-        situation=situation,
-        contact=contact,
-        is_urgent=kind == "initiative" and detector.may_be_in_danger(f"{content['title']}\n{content['text']}"),
-        origin=Origin.API,
-        form_key=uuid.uuid5(IDEMPOTENCY_NAMESPACE, f"{key.pk}:{idempotency_key}") if idempotency_key else None,
-    )
-    if proposed.is_new:
-        messages_actions.send_receipt(contribution=proposed.contribution, path=build_follow_path(kind, proposed.secret))
+    is_urgent = kind == "initiative" and detector.may_be_in_danger(f"{content['title']}\n{content['text']}")
+    with transaction.atomic():
+        proposed = lifecycle_actions.propose(
+            kind=kind,
+            territory=territory,
+            content=content,
+            by=rules.ANONYMOUS,
+            situation=situation,
+            contact=contact,
+            is_urgent=is_urgent,
+            origin=Origin.API,
+            form_key=uuid.uuid5(IDEMPOTENCY_NAMESPACE, f"{key.pk}:{idempotency_key}") if idempotency_key else None,
+        )
+        if proposed.is_new:
+            path = build_follow_path(kind, proposed.secret)
+            messages_actions.send_receipt(contribution=proposed.contribution, path=path)
     return proposed
 
 

@@ -24,7 +24,7 @@ from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Origin, Purpose, State
-from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.territories.models import Territory
 
@@ -203,14 +203,11 @@ def _find_duplicate_need(
     """Return the open need that this request duplicates, or None. The address and the deadline must be the same."""
     if not contact.phone and not contact.email:
         return None
+    # A subquery, because joining every open need to its contacts is slow, and other writers wait meanwhile.
+    ids = Contact.objects.filter(email=contact.email, street=contact.street).values("contribution")
     needs = (
         select_open_needs()
-        .filter(
-            contribution__text=content["text"],
-            contribution__contacts__email=contact.email,
-            contribution__contacts__street=contact.street,
-            due_time=content.get("due_time") or None,
-        )
+        .filter(pk__in=ids, contribution__text=content["text"], due_time=content.get("due_time") or None)
         .exclude(contribution__state=State.WITHDRAWN)
     )
     needs = needs.filter(due_on=content["due_on"]) if content.get("due_on") else needs

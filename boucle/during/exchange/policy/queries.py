@@ -13,6 +13,7 @@ from boucle.during.exchange.enums import (
 from boucle.during.exchange.matching import identity
 from boucle.during.exchange.models import HelpRules, Need
 from boucle.during.exchange.queries.needs import select_open_needs
+from boucle.foundation.core import fast_select
 from boucle.foundation.core import text as core_text
 from boucle.foundation.territories.models import Territory
 
@@ -20,11 +21,11 @@ BATCH_SIZE = 200
 
 
 def find_rules(territory: Territory) -> HelpRules | None:
-    return _select_rules(territory).first()
+    return next(iter(_list_rules(territory.pk)), None)
 
 
 def find_help_phone(territory: Territory) -> str:
-    return _select_rules(territory).exclude(phone="").values_list("phone", flat=True).first() or ""
+    return next((rules.phone for rules in _list_rules(territory.pk) if rules.phone), "")
 
 
 def list_sensitivities(need: Need) -> list[Sensitivity]:
@@ -109,5 +110,7 @@ def is_auto_matchable(need: Need) -> bool:
     return not (need.is_urgent or need.needs_review or identity.is_involved_in_report(need))
 
 
-def _select_rules(territory: Territory) -> QuerySet[HelpRules]:
-    return HelpRules.objects.filter(territory__inward__inside=territory).order_by("territory__inward__distance", "pk")
+@fast_select.cache_sql
+def _list_rules(territory_id: int) -> QuerySet[HelpRules]:
+    rules = HelpRules.objects.filter(territory__inward__inside=territory_id)
+    return rules.order_by("territory__inward__distance", "pk")

@@ -4,9 +4,11 @@ from collections.abc import Callable
 from typing import Any
 
 from django.db import transaction
+from django.db.models import QuerySet
 
 from boucle.during.exchange.models import Callee, Need
 from boucle.during.watch.models import Room
+from boucle.foundation.core import fast_select
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.territories.queries import match_containing, match_within
 
@@ -26,9 +28,14 @@ def announce_change(get_territory_id: Callable[[], int]) -> None:
     """
 
     def broadcast() -> None:
-        territory_id, path = get_territory_id(), "situation__territory"
-        overlaps = match_containing(territory_id, path) | match_within([territory_id], path)
-        for room in Room.objects.filter(overlaps, situation__closed_at=None):
+        for room in _list_open_rooms(get_territory_id()):
             live_actions.broadcast(room.channel, what="overview")
 
     transaction.on_commit(broadcast, robust=True)
+
+
+@fast_select.cache_sql
+def _list_open_rooms(territory_id: int) -> QuerySet[Room]:
+    path = "situation__territory"
+    overlaps = match_containing(territory_id, path) | match_within([territory_id], path)
+    return Room.objects.filter(overlaps, situation__closed_at=None)

@@ -1,7 +1,7 @@
 """The built-in classifier: logistic regression on hashed n-grams, concepts and pairs of concepts."""
 
 import zlib
-from functools import cache
+from functools import cache, lru_cache
 from itertools import combinations, pairwise
 from pathlib import Path
 
@@ -21,6 +21,7 @@ _CONCEPT_VALUE = 0.3
 _PAIR_VALUE = 0.11
 
 
+@lru_cache(maxsize=16)  # a form and its action both score the same text
 def score_text(text: str) -> float:
     weights, bias = _load_weights()
     scores = [_score_passage(passage, weights, bias) for passage in passages.split_passages(text)]

@@ -10,6 +10,9 @@ from django.core.wsgi import get_wsgi_application
 from django.db import connections
 from django.urls import get_resolver, reverse
 
+# Allocations between two collections. With Python's default of 700, a page spends up to a tenth of its time collecting.
+GC_THRESHOLD = 20_000
+
 
 def load_urlconf() -> None:
     """Import all views now. Otherwise the first `reverse` might do so while holding SQLite's write lock."""
@@ -30,6 +33,7 @@ def warm_up() -> None:
         response.close()
     logging.getLogger("boucle.requests").disabled = False
     connections.close_all()
+    gc.set_threshold(GC_THRESHOLD)
     gc.enable()
     gc.collect()
     gc.freeze()  # stop the collector from writing to these objects, so that forked processes keep sharing them

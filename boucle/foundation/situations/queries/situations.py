@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from datetime import date
 
-from django.db.models import F, OuterRef, Q, QuerySet, Subquery
+from django.db.models import F, OuterRef, Q, QuerySet, Subquery, prefetch_related_objects
 
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
@@ -32,9 +32,19 @@ def list_active_situations(territory: Territory) -> list[Situation]:
 
 
 def list_overlapping(territory: Territory) -> list[Situation]:
-    overlaps = territories_queries.match_containing(territory.pk) | territories_queries.match_within([territory.pk])
-    found = Situation.objects.running().public().filter(overlaps).select_related("territory")
-    return sorted(found.order_by("-activated_at", "-id"), key=lambda each: each.nature != Nature.REAL)
+    """Return the open public situations in or around a territory, real crises first."""
+    found = _list_overlapping(territory.pk)
+    for situation in found:
+        if situation.territory_id == territory.pk:
+            situation.territory = territory
+    prefetch_related_objects(found, "territory")
+    return sorted(found, key=lambda each: each.nature != Nature.REAL)
+
+
+@fast_select.cache_sql
+def _list_overlapping(territory_id: int) -> QuerySet[Situation]:
+    overlaps = territories_queries.match_containing(territory_id) | territories_queries.match_within([territory_id])
+    return Situation.objects.running().public().filter(overlaps).order_by("-activated_at", "-id")
 
 
 def get_current_situation(territory: Territory) -> Situation | None:

@@ -45,7 +45,7 @@ def _build_branch(theme: Theme, below: dict[int | None, list[Theme]]) -> Branch:
 
 
 def list_root_themes() -> list[Theme]:
-    return list(Theme.objects.filter(parent__isnull=True).order_by("rank", "slug"))
+    return [branch.theme for branch in get_theme_tree()]
 
 
 def build_theme_choices(branches: Iterable[Branch], depth: int = 0, indent: str = "\u2003") -> list[tuple[str, str]]:

@@ -64,17 +64,18 @@ def claim_messages(limit: int, *, only: OutgoingSms | None = None) -> list[Outgo
 
 @transaction.atomic
 def record_outcomes(outcomes: Iterable[Outcome]) -> None:
-    state = lock_gateway_state()
+    state, sent_ids = lock_gateway_state(), []
     for message, result in outcomes:
-        row = OutgoingSms.objects.filter(pk=message.pk)
         if isinstance(result, GatewayError):
             _record_failure(message, result, state)
             continue
         state.error, state.detail, state.error_since = "", "", None
+        row = OutgoingSms.objects.filter(pk=message.pk)
         row.update(gateway_id=result[:64], sent_at=clock.now(), next_at=None, text="")
-        # The delivery receipt may have arrived first, or the message may have been cancelled meanwhile. Keep that
-        # status.
-        row.exclude(status=Status.DELIVERED).exclude(error=ErrorType.RECIPIENT).update(status=Status.SENT, error="")
+        sent_ids.append(message.pk)
+    # The delivery receipt may have arrived first. Keep its status.
+    sent = OutgoingSms.objects.filter(pk__in=sent_ids).exclude(status=Status.DELIVERED)
+    sent.exclude(error=ErrorType.RECIPIENT).update(status=Status.SENT, error="")
     state.save()
 
 

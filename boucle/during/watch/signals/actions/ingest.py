@@ -121,7 +121,7 @@ def _get_dedupe_key(draft: MessageDraft) -> tuple[str, str] | None:
 
 def _load_existing(room: Room, drafts: Iterable[MessageDraft]) -> dict[tuple[str, str] | int, Message]:
     external_ids = [draft.external_id for draft in drafts if draft.external_id]
-    candidates = room.messages.filter(external_id__in=external_ids).select_related("signal") if external_ids else ()
+    candidates = room.messages.filter(external_id__in=external_ids).prefetch_related("signal") if external_ids else ()
     return {(message.origin, message.external_id): message for message in candidates}
 
 
@@ -179,7 +179,8 @@ def _save_signals(room: Room, items: list[AnalysedDraft], placements: list[Place
         _fill_signal_location(signal, item)
         if place.is_news:
             attention.apply_new_information(signal, item.classification, item.draft.origin)
-    Signal.objects.bulk_update(existing, ["first_at", "last_at", "place", "lat", "lon", *attention.FIELDS])
+    for signal in existing:  # several times faster than `bulk_update`, which builds a CASE per field
+        signal.save(update_fields=["first_at", "last_at", "place", "lat", "lon", *attention.FIELDS])
     Signal.objects.bulk_create(signal for number, signal in signals.items() if number < 0)
     return signals
 

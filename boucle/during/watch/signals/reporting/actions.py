@@ -6,7 +6,7 @@ from typing import Any
 from uuid import UUID
 
 from django.db import transaction
-from django.db.models import F, Q
+from django.db.models import F, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions
@@ -17,7 +17,7 @@ from boucle.during.watch.signals import queue, similarity_index
 from boucle.during.watch.signals.actions import ingest, membership
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Scope, User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.images import EncodedImage
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
@@ -52,15 +52,13 @@ def submit_observation(
     `author` identifies a repeat author who left no phone or email. `follow` builds the private page's path from a
     secret. `home` is the territory where the form was opened. `crisis` is the situation id that the author chose.
     """
-    situation = find_matching_situation(territory, content, crisis)
-    situation = situation or find_receiving_situation(territory, home or territory)
-    if situation is None:
-        raise rules.NotAllowedError(_("Nobody follows reports here at the moment. In danger, call 112."))
+    situation = _choose_situation(territory, home or territory, content, crisis)
+    content = {**content, "topic": classifier.classify_texts([content["text"]])[0].topic}
     with transaction.atomic():
         proposed = lifecycle_actions.propose(
             kind="observation",
             territory=territory,
-            content={**content, "topic": classifier.classify_texts([content["text"]])[0].topic},
+            content=content,
             by=rules.Principal(user=user),
             situation=None if situation.is_closed else situation,
             contact=contact,
@@ -73,6 +71,13 @@ def submit_observation(
     if proposed.is_new and contact.email:
         messages_actions.send_receipt(contribution=proposed.contribution, path=follow(proposed.secret))
     return proposed
+
+
+def _choose_situation(territory: Territory, home: Territory, content: dict[str, Any], chosen: str) -> Situation:
+    situation = find_matching_situation(territory, content, chosen) or find_receiving_situation(territory, home)
+    if situation is None:
+        raise rules.NotAllowedError(_("Nobody follows reports here at the moment. In danger, call 112."))
+    return situation
 
 
 def find_receiving_situation(territory: Territory, home: Territory) -> Situation | None:
@@ -94,7 +99,7 @@ def find_matching_situation(territory: Territory, content: dict[str, Any], chose
 
     The situation that has a signal similar to the report is preferred to the one whose id is `chosen`.
     """
-    running = Situation.objects.running().public().filter(territory__inward__inside=territory)
+    running = _list_covering_situations(territory.pk)
     if len(running) < 2:
         return None
     place, lat, lon = content.get("address", ""), content.get("lat"), content.get("lon")
@@ -106,6 +111,11 @@ def find_matching_situation(territory: Territory, content: dict[str, Any], chose
             scores[situation] = match.score
     default = next((each for each in running if str(each.pk) == chosen), None)
     return max(scores, key=scores.__getitem__, default=default)
+
+
+@fast_select.cache_sql
+def _list_covering_situations(territory_id: int) -> QuerySet[Situation]:
+    return Situation.objects.running().public().filter(territory__inward__inside=territory_id)
 
 
 def is_crisis_only_elsewhere(territory: Territory, home: Territory) -> bool:
