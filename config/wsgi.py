@@ -1,12 +1,8 @@
 """WSGI application: live updates, throttling, map tiles, stored settings and the page cache, in front of Django."""
 
 import os
-import sys
 
 from django.core.wsgi import get_wsgi_application
-
-# Switch threads far more often than the default 5 ms, so that a long export does not delay short requests.
-sys.setswitchinterval(0.0002)
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
 django_application = get_wsgi_application()

@@ -3,8 +3,10 @@
 import gzip
 import itertools
 import re
+import threading
 import time
 from collections.abc import Iterable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 from wsgiref.util import setup_testing_defaults
 
@@ -21,7 +23,7 @@ from django.urls import include, path
 from django.utils import translation
 
 from boucle.foundation.core import clock, counters, page_cache
-from boucle.foundation.core.page_cache import fast_path
+from boucle.foundation.core.page_cache import cache_control, fast_path
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import contributions
@@ -100,6 +102,28 @@ def test_the_same_bytes_are_served_until_the_revision_changes(site: page_cache.P
     territories_actions.bump_revision(territory_id=place.pk)
     site.revisions.clear()  # as if a twentieth of a second had passed
     assert RecordedResponse(site, f"/plain/{place.slug}").body != first.body
+
+
+def test_visitors_of_an_outdated_page_share_one_rendering(monkeypatch: pytest.MonkeyPatch) -> None:
+    calls, has_started, is_waiting = [], threading.Event(), threading.Event()
+
+    def application(environ, start):
+        calls.append(environ)
+        if len(calls) == 2:
+            [rendering] = site.renderings.values()
+            rendering.wait = lambda _seconds: (is_waiting.set(), threading.Event.wait(rendering, 30))
+            has_started.set()
+            is_waiting.wait(30)
+        start("200 OK", [(cache_control.CACHE_HEADER, "0.0.86400"), ("Cache-Control", "public")])
+        return [b"%d" % len(calls)]
+
+    site = page_cache.PageCache(application)
+    RecordedResponse(site, "/")
+    monkeypatch.setattr(site, "is_fresh", lambda page: page.body != b"1")
+    with ThreadPoolExecutor(1) as pool:
+        first = pool.submit(RecordedResponse, site, "/")
+        has_started.wait(30)
+        assert (RecordedResponse(site, "/").body, first.result().body, len(calls)) == (b"2", b"2", 2)
 
 
 def test_a_cached_page_queries_only_the_revision(site: page_cache.PageCache, place: Territory) -> None:

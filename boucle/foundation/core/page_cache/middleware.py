@@ -16,6 +16,7 @@ from boucle.foundation.core.page_cache.keys import CacheKey
 from boucle.foundation.core.page_cache.pages import CachedPage, Environ
 
 RECHECK_SECONDS = 0.05
+MAX_WAIT_SECONDS = 1.0  # for another thread that is rendering the same page
 MAX_PAGE_BYTES = 512 * 1024
 
 Application = Callable[[Environ, StartResponse], Iterable[bytes]]
@@ -40,21 +41,38 @@ class PageCache:
         self.last_revisions: dict[int, int] = {}  # kept while the database is down
         self.maintenance = Path(str(settings.BOUCLE["MAINTENANCE"]))
         self.closed = (0.0, False)
+        self.renderings: dict[CacheKey, threading.Event] = {}  # in progress; each event is set when it ends
 
     def __call__(self, environ: Environ, start: StartResponse) -> Iterable[bytes]:
         key = keys.build_cache_key(environ)
         if key is None or self.is_under_maintenance():
             return self.application(environ, cache_control.force_private(start))
+        if rendering := self.renderings.get(key):
+            rendering.wait(MAX_WAIT_SECONDS)
         page = self.pages.get(key)
-        if page is None or not self.is_fresh(page):
-            page = fast_path.try_fast_path(environ, key)
+        if page is None:
+            return self.render(key, environ, start)
+        if not self.is_fresh(page):
+            return self.render_again(key, environ, start)
+        self.touch(key)
+        return pages.serve(page, environ, start)
+
+    def render_again(self, key: CacheKey, environ: Environ, start: StartResponse) -> Iterable[bytes]:
+        """Render an outdated page, and make its other visitors wait for the result rather than render it too."""
+        rendering = self.renderings[key] = threading.Event()
+        try:
+            return self.render(key, environ, start)
+        finally:
+            self.renderings.pop(key, None)
+            rendering.set()
+
+    def render(self, key: CacheKey, environ: Environ, start: StartResponse) -> Iterable[bytes]:
+        page = fast_path.try_fast_path(environ, key)
+        if page is None:
+            page, response = self.call_application(key, environ, start)
             if page is None:
-                page, response = self.call_application(key, environ, start)
-                if page is None:
-                    return response
-            self.store(key, page)
-        else:
-            self.touch(key)
+                return response
+        self.store(key, page)
         return pages.serve(page, environ, start)
 
     def is_under_maintenance(self) -> bool:
