@@ -15,7 +15,7 @@ from boucle.foundation.core.shortcuts import or_404
 @never_cache
 @csrf_exempt  # checked by `_switch_role`, so that outside the demo every request gets a 404
 def try_role(request: HttpRequest, role: str) -> HttpResponse:
-    """Sign in to a demo account, or out for the resident; 404 outside the demo."""
+    """Sign in to the demo account of a role. The resident role has no account, so choosing it signs out."""
     if not settings.BOUCLE["DEMO"] or role not in roles.ROLES:
         raise Http404
     return _switch_role(request, role)

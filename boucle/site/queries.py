@@ -54,7 +54,7 @@ def list_open_countries() -> list[str]:
 
 
 def list_risks(territory: Territory) -> list[Risk]:
-    """Return the public risks that the plans list for the territory, one for each label."""
+    """Return the risks that public plans list for the territory. Risks with the same label appear once."""
     is_here = Q(territory__outward__outside=territory) | Q(
         territories_queries.match_containing(territory.pk, "section__plan__territory"), territory=None
     )

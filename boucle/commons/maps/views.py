@@ -39,7 +39,7 @@ def build_map_config(search_filter: filters.Filter, routes: MapRoutes) -> dict[s
 def build_clusters_response(
     request: HttpRequest, place: Territory, kind: str, routes: MapRoutes, *, by_commune: bool = False
 ) -> HttpResponse:
-    """Return the clusters for `z`, `box` and the list's filters.
+    """Return a list's map clusters as JSON. The query string gives the zoom (`z`), the area (`box`) and the filters.
 
     With `by_commune`, rows without a point are placed at their commune's centre.
     """

@@ -207,7 +207,10 @@ class Circle:
 
 
 def compute_box_masks(box: tiles.Box) -> tuple[int, int, int, int]:
-    """Return a box's left, right, top and bottom edges, each encoded like one axis of a Morton code."""
+    """Return a box's left, right, top and bottom edges, in a form that can be compared with masked Morton codes.
+
+    Left and right are tile columns, spread over the even bits. Top and bottom are tile rows, spread over the odd bits.
+    """
     left, top = tiles.to_column_row(box.north, box.west)
     right, bottom = tiles.to_column_row(box.south, box.east)
     return (

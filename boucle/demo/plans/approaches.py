@@ -1,4 +1,4 @@
-"""Seed the plan's planning approach. Eleven fictional people also place the possible approaches on the chart."""
+"""Seed the plan's chosen planning approach, and eleven fictional people's ratings of each approach on two axes."""
 
 from collections.abc import Iterator
 from functools import partial

@@ -28,13 +28,13 @@ def list_steps(context: SeedContext) -> Iterator[SeedStep]:
     yield SeedStep(days_ago(CREATED_DAYS_AGO), partial(_seed_scenario, context, content))
     past: list[Activation] = []
     start = get_exercise_start()
-    yield from _list_activation_steps(context, content["past"], start, past)
+    yield from _iter_activation_steps(context, content["past"], start, past)
     yield SeedStep(
         _add_minutes(start, content["past"]["ends"]), partial(_end_activation, context, content["past"]["reason"], past)
     )
     yield SeedStep(days_ago(DEBRIEFED_DAYS_AGO), partial(_seed_debrief, context, content["past"]["debrief"], past))
     yield SeedStep(days_ago(DEBRIEFED_DAYS_AGO - 1), partial(_schedule_exercise, context, content["next"]))
-    yield from _list_activation_steps(context, content["open"], clock.now() - RUNNING_EXERCISE_AGE, [])
+    yield from _iter_activation_steps(context, content["open"], clock.now() - RUNNING_EXERCISE_AGE, [])
 
 
 def _add_minutes(start: datetime, minutes: int) -> datetime:
@@ -54,7 +54,7 @@ def _seed_scenario(context: SeedContext, content: dict[str, Any]) -> None:
         injects.add_inject(scenario=scenario, user=user, **inject)
 
 
-def _list_activation_steps(
+def _iter_activation_steps(
     context: SeedContext, content: dict[str, Any], start: datetime, activations: list[Activation]
 ) -> Iterator[SeedStep]:
     """Yield the steps that seed one plan activation. The first step appends the Activation to `activations`."""

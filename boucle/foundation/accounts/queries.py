@@ -63,7 +63,7 @@ def match_present(on: date | None = None) -> Q:
 
 
 def match_covering(territory_id: int, theme_id: int | None) -> Q:
-    """Match scopes that cover a territory and a theme, directly or through an ancestor."""
+    """Match the scopes that include this territory and theme. A wider territory or a parent theme includes them too."""
     if max(territory_id, theme_id or 0) > MAX_ID:
         return MATCH_NOTHING
     place = Q(territory__inward__inside=territory_id)

@@ -31,10 +31,10 @@ def select(model: type[M], sql_suffix: str, *parameters: Any) -> list[M]:
 
 
 def cache_sql(build: Callable[[int], QuerySet[M]]) -> Callable[[int], list[M]]:
-    """Decorate a function that builds a queryset from an id, to compile it once per id and return its rows.
+    """Decorate a function that builds a queryset from an id. The decorated function returns the rows as a list.
 
-    Only the SQL is cached, never the rows. The queryset must not depend on the time, and must select the model's own
-    columns only.
+    The SQL is compiled once per id and cached; the rows are never cached. The queryset must not depend on the time, and
+    must select the model's own columns only.
     """
 
     @functools.lru_cache(maxsize=MAX_STATEMENTS)

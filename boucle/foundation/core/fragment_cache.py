@@ -32,9 +32,10 @@ fragments: OrderedDict[Hashable, Fragment] = OrderedDict()
 
 
 def get_or_render(key: Hashable, event: int, render: Callable[[], str]) -> str:
-    """Return the cached HTML for `key`. Call `render` if that HTML has expired or is older than event number `event`.
+    """Return the cached HTML for `key`, calling `render` if it is missing or outdated.
 
-    During a burst of events, the HTML may be up to a second out of date.
+    `event` is the number of the latest live event. HTML that was rendered before that event is outdated, but during a
+    burst of events it is still served for up to a second.
     """
     if (known := fragments.get(key)) and known.is_usable(event):
         return known.html

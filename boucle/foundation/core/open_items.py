@@ -52,5 +52,5 @@ class ItemSource:
 
 
 def if_past(at: datetime | None) -> datetime | None:
-    """Return the deadline if it has passed, else None. Used for `unattended_since`."""
+    """Return `at` if that time has passed, and otherwise None."""
     return at if at and at <= clock.now() else None

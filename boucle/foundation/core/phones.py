@@ -66,7 +66,10 @@ def split(text: str) -> list[str]:
 
 
 def split_after_numbers(text: str) -> list[str]:
-    """Cut a text with several complete numbers after each one and its bracketed label. No character is lost."""
+    """Split a text after each complete phone number but the last, without dropping any character.
+
+    An extension or a label in brackets, such as "(soir)", stays with the number before it.
+    """
     parts = []
     for run in [run for run in _list_digit_runs(text) if _is_complete(run)][:-1]:
         if found := re.search(rf"{re.escape(run)}(?:\s*(?:\(\D*?\)|{EXTENSION.pattern}))*", text, re.IGNORECASE):

@@ -80,7 +80,10 @@ def _count_code_units(char: str, is_ucs2: bool) -> int:
 
 
 def _count_segments(widths: list[int], single: int, part: int) -> int:
-    """Count SMS segments; a two-unit character is never split."""
+    """Count the SMS needed for characters of these widths. A character is never split between two SMS.
+
+    `single` is the capacity of an SMS sent alone, and `part` that of each SMS of a longer message.
+    """
     if sum(widths) <= single:
         return 1 if widths else 0
     count, remaining = 1, part

@@ -39,9 +39,10 @@ def has_model() -> bool:
 
 
 def detect_with_model(texts: Sequence[str]) -> list[bool] | None:
-    """Flag texts with the optional model, to complement the built-in flags. Return None if it is absent or broken.
+    """Return whether the optional model sees danger in each text, or None if the model is absent or broken.
 
-    Each call loads the model, which takes seconds: call it from the worker, in batches, outside any transaction.
+    This complements the built-in detector. Each call loads the model, which takes seconds: call it from the worker, in
+    batches, outside any transaction.
     """
     if not has_model():
         return None

@@ -35,7 +35,10 @@ class LiveMiddleware:
 
 
 def build_poll_body(ticket: queries.Ticket, last: str, query: str) -> bytes:
-    """Return the events after the one in the Last-Event-ID header (`last`). Without that header, use `after`."""
+    """Return the channel's events that the page has not seen yet.
+
+    The number of the last event seen comes from the Last-Event-ID header (`last`) or, failing that, from `?after=`.
+    """
     if ticket.expires_at < clock.now().timestamp():
         return queries.EXPIRED_EVENT
     seen = last or query.removeprefix("after=")

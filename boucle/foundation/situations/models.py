@@ -133,7 +133,7 @@ class Situation(models.Model):
 
     @property
     def label(self) -> str:
-        """The name, followed by the nature unless the situation is real.
+        """The name, followed by the nature in brackets (such as "exercise") unless the situation is a real crisis.
 
         The nature is needed because an exercise is often named like a real crisis.
         """

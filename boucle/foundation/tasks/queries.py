@@ -66,7 +66,7 @@ def list_unclaimed_tasks(user: User) -> QuerySet[Task]:
 
 
 def list_overdue_tasks(now: datetime | None = None) -> QuerySet[Task]:
-    """List overdue tasks, even in closed situations. Immediate tasks are left out during their grace period."""
+    """List overdue tasks, even in closed situations. A task due "at once" is overdue only after ten minutes."""
     as_of = now or clock.now()
     tasks = list_tasks().open().filter(due_at__lt=as_of)
     return tasks.exclude(

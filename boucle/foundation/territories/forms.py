@@ -129,7 +129,10 @@ class PlaceForm(GeocodingMixin, forms.Form):
 
     @cached_property
     def find_inside(self) -> Callable[[str], Territory | None]:
-        """A lookup by code within `home`. It is cached, because an import validates all its rows with one form."""
+        """A function that finds a territory by its code, inside `home`.
+
+        Its results are cached, because an import validates all its rows with one form.
+        """
         return cache(partial(_find_inside, self.home))
 
     def find_commune(self, name: str, point: tuple[float, float] | None) -> Territory | None:

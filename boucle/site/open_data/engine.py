@@ -35,7 +35,8 @@ class Row(NamedTuple):
 class Selection:
     """The rows to read from a dataset.
 
-    A dataset must apply `after` and `id`. `box` and `size` are optional hints that let a large dataset use its indexes.
+    `after` skips the rows up to that position, and `id` selects a single row. Every dataset must apply both. `box` and
+    `size` are optional hints that let a large dataset use its indexes.
     """
 
     after: Position = ()

@@ -18,7 +18,7 @@ from boucle.site.open_data.queries import datasets
 
 
 def list_rows(territory: Territory) -> Iterator[dict[str, Any]]:
-    """Yield the rows of the open datasets that have a page or a position."""
+    """Yield the open data rows that have a page to copy or a position to show on the map."""
     for key in ("shelters", "closures", "initiatives", "resources", "lessons", "library"):
         dataset = datasets.get_datasets()[key]
         yield from ({**row.values, "dataset": dataset.title} for row in dataset.read(territory, Selection()))

@@ -38,7 +38,7 @@ def load_digests(*, path: Path) -> dict[str, str]:
 
 
 def update_copy(*, path: Path, lines: Iterable[bytes]) -> dict[str, Any]:
-    """Apply the lines from `queries.iter_copy` and return the site's description.
+    """Update the copy with the lines that `queries.iter_copy` streams. Return the `site` details of the last line.
 
     The update is one transaction, so an interruption leaves the previous copy intact.
     """

@@ -97,7 +97,10 @@ def _find_name(change: Change) -> str:
 
 
 def list_lines(stored: list[Any]) -> list[Line]:
-    """Return the columns in which the two versions differ. A settled conflict shows its differences at that time."""
+    """Return a line for each column in which the site's version of a row differs from the laptop's.
+
+    Once the conflict is settled, the site's version is the one that was saved at settlement, not the current row.
+    """
     change = changes.parse_change(stored)
     site = (changes.parse_change(stored[3]).new if stored[3:] else load_site_row(change)) or {}
     laptop = change.new or {}

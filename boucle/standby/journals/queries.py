@@ -22,7 +22,7 @@ def list_conflicts(user: User) -> QuerySet[Conflict]:
 
 
 def find_ancestor_id(change: changes.Change, column: str) -> Any:
-    """Return the first value of a column, such as "territory_id", in the row or in the rows that it refers to."""
+    """Return the row's value for a column such as "territory_id", following foreign keys until a row has one."""
     queue, seen = [change], {change.key}
     for each in queue:
         if each.row.get(column):

@@ -100,7 +100,7 @@ def lock(name: str, *, is_shared: bool = False) -> Iterator[None]:
 
 @contextmanager
 def hold_mode() -> Iterator[State]:
-    """Yield the state. If the laptop is active, hold a shared lock so that no journal is written during the block."""
+    """Yield the laptop's state. While the laptop is active, a hand-back waits for the end of this block."""
     if (current := load()).mode != Mode.ACTIVE:
         yield current
         return

@@ -301,7 +301,10 @@ class Card(models.Model):
 
     @property
     def cell(self) -> str:
-        """The key of the board cell that holds this card. It combines the subject or worksheet with the column."""
+        """The key of the board cell that holds this card, as `<row>-<column>`.
+
+        The row is the id of the card that this one discusses, or of its brainwriting worksheet, or 0.
+        """
         return f"{self.subject_id or self.worksheet or 0}-{self.lane}"
 
     @property

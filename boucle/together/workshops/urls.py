@@ -39,7 +39,7 @@ participant_patterns = [
     path("w/<str:code>/dots/", people_views.place_dots, name="dots"),
     path("w/<str:code>/answer/", people_views.answer_proposal, name="answer"),
     path("w/<str:code>/place/", people_views.place_on_plane, name="place"),
-    path("w/<str:code>/choose/", people_views.choose, name="choose"),
+    path("w/<str:code>/choose/", people_views.choose_table_or_role, name="choose"),
     path("w/<str:code>/project/<int:number>/", cards_views.draft_project, name="draft"),
     path("w/<str:code>/table/", tables_views.rapporteur_dashboard, name="rapporteur"),
     path("w/<str:code>/table/<slug:command>/", tables_views.run_rapporteur_command),

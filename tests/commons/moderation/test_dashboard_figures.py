@@ -134,7 +134,7 @@ def test_a_commune_without_any_fiche_is_silent() -> None:
     decided(26, after=1, place=talkative)
     proposed(1, place=talkative)
     found = {one.name: one for one in board(outer).communes}
-    assert found[mute.name].is_silent
+    assert found[mute.name].has_no_fiches
     assert (found[talkative.name].total, found[talkative.name].public) == (2, 1)
     assert found[talkative.name].by_day[-2:] == (1, 1)
     assert [one.name for one in board(outer).silent] == [mute.name]
@@ -197,7 +197,7 @@ def test_an_exercise_is_counted_only_in_its_own_dashboard(place: Territory) -> N
     exercise = situations.exercise(place)
     proposed(1, place=place, situation=exercise)
     assert board(place).counts.proposed == 0
-    assert board(place).communes[0].is_silent
+    assert board(place).communes[0].has_no_fiches
     assert board(place, exercise).counts.proposed == 1
 
 

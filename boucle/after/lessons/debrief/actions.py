@@ -27,7 +27,10 @@ def save_debrief(*, situation: Situation, user: User, seen: str, **fields: Any) 
 
 @transaction.atomic
 def publish_debrief(*, room: Room, user: User, seen: str) -> None:
-    """Publish the version `seen` of the debrief. Raises NotAllowedError if it changed or repeats private text."""
+    """Publish the debrief. `seen` is the version that the user previewed.
+
+    Raise NotAllowedError if the debrief has changed since then, or if it repeats confidential text of the crisis room.
+    """
     activation = activations.lock_activation(debriefs.get_or_create_activation(situation=room.situation))
     debrief = queries.find_debrief(room.situation)
     if debrief is None or seen != debriefs.get_debrief_version(debrief):

@@ -60,7 +60,7 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def _build_initial(activation: Activation | None) -> dict[str, str]:
-    """Prefill `expected` with the plan's tasks, unless they are too long.
+    """Prefill the debrief's `expected` field with the list of the plan's tasks, unless that list is too long.
 
     Nothing comes from the log or the reports, because a debrief may be published.
     """

@@ -37,7 +37,8 @@ def create_review(
 ) -> Review:
     """Create a review. Idempotent on `form_key`.
 
-    Raises if `changed` is empty, the date is in the future, or an intra-action review concerns a closed event.
+    `kept` says what to keep and `changed` what to change. Raise if `changed` is empty, the date is in the future, or an
+    intra-action review concerns a closed event.
     """
     rules.check_manage(territory.pk, user)
     existing = Review.objects.filter(form_key=form_key).first() if form_key else None

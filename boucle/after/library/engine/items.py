@@ -37,7 +37,11 @@ class Entry:
 
 @dataclass(frozen=True)
 class RejectedEntry:
-    """An entry that could not be imported. `why` is one of "syntax", "title", "twice", "empty" and "name"."""
+    """An entry that could not be imported.
+
+    `why` is "syntax" (malformed), "title" (no title), "twice" (a duplicate), "name" (unreadable authors) or "empty"
+    (the file has no reference).
+    """
 
     line: int
     excerpt: str

@@ -35,7 +35,11 @@ MIN_TITLE_SIMILARITY = 90  # out of 100: a heading may differ by a typo or two f
 
 @dataclass
 class Notice:
-    """A parser warning; `code` is "date", "scheme", "twice", "speakers", "mail" or "empty"."""
+    """A parser warning.
+
+    `code` is "date" (a session has no date), "speakers" (it has no speakers), "twice" (it is repeated), "scheme" (a URL
+    lacks https://), "mail" (the preface has email addresses) or "empty" (the text has no session).
+    """
 
     code: str
     line: int

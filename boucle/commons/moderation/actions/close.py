@@ -45,7 +45,9 @@ def close_situation(*, situation: Situation, by: User, hand_over: HandOver | Non
         return locked
     chosen = hand_over or HandOver()
     handed_over = (
-        moderation_situation.select_live(locked).filter(moderation_situation.match_handed_over(locked, chosen))
+        moderation_situation.select_affected_by_closing(locked).filter(
+            moderation_situation.match_handed_over(locked, chosen)
+        )
         if moderation_situation.can_hand_over(locked)
         else None
     )
@@ -67,8 +69,8 @@ def process_closing(*, situation: Situation, limit: int = BATCH_SIZE) -> int:
     """Process up to `limit` fiches of a closed situation and return the count. Safe with concurrent workers."""
     if not situation.is_closed:
         return 0
-    ids = list(moderation_situation.select_live(situation).values_list("pk", flat=True)[: limit + 1])
-    contributions = moderation_situation.select_live(situation).filter(
+    ids = list(moderation_situation.select_affected_by_closing(situation).values_list("pk", flat=True)[: limit + 1])
+    contributions = moderation_situation.select_affected_by_closing(situation).filter(
         moderation_situation.match_handed_over(situation, _load_hand_over(situation)), pk__in=ids[:limit]
     )
     staying = set(contributions.values_list("pk", flat=True))

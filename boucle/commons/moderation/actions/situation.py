@@ -63,7 +63,7 @@ def _invite(by: User, territory: Territory, invitee: Invitee) -> None:
 def update_texts(
     *, situation: Situation, by: User, seen: str = "", **fields: Unpack[queries.SituationFields]
 ) -> Situation:
-    """Save the situation's fields. If the public instructions changed, send `action_recorded`."""
+    """Save the situation's fields. A change of its banner or instructions is announced by `action_recorded`."""
     accounts_rules.check_coordinate(by, situation.territory_id)
     updated = situations_actions.update_texts(situation=situation, seen=seen, **fields)
     if (updated.banner, updated.instructions) != (situation.banner, situation.instructions):

@@ -19,7 +19,10 @@ def send_end_review_reminders() -> int:
 
 @transaction.atomic
 def _remind(*, situation: Situation) -> bool:
-    """Email the coordinators, once per end review date. Return False if no reminder was due."""
+    """Ask the coordinators by email whether the situation is still going on.
+
+    Return False if the situation is closed, or if they were already asked for its current `end_review_on` date.
+    """
     if not situations_actions.mark_reminded(situation=situation):
         return False
     path = reverse("moderation:situation", args=[situation.territory.slug, situation.slug])

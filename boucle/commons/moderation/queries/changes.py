@@ -61,7 +61,10 @@ def compute_changes(contribution: Contribution) -> Changes:
 
 
 def _load_contents(contribution: Contribution) -> tuple[dict[str, Any], dict[str, Any], str, int]:
-    """Return (old content, new content, `Changes.since`, new revision number)."""
+    """Return the old content, the new content, the source of the old content, and the new revision's number.
+
+    The source is "public" (the published content), "revision" (the previous revision) or "" (there is no old content).
+    """
     present = lifecycle_queries.get_content(contribution)
     waiting = lifecycle_queries.get_pending_revision(contribution)
     if waiting is not None:

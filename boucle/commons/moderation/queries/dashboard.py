@@ -73,7 +73,7 @@ class Dashboard:
 
     @property
     def silent(self) -> list[CommuneStats]:
-        return [commune for commune in self.communes if commune.is_silent]
+        return [commune for commune in self.communes if commune.has_no_fiches]
 
 
 def build_dashboard(scope: Scope, *, is_whole: bool = False) -> Dashboard:
@@ -98,7 +98,7 @@ def build_dashboard(scope: Scope, *, is_whole: bool = False) -> Dashboard:
         communes_total=communes.total,
         silent_total=communes.silent,
         themes=[branch.theme for branch in tree],
-        coverage=dashboard_places.compute_coverage(amounts, {pk: root.pk for pk, root in roots.items()}),
+        coverage=dashboard_places.count_published_by_root_theme(amounts, {pk: root.pk for pk, root in roots.items()}),
         searches=dashboard_searches.list_zero_result_searches(
             scope.territory, None if is_whole else dashboard_searches.MAX_SEARCHES_SHOWN
         ),
@@ -117,7 +117,7 @@ def summarize_delays(theme: Theme | None, decided: Sequence[Decision]) -> DelayS
 
 
 def compute_delay_since(scope: Scope, since: datetime) -> DelayStats:
-    """Aggregate every decision since `since` in one query."""
+    """Return the median and 90th percentile of the time to a first decision, for decisions made after `since`."""
     spread = delays.compute_delay_percentiles(scope, since)
     p90 = spread.p90 if spread.decided >= MIN_P90_SAMPLE else None
     return DelayStats(None, spread.decided, spread.median, p90)

@@ -32,7 +32,7 @@ class CommuneStats:
     last: date | None  # day of the latest fiche, if within RECENT_DAYS
 
     @property
-    def is_silent(self) -> bool:
+    def has_no_fiches(self) -> bool:
         return self.total == 0
 
 
@@ -103,7 +103,9 @@ def _find_last_active_day(by_day: Sequence[int], span: Sequence[date]) -> date |
     return active_days[-1] if active_days else None
 
 
-def compute_coverage(counted: Sequence[ThemeCount], roots: Mapping[int, int]) -> dict[tuple[int, int | None], int]:
+def count_published_by_root_theme(
+    counted: Sequence[ThemeCount], roots: Mapping[int, int]
+) -> dict[tuple[int, int | None], int]:
     """Count published fiches by territory and root theme; `roots` maps theme ids to root ids."""
     found: dict[tuple[int, int | None], int] = defaultdict(int)
     for amount in counted:

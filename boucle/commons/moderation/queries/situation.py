@@ -44,7 +44,7 @@ class ClosingPreview:
     published: int  # what the archive will hold
 
 
-def select_live(situation: Situation) -> QuerySet[Contribution]:
+def select_affected_by_closing(situation: Situation) -> QuerySet[Contribution]:
     """Select the published and pending fiches that closing the situation will archive or hand over."""
     contributions = Contribution.objects.filter(situation=situation, state__in=LIVE_STATES, erased_at__isnull=True)
     if can_hand_over(situation):
@@ -58,7 +58,7 @@ def can_hand_over(situation: Situation) -> bool:
 
 def group_by_theme(situation: Situation) -> list[ThemeGroup]:
     roots = dashboard.map_root_themes(situations_queries.get_theme_tree())
-    counted = select_live(situation).select_related(None).order_by().values_list("theme")
+    counted = select_affected_by_closing(situation).select_related(None).order_by().values_list("theme")
     groups: dict[int, ThemeGroup] = {}
     for theme_id, published, waiting in counted.annotate(
         published=Count("id", filter=Q(state=State.PUBLISHED)), waiting=Count("id", filter=~Q(state=State.PUBLISHED))
@@ -67,7 +67,7 @@ def group_by_theme(situation: Situation) -> list[ThemeGroup]:
         group.published, group.waiting = group.published + published, group.waiting + waiting
     total = sum(group.published + group.waiting for group in groups.values())
     if total <= MAX_LISTED_FICHES:
-        for contribution in select_live(situation):
+        for contribution in select_affected_by_closing(situation):
             _get_or_add_group(groups, roots.get(contribution.theme_id or 0)).rows.append(contribution)
     return sorted(groups.values(), key=lambda group: group.theme.rank if group.theme else len(roots))
 
@@ -92,7 +92,7 @@ def _expand_theme_ids(theme_ids: frozenset[int]) -> list[int]:
 
 
 def preview_closing(situation: Situation, hand_over: HandOver) -> ClosingPreview:
-    contributions = select_live(situation).order_by()
+    contributions = select_affected_by_closing(situation).order_by()
     total, published = contributions.count(), contributions.filter(state=State.PUBLISHED).count()
     handed_over = contributions.filter(match_handed_over(situation, hand_over)).count()
     return ClosingPreview(
@@ -133,7 +133,7 @@ def _count_published_by_theme(contributions: QuerySet[Contribution]) -> list[lis
 
 
 def count_remaining(situation: Situation) -> int:
-    return select_live(situation).order_by().count()
+    return select_affected_by_closing(situation).order_by().count()
 
 
 def select_archive(situation: Situation) -> QuerySet[ArchiveRow]:

@@ -116,7 +116,7 @@ def select_proposals(scope: Scope, since: datetime) -> QuerySet[Transition]:
 
 
 def compute_counts(scope: Scope) -> Counts:
-    """Count recent submissions, pending items and proposed items, in three indexed queries."""
+    """Count the last week's submissions by outcome, and the items that are now waiting. This takes three queries."""
     recent = select_proposals(scope, clock.now() - WEEK).aggregate(
         proposed=Count("id"),
         published=Count("id", filter=Q(contribution__published_at__isnull=False)),

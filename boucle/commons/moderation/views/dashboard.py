@@ -78,7 +78,7 @@ def download_table(request: HttpRequest, slug: str, name: str) -> HttpResponse:
 @require_safe
 @login_required
 def search_appeal(request: HttpRequest, slug: str) -> HttpResponse:
-    """Ask residents for what a search did not find, with a text to share and a link to a prefilled form."""
+    """Prepare an appeal for something that residents searched for in vain: a text to share and a prefilled form."""
     territory, _user = situation_context.require_coordinator(request, slug)
     searched = " ".join(request.GET.get("q", "").split())[:80]
     if not searched:

@@ -161,16 +161,16 @@ def _build_communes_chart(board: Dashboard) -> Figure:
 
 
 def _pick_communes(communes: Sequence[CommuneStats]) -> list[CommuneStats]:
-    silent = [commune for commune in communes if commune.is_silent][:3]
+    silent = [commune for commune in communes if commune.has_no_fiches][:3]
     active = sorted(
-        (commune for commune in communes if not commune.is_silent),
+        (commune for commune in communes if not commune.has_no_fiches),
         key=lambda commune: (-sum(commune.by_day), -commune.total),
     )
     return active[: MAX_LANES - len(silent)] + silent
 
 
 def _format_inactivity_note(commune: CommuneStats) -> str:
-    if commune.is_silent:
+    if commune.has_no_fiches:
         return _("never anything received")
     if not any(commune.by_day):
         return _("nothing for a week")

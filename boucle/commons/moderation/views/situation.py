@@ -137,7 +137,7 @@ def change_phase(request: HttpRequest, slug: str, name: str) -> HttpResponseRedi
 @require_POST
 @login_required
 def postpone_end_review(request: HttpRequest, slug: str, name: str) -> HttpResponseRedirect:
-    """Postpone a situation's end review."""
+    """Postpone the date on which coordinators are asked whether the situation should end."""
     territory, user = situation_context.require_coordinator(request, slug)
     situation = situation_context.get_own_situation_or_404(territory, name)
     form = EndReviewForm(request.POST)

@@ -94,7 +94,7 @@ def match_groups(
 
 
 def locate_matches(search_filter: Filter) -> tuple[list[Match], bool]:
-    """Return the matches with their tiles, and whether there are more."""
+    """Return the newest text matches with their map tiles, and whether older matches were left out."""
     matches = find_matches(search_filter.changed(sort=Sort.FRESHNESS))
     ids = [row.id for row in matches.rows]
     placeholders = ",".join(["%s"] * len(ids))

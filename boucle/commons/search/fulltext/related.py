@@ -106,7 +106,7 @@ def rank_documents(
 
 
 def _weigh_shared_stems(weights: Mapping[str, int], stems: str) -> int:
-    """Sum the weights of the shared stems. Each counts once, so that long texts have no advantage."""
+    """Sum the weights of the stems that occur in `stems`. Each counts once, so that long texts have no advantage."""
     return sum(weights[stem] for stem in weights.keys() & set(stems.split()))
 
 

@@ -113,7 +113,7 @@ class BaseFilter(ABC):
 
     @abstractmethod
     def get_extra_querysets(self) -> Sequence[QuerySet[Any]]:
-        """Return the querysets that apply `extras`. A row matches if it is in any of them, or if there are none."""
+        """Return the querysets that apply `extras`. A row must be in at least one. An empty result filters nothing."""
 
     @abstractmethod
     def list_parameters(self) -> dict[str, object]:

@@ -139,9 +139,10 @@ def _fetch_area_filtered(
 
 
 def count_matching(search_filter: BaseFilter) -> int:
-    """Count the matching rows, up to COUNT_LIMIT + 1.
+    """Count the matching rows, up to COUNT_LIMIT + 1, which means "too many to count".
 
-    If there are too many candidates to test, a single match is enough to return COUNT_LIMIT + 1.
+    Filters that are tested in Python see only MAX_ROWS_TO_COUNT rows. If that limit is reached and any row matched, the
+    true count is unknown and the result is COUNT_LIMIT + 1.
     """
     if _is_sql_only(search_filter):
         inner, parameters = build_candidates_sql(search_filter, "1", COUNT_LIMIT + 1)

@@ -22,7 +22,7 @@ def request_meeting(
     """Create a meeting request and email it, without disclosing either actor's address.
 
     Idempotent on `form_key`. `answer` builds the response page's path from a secret. Raise NotAllowedError if a request
-    between the two actors is pending. Also raise if the asker's earlier request to this actor is still stored.
+    between the two actors is pending. An actor may ask another only once, until the old request is purged.
     """
     existing = Meeting.objects.filter(form_key=form_key, asker=asker).first()
     if existing is not None:

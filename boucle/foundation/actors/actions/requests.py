@@ -38,7 +38,10 @@ def set_request_status(request: Request, answer: RequestStatus) -> Request:
 
 
 def email_actor(to: Actor, template: Template, dedupe: str, *, once: dict[str, Any], about: Actor) -> None:
-    """Email the actor `to` about the actor `about`. The `once` values are deleted after sending."""
+    """Queue an email to the actor `to`, about the actor `about`.
+
+    `once` holds the template's private values, which are deleted after sending.
+    """
     contact = lookups.find_actor_contact(to)
     messages_actions.enqueue_email(
         template=template,

@@ -21,7 +21,7 @@ def request_tie(*, asker: Actor, asked: Actor, by: Principal, answer: PathBuilde
     """Create a tie and ask the other actor to confirm it.
 
     `answer` builds the response page's path from a secret. Raise NotAllowedError if a tie between the two actors is
-    pending or accepted. Also raise if the asker's earlier request to this actor is still stored.
+    pending or accepted. An actor may ask another only once, until the old request is purged.
     """
     rules.check_request(asker, asked, by, Tie)
     if Tie.objects.filter(asker=asker, asked=asked, answer__in=CLOSED_STATUSES).exists():

@@ -58,7 +58,7 @@ class PageCache:
         return pages.serve(page, environ, start)
 
     def render_again(self, key: CacheKey, environ: Environ, start: StartResponse) -> Iterable[bytes]:
-        """Render an outdated page, and make its other visitors wait for the result rather than render it too."""
+        """Render an outdated page. Other requests for the same page wait for the result instead of rendering it too."""
         rendering = self.renderings[key] = threading.Event()
         try:
             return self.render(key, environ, start)

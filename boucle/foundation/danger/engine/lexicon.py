@@ -47,7 +47,10 @@ def find_concepts(normalized: str) -> list[str]:
 
 @cache
 def _load_patterns() -> dict[str, re.Pattern[str]]:
-    """Compile one regular expression per section of the lexicon, in file order. The masks come first in the file."""
+    """Compile one regular expression per section of the lexicon, in file order.
+
+    The "negated" and "figurative" sections come first, because the words they match are hidden from later sections.
+    """
     sections: dict[str, list[str]] = {}
     for line in SOURCE.read_text(encoding="utf-8").splitlines():
         if line.startswith("["):

@@ -32,7 +32,7 @@ def legend(shown: Chart) -> dict[str, Any]:
 
 @register.simple_tag
 def meter(share: float, style: str = "f-clay", height: int = 5, track: str = "") -> SafeString:
-    """Render a bar for a table cell; `share` is from 0 to 1, `track` styles the remainder."""
+    """Render a bar for a table cell. `share` is from 0 to 1, and `track` is the CSS class of the unfilled part."""
     return mark_safe(inline.render_meter(float(share), style, height, track))
 
 

@@ -42,7 +42,10 @@ def compute_retention_date(contribution: Contribution | None) -> date:
 
 
 def update_retention(*, situation: Situation) -> None:
-    """Recompute retention when a situation closes or reopens, except for contacts of open requests."""
+    """Recompute how long a situation's contacts are kept, after it closes or reopens.
+
+    The contact of an unresolved request for help is skipped: it is kept until the request is resolved.
+    """
     contacts = Contact.objects.filter(contribution__situation=situation).exclude(keep_until=RETAIN_INDEFINITELY)
     contacts.update(keep_until=_get_retention_date(situation))
 
@@ -108,7 +111,7 @@ def log_contact_access(*, contacts: Iterable[Contact], reader: User) -> None:
 
 @transaction.atomic(savepoint=False)
 def renew_retention(*, contacts: Iterable[Contact]) -> None:
-    """Restart the retention period of the contacts that belong to no contribution."""
+    """Restart the retention period of these contacts, skipping any that belongs to a contribution."""
     ids = [contact.pk for contact in contacts if contact.contribution_id is None]
     Contact.objects.filter(pk__in=ids).update(keep_until=compute_retention_date(None))
 

@@ -28,9 +28,9 @@ def create_managed(*, kind: str, territory: Territory, content: dict[str, Any]) 
 
 @transaction.atomic
 def update_managed(*, contribution: Contribution, content: dict[str, Any]) -> None:
-    """Publish the content, restoring the fiche if it is archived.
+    """Publish new content for a managed fiche, restoring the fiche first if it is archived.
 
-    This bypasses the transition table, which does not let the system make these moves.
+    The transitions are recorded without the usual check, because the transition table reserves them for people.
     """
     locked = record.lock(contribution)
     step: dict[str, Any] = {"target": State.PUBLISHED, "role": Role.SYSTEM, "by": rules.SYSTEM}

@@ -47,7 +47,7 @@ class ContributionPages(ABC):
 
     @abstractmethod
     def find(self, request: HttpRequest, secret: str) -> Any:
-        """Return the kind's row for a secret, or None, and set the page context."""
+        """Return the kind's row (such as an Initiative) that a private link opens, or None. Set the page context."""
 
     def get_extra_context(self, own: Any) -> dict[str, Any]:
         return {}

@@ -113,7 +113,7 @@ def _postpone_queue(email: OutgoingEmail, error: str) -> None:
 
 @_retry_on_database_error
 def release_claim(email: OutgoingEmail) -> None:
-    """Make the email due again without counting an attempt."""
+    """Put a claimed email back in the queue, due now, without counting an attempt."""
     email.attempts, email.next_at = email.attempts - 1, clock.now()
     _save_outcome(email, email.trouble)
 

@@ -27,7 +27,10 @@ def notify_task_owner(*, task: Task, step: int, **kwargs: Any) -> OutgoingEmail:
 def notify_task_contact(
     *, task: Task, contact: Contact, update: str = "", quotes: Sequence[str] = ()
 ) -> OutgoingEmail | None:
-    """Email an assignee who has no account, once per `update` key. Return None if they have no email address."""
+    """Email a task to an assignee who has no account. Return None if they have no email address.
+
+    The email is sent only once. To send it again after a change, pass a new `update`, such as a log entry's number.
+    """
     if not contact.email:
         return None
     context = {"private_path": queries.build_contact_path(contact), "is_link": True, "quotes": list(quotes)}
@@ -43,15 +46,15 @@ def notify_task_ended(*, task: Task, user: User | None, **kwargs: Any) -> None:
         return
     key, once = f"dropped:{task.uid}:{task.ended_at.timestamp()}", {"is_dropped": True, "reason_given": task.reason}
     for entrusted in task.entrusted.exclude(contact__email="").select_related("contact"):
-        if _needs_cancellation(task, contact=entrusted.contact):
+        if _should_notify_of_drop(task, contact=entrusted.contact):
             link = {"private_path": queries.build_contact_path(entrusted.contact)}
             _enqueue_task_email(task, f"{key}:{entrusted.contact_id}", once | link, contact=entrusted.contact)
-    if task.owner is not None and task.owner != user and _needs_cancellation(task, user=task.owner):
+    if task.owner is not None and task.owner != user and _should_notify_of_drop(task, user=task.owner):
         link = {"private_path": reverse("tasks:task", args=[task.uid])}
         _enqueue_task_email(task, key, once | link, user=task.owner)
 
 
-def _needs_cancellation(task: Task, **to: Any) -> bool:
+def _should_notify_of_drop(task: Task, **to: Any) -> bool:
     """Return whether to tell this recipient that the task was dropped.
 
     For a real task, always do, because it may have been assigned by phone. For an exercise, do so only if the recipient

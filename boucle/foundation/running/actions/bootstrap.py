@@ -45,6 +45,6 @@ def configure_site(*, territory: Territory, email: str) -> User:
 
 
 def find_new_coordinator() -> User | None:
-    """Return the first coordinator if they have never signed in."""
+    """Return the site's first coordinator if they have never signed in, and otherwise None."""
     first = User.objects.filter(scopes__post=Post.COORDINATOR, is_active=True).order_by("pk").first()
     return first if first and first.last_login is None else None

@@ -18,14 +18,14 @@ from boucle.foundation.running.queries.findings import Finding
 PREFIX = "server "
 
 
-def get_own_prefix() -> str:
-    """Identify this server by its host name and data directory."""
+def get_heartbeat_prefix() -> str:
+    """Return the start of this server's heartbeat name, made of its host name and a hash of its data directory."""
     folder = hashlib.sha256(str(settings.DATA).encode()).hexdigest()[:6]
     return f"{PREFIX}{socket.gethostname()[:30]}/{folder} "
 
 
 def get_heartbeat_name() -> str:
-    return get_own_prefix() + _get_key_fingerprint()
+    return get_heartbeat_prefix() + _get_key_fingerprint()
 
 
 def _get_key_fingerprint() -> str:
@@ -34,7 +34,7 @@ def _get_key_fingerprint() -> str:
 
 def diagnose_shared_key() -> Finding:
     alive = Heartbeat.objects.filter(name__startswith=PREFIX, at__gte=clock.now() - health.WORKER_TIMEOUT)
-    names = list(alive.exclude(name__startswith=get_own_prefix()).values_list("name", flat=True))
+    names = list(alive.exclude(name__startswith=get_heartbeat_prefix()).values_list("name", flat=True))
     if mismatched := [name.split()[1] for name in names if not name.endswith(_get_key_fingerprint())]:
         return Finding(
             "problem",

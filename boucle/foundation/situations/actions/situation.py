@@ -35,7 +35,10 @@ def activate(
     form_key: UUID | None = None,
     **fields: Unpack[queries.SituationFields],
 ) -> Situation:
-    """Create a situation, with defaults from the template; idempotent on `form_key`. Raise ValidationError."""
+    """Create a situation, with defaults from the template.
+
+    Idempotent on `form_key`. Raise ValidationError if a field is invalid.
+    """
     replay = Situation.objects.filter(form_key=form_key).first() if form_key else None
     if replay is not None:
         return replay
@@ -126,7 +129,7 @@ def postpone_end_review(*, situation: Situation, day: date) -> Situation:
 
 @transaction.atomic
 def mark_reminded(*, situation: Situation) -> bool:
-    """Record that coordinators were reminded of `end_review_on`.
+    """Record that coordinators were asked whether the situation should end, for its current `end_review_on` date.
 
     Return False if this was already recorded, or if the situation is closed.
     """

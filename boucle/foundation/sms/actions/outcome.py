@@ -48,7 +48,10 @@ def _fits_limit(message: OutgoingSms, state: GatewayState) -> bool:
 
 @transaction.atomic
 def claim_messages(limit: int, *, only: OutgoingSms | None = None) -> list[OutgoingSms]:
-    """Postpone the next due messages so that no other worker takes them, and count them against the daily limit."""
+    """Return up to `limit` due messages for this worker to send, and count them against the daily limit.
+
+    Their next attempt is postponed, so that no other worker takes them meanwhile.
+    """
     state, claimed = lock_gateway_state(), []
     due = queries.select_due().filter(pk=only.pk) if only else queries.select_due()
     for message in due[: 1 if state.error else limit]:  # if the gateway is failing, try only one message
@@ -93,7 +96,7 @@ def _record_failure(message: OutgoingSms, error: GatewayError, state: GatewaySta
 
 
 def pause_gateway(state: GatewayState, error: GatewayError) -> None:
-    """Set an error and a pause on `state`. The caller must lock that row first and save it afterwards."""
+    """Record the error on `state` and pause sending. The caller must lock that row first and save it afterwards."""
     seconds = min(MAX_PAUSE_SECONDS, error.retry_after or PAUSE_SECONDS[error.error_type])
     state.error, state.detail = error.error_type, error.detail[:60]
     state.error_since = state.error_since or clock.now()

@@ -98,9 +98,9 @@ def parse_address(line: str) -> ParsedAddress:
 
 
 def _is_suffix(follows: list[str]) -> bool:
-    """Return whether the next word is a house number's suffix.
+    """Return whether the word after a house number is its suffix, as in `12 bis` and `12 b rue Haute`.
 
-    It is in `12 bis` and `12 b rue`, not `12 b constant`.
+    A single letter counts only if a street type, a comma or nothing follows. In `12 b constant`, the `b` is an initial.
     """
     if follows[0] in LATIN_SUFFIXES:
         return True

@@ -151,7 +151,7 @@ class CollisionGrid:
                     break
 
     def fit_label(self, line: NamedLine, middle: float, width: float, length: float) -> Label | None:
-        """Return a label along a straight part of the line; None where it bends or ends."""
+        """Return a label centred at the distance `middle` along the line, or None if the line bends or ends there."""
         begin, end = middle - width / 2, middle + width / 2
         if begin < 0 or end > line.along[-1]:
             return None

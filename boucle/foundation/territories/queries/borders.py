@@ -35,7 +35,10 @@ def get_outlines_box(territories: Sequence[Territory]) -> tiles.Box | None:
 
 
 def get_communes_box(territory: Territory, margin: float) -> tiles.Box | None:
-    """Return the bounding box of the communes. If some have no border, include their centres plus `margin` degrees."""
+    """Return the bounding box of a territory's communes.
+
+    If any commune has no border, the box also covers `margin` degrees around the centre of every commune.
+    """
     borders = Outline.objects.filter(territory__outward__outside=territory)
     drawn = borders.aggregate(south=Min("south"), west=Min("west"), north=Max("north"), east=Max("east"))
     communes = hierarchy.list_communes(territory).filter(lat__isnull=False).order_by()

@@ -117,7 +117,7 @@ def _find_by_centre(near: NearbyCommunes, lat: float, lon: float) -> int | None:
 
 
 def _compute_weight(radius: int | None) -> float:
-    """Return the number by which a commune's distance is divided. It is higher for large communes.
+    """Return the divisor of the distance to a commune's centre, so that a large commune counts as nearer.
 
     In France, this finds the right commune slightly more often than the plain distance.
     """

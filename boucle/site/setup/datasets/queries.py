@@ -55,7 +55,7 @@ def select_communes() -> QuerySet[Territory]:
 
 
 def list_states() -> list[DatasetState]:
-    """Return the datasets that exist for the countries of the open territories."""
+    """Return the loading state of each dataset that is available for the countries of the open territories."""
     communes, loads = select_communes(), DatasetLoad.objects.in_bulk()
     countries = set(communes.order_by().values_list("country", flat=True).distinct())
     tables = {Dataset.BORDERS: Outline, Dataset.RISKS: KnownRisk, Dataset.ADDRESSES: Street}

@@ -56,9 +56,9 @@ def repair_derived_data(merge: Merge) -> None:
 
 
 def _load_affected(merge: Merge, model: Any, sources: dict[Any, str]) -> Iterable[Any]:
-    """Load the `model` rows that the merge affected.
+    """Load the `model` rows that the merge changed, directly or through a related row.
 
-    `sources` maps each changed model to its column that holds the id of a `model` row.
+    `sources` maps each model to watch to the column that identifies the `model` row, such as "signal_id".
     """
     ids = {change.row[sources[change.model]] for change in merge.applied if change.model in sources}
     return list(model.objects.in_bulk(sorted(ids)).values())

@@ -70,7 +70,10 @@ class Merge:
         return pending
 
     def _protect_publications(self, journal: list[Change]) -> list[Change]:
-        """Protect the drafts that the site has published. The laptop may not delete them or change their communes."""
+        """Return the journal without the changes that would damage a draft that the site has since published.
+
+        These are the deletion of the draft, and changes to its many-to-many links, such as an alert's communes.
+        """
         self.published = {change.key for change in journal if changes.is_draft_published_on_site(change)}
         return [
             change
@@ -216,7 +219,10 @@ class Merge:
         self._record_applied(change, values.get("number", current.get("number")))
 
     def _combine_despite_conflict(self, change: Change) -> None:
-        """Apply the `Policy.combined` columns of a conflicting row, so that a raised urgency takes effect at once."""
+        """Save the columns of a conflicting row that can be merged automatically, without waiting for staff.
+
+        For example, an urgency that was raised on the laptop takes effect at once.
+        """
         current = changes.load_row(change.model, change.pk)
         with suppress(*REFUSALS), transaction.atomic():
             if current and (values := _combine(change, current)):
@@ -250,7 +256,10 @@ def _list_changed(old: Row, new: Row, names: Iterable[str]) -> set[str]:
 
 
 def _combine(change: Change, current: Row) -> Row:
-    """Return the combined values of the columns that the laptop changed. Columns with `keep_site` are left out."""
+    """Combine the site's value with the laptop's, for each column of `Policy.combined` that the laptop changed.
+
+    Columns in which the site always wins are left out of the result.
+    """
     return {
         name: combine(current[name], change.row[name])
         for name, combine in change.policy.combined.items()

@@ -148,7 +148,7 @@ def build_hand_back_file(current: State) -> bytes:
 
 @report_disk_errors()
 def resume() -> None:
-    """Make a returning laptop active again.
+    """Make the laptop active again after it has started to hand back its changes.
 
     Later changes go into a new journal, because the site may already have merged the current one.
     """
@@ -167,7 +167,10 @@ def resume() -> None:
 
 
 def return_to_standby(*, returned: State) -> None:
-    """Switch to standby after a hand-back. Do nothing if the laptop has been resumed since `returned` was read."""
+    """Switch to standby after a hand-back, unless the laptop was made active again in the meantime.
+
+    `returned` is the laptop's state when its journals were sent.
+    """
     with state.lock("mode"):
         current = state.load()
         if (current.mode, current.takeover, current.number) == (Mode.RETURNING, returned.takeover, returned.number):

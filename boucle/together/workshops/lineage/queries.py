@@ -25,7 +25,10 @@ MAX_CONSULTATIONS = 20
 
 @dataclass(frozen=True)
 class Theme:
-    """A codebook code or an item of a consultation, with the quotes that may be shown."""
+    """A theme to import from a consultation: one of its items, or a code that its answers were tagged with.
+
+    `quotes` holds only the quotes that may be shown.
+    """
 
     key: str
     label: str

@@ -154,7 +154,10 @@ def leave_workshop(*, participant: Participant) -> None:
 
 @transaction.atomic
 def merge_participants(*, duplicate: Participant, into: Participant, user: User) -> None:
-    """Merge the two participants of a person who joined twice. If both voted in a step, the votes of `into` count."""
+    """Move the cards, votes and seats of somebody who joined twice to `into`, then delete `duplicate`.
+
+    If both voted in a step, only the votes of `into` are kept.
+    """
     workshop = base.lock_workshop(into.workshop, user)
     if duplicate == into:
         raise NotAllowedError(_("Choose two different participants."))

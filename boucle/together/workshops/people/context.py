@@ -50,7 +50,10 @@ def _find_seat(board: Board, participant: Participant) -> Table | None:
 
 
 def _list_scopes(board: Board, step: Step | None) -> list[str]:
-    """List the scopes of the live events that reload this page. Changes to the source steps' cards are included."""
+    """List the names under which a live event reloads this step's page, such as `step-3` or `table-12`.
+
+    The page also reloads when the cards change in an earlier step that provides its cards.
+    """
     if step is None:
         return []
     scopes = [

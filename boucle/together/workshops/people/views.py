@@ -203,7 +203,7 @@ def place_on_plane(request: HttpRequest, step: Step, participant: Participant) -
 
 
 @_participant_action
-def choose(request: HttpRequest, step: Step, participant: Participant) -> None:
+def choose_table_or_role(request: HttpRequest, step: Step, participant: Participant) -> None:
     """Choose a table or a role, or volunteer as rapporteur."""
     if "table" in request.POST:
         table = get_object_or_404(Table, breakout=step, pk=get_post_int(request, "table"))

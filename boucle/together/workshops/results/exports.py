@@ -46,8 +46,9 @@ def render_votes_csv(result: Result) -> bytes:
 
 
 def _list_cards(result: Result, with_aside: bool) -> list[dict[str, Any]]:
-    """Serialize the cards. `dots` is the sum over all dot votes, and `x` and `y` are the medians of the latest
-    placement.
+    """Serialize the cards with their results.
+
+    `dots` is a card's total over all dot votes. `x` and `y` are its median position in the latest vote on two axes.
     """
     figures: dict[int, dict[str, Any]] = defaultdict(lambda: {"dots": 0, "x": None, "y": None})
     for vote in result.votes:

@@ -131,9 +131,9 @@ class StepResult:
 
     @cached_property
     def comparisons(self) -> list["StepResult"]:
-        """The comparisons to show separately in a summary step.
+        """The tables' results that a summary step shows one by one.
 
-        These are the tables' closed votes on two axes, and any of their grids that is not in `grids`.
+        These are the closed votes on two axes, and the comparison grids that could not be merged (see `grids`).
         """
         results = [StepResult(self.board, step) for table in self.tables for step in table.steps]
         merged = [grid.step for grid in self.grids]
@@ -146,9 +146,9 @@ class StepResult:
 
     @cached_property
     def grids(self) -> list["StepResult"]:
-        """The tables' grids that a summary step shows as a single grid.
+        """The tables' comparison grids that a summary step merges into one, because they have the same criteria.
 
-        They must compare models on the same criteria. The list is empty unless at least two grids qualify.
+        The list is empty unless at least two grids qualify.
         """
         steps = [step for table in self.tables for step in table.steps] if self.step.way == StepType.SUMMARY else []
         grids = [grid for step in steps if step.way == StepType.GRID and (grid := StepResult(self.board, step)).sheets]

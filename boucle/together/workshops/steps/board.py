@@ -93,7 +93,7 @@ class Board:
         return [step for step in self.steps if step.table_id == table_id]
 
     def list_tables(self, step: Step) -> list[Table]:
-        """Return the tables of the latest breakout step, up to and including `step`."""
+        """Return the tables of `step` if it is a breakout step, and otherwise those of the last breakout before it."""
         before = [one.pk for one in self.steps[: self.steps.index(step) + 1] if one.way == StepType.BREAKOUT]
         return [table for table in self.tables if table.breakout_id in before[-1:]]
 
@@ -115,7 +115,11 @@ class Board:
         return [one for one in earlier if one.pk == step.source_id or one.number in step.other_sources]
 
     def list_inputs(self, step: Step) -> list[Card]:
-        """Return the cards that a step works on. For a table's step, the breakout step provides the table's topic."""
+        """Return the cards that a step works on, which come from its source steps.
+
+        If a table's step has the breakout step as a source, it gets the table's topic. Without a topic, or to compare
+        models, it gets the breakout step's own input cards.
+        """
         cards: list[Card] = []
         for source in self.list_sources(step):
             if step.table is None or source.pk != step.table.breakout_id:
@@ -254,6 +258,9 @@ def load_board(workshop: Workshop, step: Step | None = None) -> Board:
 
 
 def limit_to_table(board: Board, step: Step) -> None:
-    """Skip the cards and votes of the other tables. With several breakout steps, everything must still be loaded."""
+    """Make the board load only the cards and votes of the plenary and of this step's table.
+
+    This has no effect if the workshop has several breakout steps.
+    """
     if sum(one.way == StepType.BREAKOUT for one in board.steps) == 1:
         board.only_table = step.table_id

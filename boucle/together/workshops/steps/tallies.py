@@ -21,7 +21,7 @@ POLL_OPTIONS = {
 
 @dataclass
 class Tally:
-    """The votes on one card in one step. For a group, this includes the earlier votes on the group's cards."""
+    """The votes on one card in one step. A group also gets the votes that its cards received before being grouped."""
 
     card: Card
     marks: list[Mark]

@@ -90,8 +90,8 @@ def revise_lesson(
 ) -> Lesson:
     """Revise a lesson's analysis. The first revision moves the lesson to "analysed".
 
-    A public lesson's revision is published at once. Raise NotAllowedError if `happened` is empty, or if `why` is empty
-    for a public lesson that has ended.
+    A public lesson's revision is published at once. Raise NotAllowedError if the account of what happened is empty.
+    Editing a public lesson that is verified or refused also requires a reason, given in `why`.
     """
     locked = stages.lock_lesson(lesson, user)
     stages.check_correction_reason(locked, text.clean(why))

@@ -94,7 +94,7 @@ def check_can_add_task(lesson: Lesson) -> None:
 
 
 def check_correction_reason(lesson: Lesson, why: str) -> None:
-    """Require a reason for editing a public lesson that has ended. Raise NotAllowedError if there is none."""
+    """Raise NotAllowedError if the lesson is public and verified or refused, and the edit gives no reason (`why`)."""
     if lesson.stage in FINAL_STAGES and lesson.contribution.is_public and not why:
         raise NotAllowedError(_("This lesson is closed: enter the reason for the change. It will be public."))
 

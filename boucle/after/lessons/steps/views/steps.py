@@ -241,10 +241,7 @@ def create_change(request: HttpRequest, reference: str) -> HttpResponseBase:
 @require_POST
 @base.private_login_required
 def finish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Return the events whose statistics the user may read.
-
-    If the user does not manage `place`, only the events of the user's own territories are returned.
-    """
+    """Mark a lesson as done and ready to be verified."""
     lesson, user = base.get_managed_lesson(request, reference)
     message = _("All actions are complete: their effectiveness still needs checking.")
     return _run_step_and_redirect(request, lesson, message, lambda: changes.mark_done(lesson=lesson, user=user))

@@ -25,7 +25,10 @@ IMAGE_CACHE_SECONDS = 365 * 24 * 60 * 60
 
 @require_safe
 def article_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Show an article. A merged article or a non-canonical reference gets a 301, and a non-public article a 404."""
+    """Show an article.
+
+    A merged article redirects to the one that was kept, and another spelling of the reference to the standard one.
+    """
     contribution = lifecycle_queries.find_by_reference(reference)
     if (
         contribution is not None

@@ -64,7 +64,10 @@ def rebuild_index(*, progress: Callable[[int, int], object] = _ignore_progress) 
 
 @contextmanager
 def _without_indexes() -> Iterator[None]:
-    """Drop the indexes and triggers of the two large tables, and recreate them on exit, with SQLite's FTS table."""
+    """Drop the indexes and triggers of the two large search tables, and recreate them when the block ends.
+
+    On SQLite, the full-text table is also filled at that point.
+    """
     listing_sql = SQLITE_INDEXES_SQL if connection.vendor == "sqlite" else POSTGRESQL_INDEXES_SQL
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":

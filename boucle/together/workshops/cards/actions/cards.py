@@ -202,7 +202,7 @@ def ungroup_card(*, card: Card, user: rules.Leader) -> None:
 
 
 def find_earlier_card(step: Step, card_id: int) -> Card | None:
-    """Return the card with this id, or None. The card's step must be another one that has begun or comes earlier."""
+    """Return a card of another step, or None. That step must have begun, or come before `step` in the programme."""
     if not card_id:
         return None
     earlier = Q(step__began_at__isnull=False) | Q(step__table=step.table_id, step__position__lt=step.position)

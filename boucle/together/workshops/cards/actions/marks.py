@@ -76,7 +76,7 @@ def answer_proposal(
 def save_answer(
     board: Board, step: Step, participant: Participant, card_id: int, answer: ConsentAnswer, reason: str
 ) -> None:
-    """Save a consent answer without checking who may vote in the step."""
+    """Save an answer to a proposal (yes, no objection or objection), without checking who may vote in the step."""
     cleaned = text.clean_line(reason)[:500]
     if answer == ConsentAnswer.OBJECTION and not cleaned:
         raise NotAllowedError(_("Give the reason for your objection."))

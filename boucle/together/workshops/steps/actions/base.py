@@ -29,7 +29,7 @@ def lock_step(step: Step, leader: rules.Leader | None = None) -> Step:
 
 
 def reload_pages(workshop: Workshop, scope: str = "all") -> None:
-    """Reload the participants' pages in a scope: all, table-<id>, step-<number> or person-<id>."""
+    """Tell participants' open pages to reload. `scope` selects them: `all`, `table-12`, `step-3`, `person-7`…"""
     live_actions.broadcast(workshop.channel, reload=scope)
 
 
