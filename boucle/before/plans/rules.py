@@ -63,7 +63,10 @@ def can_see(section: Section, user: accounts_queries.AnyUser) -> bool:
 
 
 def build_principal(section: Section, user: User) -> lifecycle_rules.Principal:
-    """Return the user as a lifecycle principal. The owner of a section counts as its author."""
+    """Return the `Principal` with which the lifecycle app checks the user's permissions on the section.
+
+    The section's owner gets the rights of its author.
+    """
     return lifecycle_rules.Principal(
         user=user, author_of=section.contribution.uid if is_section_owner(section, user) else None
     )

@@ -85,7 +85,10 @@ def flag_circle_note(*, note: CircleNote) -> None:
 
 @transaction.atomic
 def forward_circle_reply(*, note: CircleNote) -> None:
-    """Add a reply to the open need of its thread, if there is one, and notify staff again."""
+    """Copy a reply in a circle to the urgent need created from its thread, and notify staff again.
+
+    Does nothing if the thread has no open need.
+    """
     need = Need.objects.filter(circle_notes__replies=note, stage__in=OPEN_STAGES).first()
     if need is not None:
         save_need_fields(

@@ -56,7 +56,10 @@ def room_view(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpRespon
 
 
 def get_room_context(request: HttpRequest, number: int) -> RoomContext:
-    """Return the context, creating the room if needed. Raise Http404 or PermissionDenied."""
+    """Return the room of the situation whose id is `number`, with the user and their seat.
+
+    The room is created if needed. Raises Http404 or PermissionDenied.
+    """
     situation = fast_select.get_by_unique_field(Situation, "id", number) if number < 2**63 else None
     if situation is None:
         raise Http404
@@ -84,7 +87,7 @@ def get_watched_territory(slug: str) -> Territory:
 
 
 def get_public_home(slug: str) -> Territory:
-    """Return the territory whose public pages serve this slug, which may be an enclosing one."""
+    """Return the nearest territory that is open to the public: the one with this slug, or one that encloses it."""
     return territories_queries.find_nearest_open(get_watched_territory(slug))
 
 

@@ -258,7 +258,7 @@ def test_a_summary_with_private_details_is_rejected_and_the_input_preserved(
 
 def test_a_confirmation_that_is_still_queued_never_follows_a_warning(place: Territory) -> None:
     match = exchange_factories.agreed(exchange_factories.need(place)[0], exchange_factories.offer(place)[0])
-    reports.report_note(match=match, text="Préparez votre carte bleue")
+    reports.report_suspicious_note(match=match, text="Préparez votre carte bleue")
     reports.decide_report(match=match, keeps_apart=True)
     queued = set(Notification.objects.exclude(letter=None).values_list("event", "is_for_helper"))
     assert ("paused", False) in queued and not queued & {("agreed", False), ("agreed", True)}

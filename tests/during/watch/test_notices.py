@@ -85,9 +85,9 @@ def test_a_denial_states_what_is_false_and_what_is_true(crew: Crew, rumour: Sign
         publish(rumour, crew, **CLEAN)
     notice = publish(rumour, crew, **CLEAN, said="L’eau est empoisonnée", seen="Groupes de la vallée")
     assert notice.is_denial
-    text = notices_queries.build_share_text(notice, "https://ville.example/checked/ABC/", is_trial=False)
+    text = notices_queries.build_share_text(notice, "https://ville.example/checked/ABC/", is_exercise=False)
     assert "L’eau est empoisonnée" in text.splitlines()[0] and "bonne à boire" in text
-    words = notices_queries.build_share_text(notice, "", is_trial=True).splitlines()
+    words = notices_queries.build_share_text(notice, "", is_exercise=True).splitlines()
     assert words[0] == words[-1] != text.splitlines()[0]
 
 

@@ -89,7 +89,8 @@ def _find_unsent_emails(rows: Iterable[Task]) -> dict[int, OutgoingEmail]:
 def find_unreached_roles(board: Board, recipients: list[Recipient]) -> set[str]:
     """Return the roles whose work is waiting for somebody who has not been reached.
 
-    Such a role has an unassigned task that has not started. None of its holders is both notified and available.
+    Such a role has a task that nobody owns or has started, and everybody who holds the role either has not been
+    notified or must be replaced.
     """
     rows = (line.task for lane in board.lanes for line in lane.lines)
     waiting = {task.role for task in rows if task.standing == TaskStatus.TO_DO and task.owner_id is None}

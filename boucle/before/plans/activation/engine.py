@@ -38,7 +38,10 @@ class Event:
 
 
 def parse_time(text: str) -> time | None:
-    """Return the first time in folded text such as “02:30 à 03:30”, “vers 17 h” or “après-midi”, or None."""
+    """Return the first time of day in a text such as “02:30 a 03:30”, “vers 17 h” or “apres-midi”, or None.
+
+    The text must be lower-case and unaccented.
+    """
     clock = TIME_PATTERN.search(text)
     if clock:
         hour = int(clock[1])
@@ -47,9 +50,9 @@ def parse_time(text: str) -> time | None:
 
 
 def build_events(days: Sequence[tuple[int, date | None, str, str, str]]) -> list[Event]:
-    """Build events from (line number, day, folded hour, title, text) rows.
+    """Build events from (line number, day, hour, title, text) rows. The hour is free text, read by `parse_time`.
 
-    A row without an hour takes the time of the previous row on the same day, otherwise noon.
+    A row without an hour takes the time of the previous row if that row is on the same day, and noon otherwise.
     """
     events: list[Event] = []
     last: datetime | None = None
@@ -71,7 +74,11 @@ def find_busiest_window(events: Sequence[Event]) -> tuple[datetime, datetime]:
 
 
 def rescale_times(events: Sequence[Event], start: datetime, end: datetime, minutes: int) -> list[tuple[int, Event]]:
-    """Fit the events between `start` and `end` into `minutes`. Return (minute, event) pairs, in order."""
+    """Scale the period from `start` to `end` to an exercise that lasts `minutes`, and return (minute, event) pairs.
+
+    For example, an event halfway through the period is at minute 45 of a 90-minute exercise. The pairs are in
+    chronological order, and events outside the period are left out.
+    """
     length = (end - start) or timedelta(minutes=1)
     inside = [(event.at, event) for event in events if event.at is not None and start <= event.at <= end]
     return [(round((at - start) / length * minutes), event) for at, event in sorted(inside, key=lambda pair: pair[0])]

@@ -25,7 +25,7 @@ MAX_PHONE_LENGTH = 30
 
 @dataclass(frozen=True)
 class ListedPerson:
-    """A person or a reserve group listed in the plan. `names` is used to match it with roles."""
+    """A person or a reserve group listed in the plan. A measure is theirs if its role is one of their `names`."""
 
     contact: Contact | None
     function: str

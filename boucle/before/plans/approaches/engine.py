@@ -53,7 +53,10 @@ def compute_spread(values: Sequence[int]) -> Spread:
 
 @dataclass(frozen=True)
 class QuadrantChart:
-    """Scatter plot with one marker style per cloud. `ends` labels the axes: left, right, bottom, top."""
+    """Scatter plot with one marker style per group of points (`clouds`).
+
+    `ends` holds the labels at the ends of the axes: left, right, bottom, top.
+    """
 
     clouds: Sequence[scatter.Cloud]
     ends: tuple[str, str, str, str]

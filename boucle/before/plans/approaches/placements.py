@@ -21,7 +21,10 @@ COMPARISON_ROWS = ("stakes", "actors", "principles", "dynamics", "pluses", "minu
 
 @dataclass(frozen=True)
 class Approach:
-    """A planning approach in one language. All have the same six rows, for side-by-side comparison."""
+    """A planning approach, described in one language.
+
+    `rows` holds its column of the comparison table. Every approach has the same six rows.
+    """
 
     code: str
     name: str

@@ -9,7 +9,7 @@ from boucle.foundation.territories.models import Territory
 MAX_SOURCES = 50
 
 
-def list_sources(territory: Territory) -> list[Plan]:
+def list_copyable_plans(territory: Territory) -> list[Plan]:
     """List other territories' public plans in the same country, nearest first."""
     plans = Plan.objects.filter(
         opened_at__isnull=False, territory__country=territory.country, pk__in=Section.objects.published().values("plan")

@@ -40,7 +40,7 @@ class CopyForm(forms.Form):
 def copy_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Copy the public parts of another territory's plan into a new, private plan."""
     place, user = views.get_coordinated_territory(request, slug), current_user.get_member(request)
-    form = CopyForm(form_actions.get_post_data(request), sources=queries.list_sources(place))
+    form = CopyForm(form_actions.get_post_data(request), sources=queries.list_copyable_plans(place))
     created: list[Plan] = []
     if form_actions.run_form_action(
         form, lambda: created.append(actions.copy_plan(territory=place, user=user, **form.cleaned_data))

@@ -135,7 +135,7 @@ def _fill_list(draft: Draft, section: Section, user: User) -> None:
 def _update_imported_directory(draft: Draft, user: User) -> None:
     """Save the team's contact details in the imported directory, and create or update one entry per role."""
     for entry in draft.imported.directory:
-        if entry.contact and (key := queries.find_person(draft.team, entry.contact.name)):
+        if entry.contact and (key := queries.find_person_key(draft.team, entry.contact.name)):
             entries_editing.update_entry(entry=entry, user=user, fields={}, contact=ContactDetails(**draft.team[key]))
     section, mayor = draft.imported.directory[0].section, None
     for key, fields in draft.list_roles().items():
@@ -153,7 +153,10 @@ def _update_imported_directory(draft: Draft, user: User) -> None:
 
 
 def _find_own_entry(draft: Draft, name: str) -> Person | None:
-    """Find the person's entry in the section that lists the mayor. Entries of roles and deputies are skipped."""
+    """Find the imported directory entry that has this name, in the section that lists the mayor.
+
+    Entries that already stand for a crisis role or for somebody's deputy are skipped.
+    """
     roles = {draft.imported.find_role(key) for key in draft.country["roles"]}
     mayor = draft.imported.find_role("director") or draft.imported.directory[0]
     free = (each for each in draft.imported.directory if each not in roles and not each.stands_in_for_id)

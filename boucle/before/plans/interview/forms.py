@@ -52,7 +52,10 @@ class StepForm(forms.Form):
         self._groups.append((legend, list(fields), is_open))
 
     def add_row(self, key: str, legend: str, columns: dict[str, forms.Field], *, is_open: bool) -> None:
-        """Add the fields of one optional list item. `columns` must include `name`."""
+        """Add a group of fields for one optional item of a list. Each field is named `<key>_<column>`.
+
+        `columns` must have a "name" field, because a row without a name is ignored.
+        """
         self._rows.append(key)
         self.add_group(legend, {f"{key}_{name}": field for name, field in columns.items()}, is_open=is_open)
 
@@ -186,7 +189,7 @@ class RolesForm(StepForm):
 
     def _find_holder(self, key: str, team: queries.Team) -> str:
         entry = self.imported.find_role(key)
-        return queries.find_person(team, entry.contact.name) if entry and entry.contact else ""
+        return queries.find_person_key(team, entry.contact.name) if entry and entry.contact else ""
 
     def clean(self) -> None:
         if self.cleaned_data.get("deputy") and self.cleaned_data["deputy"] == self.cleaned_data.get("director"):

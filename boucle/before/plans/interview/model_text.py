@@ -17,7 +17,7 @@ def load(name: str) -> dict[str, Any]:
 
 
 def fill(value: Any, terms: dict[str, str]) -> Any:
-    """Return a copy of nested lists and tables, with every `{placeholder}` replaced."""
+    """Return a copy of nested lists and dicts, in which each `{placeholder}` is replaced by its value in `terms`."""
     if isinstance(value, dict):
         return {key: fill(each, terms) for key, each in value.items()}
     if isinstance(value, list):
@@ -26,7 +26,7 @@ def fill(value: Any, terms: dict[str, str]) -> Any:
 
 
 def translate_alert(text: str) -> dict[str, str]:
-    """Return a model alert in other languages, by language code. An edited alert has no translation."""
+    """Return the translations of an alert from the model plan, by language code. Return {} if its text was edited."""
     sender, _colon, body = text.strip().partition(" : ")
     return {language: f"{sender}: {each}" for language, each in load("alert_translations").get(body, {}).items()}
 

@@ -94,7 +94,7 @@ def list_team(territory: Territory, answers: Answers) -> Team:
     return {key: person | {"name": person["name"] or person["email"]} for key, person in team.items()}
 
 
-def find_person(team: Team, name: str) -> str:
+def find_person_key(team: Team, name: str) -> str:
     """Return the key of the person who has this name, in any word order, or ""."""
     wanted = Identity(name, "", "", "")
     return next((key for key, each in team.items() if score_match(wanted, Identity(each["name"], "", "", ""))), "")

@@ -39,7 +39,7 @@ def _format_coverage_headline(counts: Mapping[Verdict, int]) -> str:
 
 
 def _format_gaps(counts: Mapping[Verdict, int]) -> list[str]:
-    """Return a phrase for each verdict other than “covered”, so that the figures add up to the total."""
+    """Return the counts of the points that are not fully covered, as phrases such as "2 in part" or "3 are missing"."""
     messages = {
         Verdict.PARTIAL: _("%(n)s in part"),
         Verdict.LATE: _("%(n)s overdue for review"),

@@ -155,9 +155,10 @@ def _build_has_content_expression() -> Combinable:
 
 
 def _build_answer(code: str, section: Any, *, is_partial: bool) -> Answer:
-    """Build an Answer from a row of `_list_claims`.
+    """Build the engine's `Answer`, which says how well the section covers the checklist point `code`.
 
-    Unreviewed model text covers nothing. A draft, an empty list or a text with blanks covers a point only in part.
+    `section` must have the annotations that `_list_claims` adds. Text from the model plan covers nothing until somebody
+    reviews it. A draft, an empty list or a text with blanks covers a point only in part.
     """
     contribution, due_on = section.contribution, section.review_due_on
     is_empty = not (contribution.text.strip() or section.is_listing or section.is_filled)

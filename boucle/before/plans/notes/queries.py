@@ -26,7 +26,10 @@ STYLES = {
 
 @dataclass(frozen=True)
 class NoteDisplay:
-    """A note prepared for templates. `pieces` is the diff from the section's text at the time to the proposed text."""
+    """A note prepared for templates.
+
+    `pieces` is the diff between the section's text when the note was written and the text that the note proposes.
+    """
 
     note: Note
     style: str

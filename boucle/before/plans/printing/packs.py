@@ -138,7 +138,10 @@ def _list_people_to_call(
 def _list_other_people(
     whole_plan: PlanContent, people: Sequence[entries_queries.EntryRow], chain: Sequence[entries_queries.CallChainLink]
 ) -> list[entries_queries.EntryRow]:
-    """Return the directory rows that are not in the pack yet. If there are too many, keep only those of services."""
+    """Return the directory rows that are not in the pack yet.
+
+    If there are more than `MAX_OTHER_PEOPLE`, only the rows that have a public phone number are kept.
+    """
     listed = {row.entry.pk for row in (*people, *(row for link in chain for row in (link.row, *link.deputies)))}
     others = [row for row in _list_rows(whole_plan.sections, "person") if row.entry.pk not in listed]
     if len(others) > MAX_OTHER_PEOPLE:

@@ -109,7 +109,7 @@ def revise_section(
 
 
 @transaction.atomic
-def review_section(*, section: Section, user: User, seen: int | None = None) -> None:
+def approve_section(*, section: Section, user: User, seen: int | None = None) -> None:
     """Approve a section without publishing it. Raises StaleError if it changed since version `seen`."""
     rules.check_manage(section.plan, user)
     record.lock(section.contribution, seen=seen)

@@ -20,7 +20,10 @@ LEADERS = 2  # the mayor and the head of the crisis cell come first in the call 
 
 
 def list_candidates(territory: Territory, reader: User | None) -> list[Candidate]:
-    """Return the people named in the territory's plan, in call order. People from an unfinished interview follow."""
+    """Return the people who could be invited to create an account.
+
+    Those named in the territory's plan come first, in call order, then those entered in an unfinished plan interview.
+    """
     plan, country = recipients.find_own_plan(territory), territory.country
     people = _list_named_people(plan)[:MAX_CANDIDATES] if plan else []
     if reader and people:

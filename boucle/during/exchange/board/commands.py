@@ -125,7 +125,8 @@ def _check_revision(data: QueryDict, need: Need) -> None:
 def _propose_match(data: QueryDict, need: Need, user: User) -> None:
     """Propose the chosen volunteer for the need.
 
-    If the volunteer is not fully verified, the dispatcher must first confirm what the request involves.
+    If the volunteer's verification level is enough only provided that the need is no more sensitive than it seems, the
+    dispatcher must first confirm what the request involves.
     """
     offer = _get_offer(data)
     if get_required_trust(need) <= offer.trust < get_safe_trust(need):

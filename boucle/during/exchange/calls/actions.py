@@ -116,8 +116,8 @@ def record_call(
 ) -> Callee:
     """Record the outcome of a call or a visit, and schedule the next call in `hours`.
 
-    `has_answered` means that the person asked to be called again. A safe outcome ends only emergencies that the page
-    showed: this callee's if `knows_emergency`, and those of other calls whose `Callee.version` is in `seen`.
+    `has_answered` means that the person picked up and asked to be called back. A safe outcome ends an emergency only if
+    the user's page showed that emergency (`knows_emergency`). For `seen`, see `_propagate_safe_outcome`.
     """
     campaign = Campaign.objects.select_for_update().get(pk=callee.campaign_id)
     locked, now = Callee.objects.get(pk=callee.pk), clock.acted_at()
@@ -148,7 +148,8 @@ def record_call(
 def _propagate_safe_outcome(callee: Callee, user: User | None, seen: Container[str]) -> None:
     """Copy a safe outcome to the person's open calls in other campaigns.
 
-    A call that needs help or a visit is skipped unless its `version` is in `seen`.
+    If another campaign recorded that the person needs help or a visit, that call is changed only if the user's page
+    showed it, meaning that its `version` is in `seen`.
     """
     if callee.outcome == Outcome.FINE:
         RegisteredPerson.objects.filter(contact=callee.contact_id).update(confirmed_on=clock.today())

@@ -63,7 +63,7 @@ class CampaignForm(forms.Form):
 
 
 class CallForm(forms.Form):
-    """The result of a call. Only the outcome can be invalid, so that no note blocks the record of an emergency."""
+    """The result of a call. Only `outcome` can be invalid, so that a bad note never prevents recording an emergency."""
 
     outcome = forms.ChoiceField(
         choices=[(each, each) for each in (*Outcome.values, "later") if each != Outcome.WAITING]

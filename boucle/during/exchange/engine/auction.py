@@ -10,10 +10,10 @@ import numpy as np
 def solve_assignment(
     slots: np.ndarray, costs: np.ndarray, unassigned_cost: np.ndarray, *, tolerance: float
 ) -> np.ndarray:
-    """Return the slot assigned to each row, or -1 if it gets none.
+    """Give each row at most one slot and each slot at most one row. Return each row's slot, or -1 if it gets none.
 
-    `slots` and `costs` list each row's candidates, padded with infinite costs. `unassigned_cost` is the cost of leaving
-    a row without a slot.
+    `slots[i]` lists the slots that row `i` may take, and `costs[i]` the cost of each. Shorter lists are padded with
+    infinite costs. `unassigned_cost[i]` is the cost of leaving row `i` without a slot.
     """
     prices = np.zeros(int(slots.max()) + 1 if slots.size else 0)
     holder = np.full(len(prices), -1, dtype=np.int64)

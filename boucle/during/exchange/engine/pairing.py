@@ -82,7 +82,7 @@ def compute_costs(needs: Needs, offers: Offers, need: np.ndarray, offer: np.ndar
 
 
 def rank_offers(needs: Needs, offers: Offers, limit: int = 5) -> Pairs:
-    """Return the `limit` cheapest feasible offers for the first need, cheapest first."""
+    """Return the `limit` feasible offers of lowest cost for the first row of `needs`, lowest cost first."""
     offer = np.arange(len(offers.lat))
     cost = compute_costs(needs, offers, np.zeros_like(offer), offer)
     if limit < len(cost):

@@ -84,7 +84,7 @@ def submit_application(
 def save_scores(
     *, call: InterestCall, marks: Mapping[int, Sequence[int]], reasons: Mapping[int, str], picked: Sequence[int]
 ) -> None:
-    """Save the grid's scores, reasons and picks without deciding."""
+    """Save each application's scores, reason and provisional selection. Nothing is decided and nobody is emailed."""
     for application in call.applications.filter(is_chosen=None):
         scores = list(marks.get(application.pk, application.marks))[: len(call.criteria)]
         application.marks = [min(MAX_SCORE, max(0, score)) for score in scores]

@@ -65,5 +65,9 @@ def build_visible_match(match: Match, *, is_helper: bool) -> VisibleMatch:
 
 
 def is_text_withheld(match: Match) -> bool:
-    """Return whether the request changed after its review and may now be too sensitive for this volunteer."""
+    """Return whether the request's text must be hidden from the volunteer.
+
+    This happens if the request was edited after a dispatcher reviewed it, since it may now need a higher verification
+    level than the volunteer has.
+    """
     return match.need.cares_reviewed_at is not None and match.offer.trust < get_safe_trust(match.need)

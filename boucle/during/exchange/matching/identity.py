@@ -19,7 +19,7 @@ def list_identifiers(contribution: Contribution) -> set[str]:
 
 
 def list_legacy_identifiers(contribution: Contribution) -> set[str]:
-    """Return misformatted versions of the author's phone number. Earlier releases may have hashed these."""
+    """Return the wrongly normalised forms of the author's phone number that earlier releases may have hashed."""
     contact, country = find_author_contact(contribution), contribution.territory.country
     if contact is None:
         return set()

@@ -39,7 +39,10 @@ class Notification(models.Model):
 
     @property
     def mark(self) -> str:
-        """Return the deduplication suffix of the key. For a relayed message, it is the note's id."""
+        """Return the part of `key` that tells apart two notifications of the same event.
+
+        For a relayed message, this is the id of the `Note`.
+        """
         return self.key.split(":")[-2]
 
     @property

@@ -109,9 +109,10 @@ def revise_need(
 
 
 def _renew_emergency(need: Need, previous: Need, former_street: str) -> None:
-    """Alert staff again when an emergency is revised, if its address changed or it was referred to another service.
+    """Alert staff again after the requester revises an emergency, in two cases.
 
-    Rescuers may be on their way to the wrong place, or may never have come.
+    If the address changed, rescuers may be on their way to the wrong place. If the need had been referred to another
+    service, that service may never have come and must be informed.
     """
     was_handed_over = previous.stage == Stage.REFERRED and bool(previous.danger_text)
     remarks = []

@@ -47,9 +47,10 @@ def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
 
 
 def get_unattended_since(need: Need) -> datetime | None:
-    """Return when the need last required attention that staff have not given, or None.
+    """Return since when the need has been waiting for staff to look at it, or None if it is not waiting.
 
-    A need requires attention after a new event, as its deadline approaches, and when a claim on it expires.
+    The wait starts again after a new event, as the deadline approaches, and some time after staff last acknowledged the
+    need.
     """
     acknowledged = need.acknowledged_at
     warnings = [] if need.stage == Stage.GOING else [need.due_at - EARLY_WARNING, need.due_at - DEADLINE_WARNING]

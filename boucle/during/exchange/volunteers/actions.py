@@ -125,7 +125,7 @@ def _select_active_matches(offers: QuerySet[Offer]) -> QuerySet[Match]:
 
 
 def _select_past_matches(offers: QuerySet[Offer]) -> QuerySet[Match]:
-    """Return the ended matches of these offers, if the volunteer was given the requester's address."""
+    """Return the ended matches of these offers in which the volunteer was given the requester's address."""
     return Match.objects.filter(offer__in=offers, agreed_at__isnull=False).exclude(standing__in=ACTIVE_STATUSES)
 
 

@@ -69,7 +69,10 @@ def _get_week_start() -> date:
 
 
 def refresh_spans() -> int:
-    """Rebuild this week's spans for hours that vary (seasons, holidays, sunsets), and return the count."""
+    """Rebuild this week's `OpenSpan` rows for the initiatives whose hours vary (seasons, holidays, sunsets).
+
+    Return the number of initiatives.
+    """
     varying = Initiative.objects.filter(has_varying_hours=True).select_related("contribution__territory").order_by("pk")
     count = 0
     for initiative in varying.iterator(chunk_size=CHUNK_SIZE):

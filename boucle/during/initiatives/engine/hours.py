@@ -110,7 +110,10 @@ def _minutes_between(start: datetime, end: datetime) -> int:
 
 
 def list_week_spans(expression: str, monday: date, country: str = "FR") -> list[Span]:
-    """Return sorted spans in minutes since Monday 0:00, split at Sunday midnight."""
+    """Return the week's opening spans, sorted, in minutes since Monday 0:00.
+
+    If a span runs past Sunday midnight, the rest of it is moved to the start of Monday.
+    """
     found: list[Span] = []
     for day, day_spans in enumerate(list_open_spans_by_day(expression, monday, country)):
         for opens, closes in day_spans:

@@ -105,7 +105,8 @@ def _render_gone(request: HttpRequest, contribution: Contribution) -> HttpRespon
 def set_page_context(request: HttpRequest, contribution: Contribution) -> None:
     """Set the layout's territory and situation for a fiche's page.
 
-    The territory is the nearest open one. The situation is the fiche's own, or else the territory's current situation.
+    The territory is the nearest one that is open to the public. The situation is the fiche's own, or else the
+    territory's current situation.
     """
     place = fiche.get_home_territory(contribution)
     layout.set_page_context(request, place, contribution.situation or situations_queries.get_current_situation(place))

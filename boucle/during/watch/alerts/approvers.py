@@ -29,7 +29,7 @@ class Approver:
 
 
 def list_approvers(room: Room, *, uid: UUID, writer_id: int) -> list[Approver]:
-    """Return the members who may approve the draft `uid`, each with the request email that they were sent."""
+    """Return the members who may approve the draft `uid`, each with the email that asked for their approval, if any."""
     users = list(select_approvers(room, writer_id))
     emails = {
         email.user_id: email
@@ -61,9 +61,9 @@ def clean_reason(reason: str) -> str:
 def log_override(
     *, room: Room, user: User, role: str, text: str, reason: str, settles: LogEntry | None = None
 ) -> LogEntry:
-    """Log that the two-person rule was overridden.
+    """Log that a user approved their own draft, although a second person should normally do so.
 
-    The caller must settle this entry, or it stays among the open items.
+    The entry stays among the open items until the caller settles it with another entry.
     """
     draft = entries.EntryDraft(
         text, kind=EntryKind.DECISION, sender=str(user), reason=reason, settles=settles, is_follow_up=True

@@ -81,7 +81,10 @@ def _list_zone_closures(territory: Territory, alert: PublicAlert) -> list[tuple[
 
 
 def _list_road_notices(territory: Territory, alert: PublicAlert) -> list[tuple[str, str, datetime | None]]:
-    """List the closed roads that were published from a signal rather than from the map."""
+    """Return (kind, street, end time) for each road closure that the alert names and that has no zone on the map.
+
+    These closures are public notices, published from a verified signal.
+    """
     notices = Notice.objects.filter(
         Q(pk__in=Notice.objects.published().values("pk")) | Q(until__range=(_get_first_written_at(alert), clock.now())),
         territories_queries.match_within([territory.pk], "contribution__territory"),
@@ -105,4 +108,4 @@ def _build_key(name: str) -> str:
 
 def _is_named(alert: PublicAlert, name: str) -> bool:
     words = named_shelters.normalize(name)
-    return bool(words.strip()) and words in named_shelters.join_words(alert)
+    return bool(words.strip()) and words in named_shelters.build_search_text(alert)

@@ -24,7 +24,7 @@ MAX_NAMED_COMMUNES = 8
 
 @dataclass(frozen=True)
 class AlertText:
-    """An alert in one language. `exercise` is empty for a real alert."""
+    """An alert in one language. `exercise` is the sentence that marks an exercise, or "" for a real alert."""
 
     language: str
     event: str

@@ -19,7 +19,7 @@ def list_named(alert: PublicAlert) -> list[Shelter]:
     shelters = (
         room.shelters.all() if is_exercise(room) else shelters_queries.select_real_shelters(room.situation.territory)
     )
-    words, named = join_words(alert), []
+    words, named = build_search_text(alert), []
     # Try longer names and open shelters first, and remove each match from the text.
     # Otherwise "Gymnase Nord" would also match "Gymnase", or a closed shelter of the same name.
     for shelter in sorted(shelters, key=lambda each: (-len(normalize(each.name)), bool(each.closed_at), -each.pk)):
@@ -30,7 +30,7 @@ def list_named(alert: PublicAlert) -> list[Shelter]:
     return named
 
 
-def join_words(alert: PublicAlert) -> str:
+def build_search_text(alert: PublicAlert) -> str:
     """Return the alert's normalized texts and streets as one string to search."""
     parts = (part for text in alert.texts for part in (text["headline"], *text["steps"], text.get("description", "")))
     return "|".join(map(normalize, [*parts, *alert.streets]))

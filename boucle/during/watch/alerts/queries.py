@@ -90,7 +90,7 @@ def list_current(territory: Territory) -> list[PublicAlert]:
 
 
 def match_shown() -> Q:
-    """Match the alerts in force, and the expired alerts of an open situation.
+    """Build the filter for the alerts that the public sees: those in force, and the expired ones of an open situation.
 
     Expired alerts stay visible because residents would take their disappearance for an all-clear.
     """
@@ -107,7 +107,7 @@ def list_shown(territory: Territory) -> list[PublicAlert]:
 
 
 def is_contradicted(cancel: PublicAlert, shown: Iterable[PublicAlert]) -> bool:
-    """Return whether `cancel` is a cancellation while an update of the same alert is in `shown`."""
+    """Return whether `cancel` lifts an alert although `shown` still contains an update of that same alert."""
     return cancel.type == CapMessageType.CANCEL and any(
         find_first_version(each) == find_first_version(cancel)
         for each in shown

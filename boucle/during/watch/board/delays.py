@@ -20,7 +20,10 @@ BIN_MINUTES = (10, 30, 60, 180, 360, 720, 1440)  # candidate bin widths
 
 @dataclass(frozen=True)
 class Delay:
-    """How long one step takes. `count` items have completed the step, and `pending_count` have not."""
+    """The median and longest time taken by one step, such as verifying a signal or answering a question.
+
+    `count` items have completed the step, and `pending_count` have not.
+    """
 
     name: Any
     median_minutes: float

@@ -113,7 +113,7 @@ def _search_entries(entries: QuerySet[LogEntry], terms: str) -> QuerySet[LogEntr
 
 
 def _build_char_pattern(char: str) -> str:
-    """Return a regex for a letter's variants.
+    """Return a regex that matches a letter with or without accents.
 
     Capitals are listed because PostgreSQL's C locale does not fold É to é.
     """

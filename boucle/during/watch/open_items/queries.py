@@ -16,7 +16,7 @@ from boucle.during.watch.alerts import open_items as alerts_open_items
 from boucle.during.watch.models import Escalation
 from boucle.during.watch.neighbour_sites import queries as neighbour_sites_queries
 from boucle.during.watch.open_items import sources
-from boucle.during.watch.open_items.scope import ScopedCount, match_other
+from boucle.during.watch.open_items.scope import ScopedCount, match_other_situations
 from boucle.during.watch.resources import queries as resources_queries
 from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.during.watch.sources.proposals import queries as proposals_queries
@@ -84,7 +84,7 @@ def _list_sources() -> list[ItemSource]:
     return [
         signals,
         *proposals_queries.list_item_sources(),
-        *proposals_queries.list_worsening_sources(),
+        *proposals_queries.list_worsening_item_sources(),
         *exchange_open_items.list_item_sources(),
         *initiatives_open_items.list_report_sources(),
         *alerts_open_items.list_item_sources(),
@@ -108,9 +108,9 @@ def list_open_items(
 ) -> list[ItemGroup]:
     """Return the open items grouped by kind. Groups that contain emergencies come first.
 
-    A real `situation` also gets some of its territory's other items: urgent ones, shared ones, and those outside any
-    open situation. Without `situation`, all real items are listed. If `user` is given, only the territories where that
-    user sees every theme are included.
+    Without `situation`, all items are listed except those of exercises. A real, open `situation` lists its own items,
+    plus the real items in its territory that are urgent, match `ItemSource.shared` or belong to no open situation.
+    If `user` is given, only the territories where that user sees every theme are included.
     """
     territory_ids = None if user is None else list_visible_territory_ids(user)
     if territory_ids == []:
@@ -165,7 +165,7 @@ def _list_nonempty_sources(kind: str) -> list[ItemSource]:
 
 def _count_rows(rows: QuerySet[Any], source: ItemSource, situation: Situation | None) -> dict[str, int]:
     is_urgent = source.urgent or NO_ROWS
-    is_other = match_other(source.situation_field, situation) if situation else NO_ROWS
+    is_other = match_other_situations(source.situation_field, situation) if situation else NO_ROWS
     return rows.aggregate(
         all=Count("pk"),
         urgent=Count("pk", filter=is_urgent),

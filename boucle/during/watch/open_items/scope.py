@@ -21,15 +21,15 @@ class ScopedCount:
 
     @property
     def suffix(self) -> str:
-        return format_other(self.other)
+        return format_other_crises(self.other)
 
 
-def match_other(path: str, situation: Situation) -> Q:
+def match_other_situations(path: str, situation: Situation) -> Q:
     """Match the rows that belong to a different situation. `path` is the lookup from a row to its situation."""
     return Q(**{f"{path}__isnull": False}) & ~Q(**{path: situation.pk})
 
 
-def format_other(count: int) -> str:
+def format_other_crises(count: int) -> str:
     """Return a suffix such as ", and 3 from other crises", or "" if `count` is 0."""
     text = ngettext(", and %(count)s from another crisis", ", and %(count)s from other crises", count)
     return text % {"count": count} if count else ""

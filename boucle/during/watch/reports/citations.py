@@ -36,7 +36,7 @@ def get_quotable_text(entry: LogEntry) -> str:
     }
 
 
-def load_checked_texts(report: SituationReport) -> dict[str, sections.SectionText]:
+def load_marked_texts(report: SituationReport) -> dict[str, sections.SectionText]:
     """Return a report's texts with their outdated citations marked, even if the report is already signed."""
     texts = sections.load_texts(report)
     return {name: replace(each, text=mark_outdated(report.room, each.text)) for name, each in texts.items()}

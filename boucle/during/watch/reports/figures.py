@@ -19,7 +19,7 @@ from boucle.during.watch.enums import EntryKind, MessageCategory, Priority, Topi
 from boucle.during.watch.log.handover import queries as handover_queries
 from boucle.during.watch.models import Room, SituationReport
 from boucle.during.watch.open_items.queries import count_emergencies, count_open, list_open_items
-from boucle.during.watch.open_items.scope import ScopedCount, format_other
+from boucle.during.watch.open_items.scope import ScopedCount, format_other_crises
 from boucle.during.watch.reports import engine, people
 from boucle.during.watch.shelters.queries import count_received
 from boucle.during.watch.signals import queue
@@ -82,7 +82,7 @@ class ComparedFigure:
 
     @property
     def value(self) -> str:
-        other = format_other(self.figure.other)
+        other = format_other_crises(self.figure.other)
         if self.figure.value is None:
             return pgettext("figure", "not known") + other
         unit = pick_translation(self.figure.unit)

@@ -11,7 +11,7 @@ from boucle.during.watch.models import Household, Message, Room, Shelter
 from boucle.during.watch.open_items.queries import count_open, select_open
 from boucle.during.watch.open_items.scope import ScopedCount
 from boucle.during.watch.shelters import vulnerable
-from boucle.during.watch.shelters.queries import build_note_id, select_shelters
+from boucle.during.watch.shelters.queries import build_note_message_id, select_shelters
 from boucle.during.watch.signals import queue
 
 IS_RUMOUR = Q(reading=MessageCategory.RUMOUR)
@@ -78,10 +78,10 @@ def select_latest_callees(room: Room) -> QuerySet[Callee]:
 
 
 def _count_requests(room: Room) -> tuple[ScopedCount, ScopedCount]:
-    """Count the unmet needs. Also count the unsorted signals that may be requests for help."""
+    """Return two counts: the unmet requests for help, and the open signals that may turn out to be such requests."""
     situation = room.situation
     # An alarming note is also a signal, which must not count a second time.
-    notes = [build_note_id(household) for household in select_open(situation, "shelter_need")]
+    notes = [build_note_message_id(household) for household in select_open(situation, "shelter_need")]
     is_new = ~Q(pk__in=Message.objects.filter(external_id__in=notes).values("signal"))
     unmet = count_open(situation, "need") + count_open(situation, "shelter_need")
     # A team's note may only be about equipment, so it counts as a request only after a person has classified it.

@@ -80,7 +80,7 @@ def list_stocks(room: Room) -> list[Stock]:
     return [Stock(entry, row, list(row.commitments.all()) if row else []) for entry, row in pairs]
 
 
-def select_idle(room_id: int) -> QuerySet[Commitment]:
+def select_idle_commitments(room_id: int) -> QuerySet[Commitment]:
     """Return the room's unreleased commitments whose task has ended."""
     committed = select_current().filter(room=room_id, is_out_of_service=False, task__isnull=False)
     return committed.exclude(task__standing__in=OPEN_STATUSES)

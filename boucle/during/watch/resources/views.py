@@ -43,7 +43,7 @@ def resource_list(request: HttpRequest, number: int) -> HttpResponseBase:
         "form": form,
         "adding": adding,
         "chosen": chosen,
-        "idle": queries.select_idle(room.pk),
+        "idle": queries.select_idle_commitments(room.pk),
         "groups": [
             (title, listed)
             for title, is_team in ((_("Equipment and vehicles"), False), (_("Teams and volunteers"), True))

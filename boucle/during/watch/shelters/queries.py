@@ -74,7 +74,7 @@ def list_public_shelters(territory: Territory) -> list[PublicShelter]:
 
 @cache_by_revision
 def list_closures(territory: Territory) -> tuple[tuple[str, datetime], ...]:
-    """Return the name and closing time of each closed shelter in a real crisis.
+    """Return the name and closing time of the territory's closed shelters, except those of exercises.
 
     A shelter is left out if an open one has the same name.
     """
@@ -92,7 +92,10 @@ def select_shelters(room: Room) -> QuerySet[Shelter]:
 
 
 def list_unopened_refuges(room: Room) -> list[Refuge]:
-    """Return the shelters that the plans list but the room does not, without duplicates. Each has `is_public`."""
+    """Return the shelters that are listed in the plans and have not been opened for this room, without duplicates.
+
+    Each is annotated with `is_public`.
+    """
     refuges = presets.select_usable_entries(Refuge, room.situation.territory).select_related("section__plan")
     candidates = list(refuges.annotate(is_public=ExpressionWrapper(presets.IS_PUBLIC, BooleanField())))
     shelters = list(select_shelters(room).select_related("refuge__section")) if candidates else []
@@ -172,7 +175,7 @@ def build_message_id(key: UUID) -> str:
     return f"{MESSAGE_PREFIX}{key}"
 
 
-def build_note_id(household: Household) -> str:
+def build_note_message_id(household: Household) -> str:
     """Return the `external_id` of the message sent for the household's current note, if it was alarming."""
     return build_message_id(uuid5(household.form_key, household.needs))
 
@@ -181,7 +184,7 @@ def list_signal_households(signal: Signal) -> list[Household]:
     """Return the households whose current note is one of the signal's messages."""
     ids = set(signal.messages.filter(external_id__startswith=MESSAGE_PREFIX).values_list("external_id", flat=True))
     needy = Household.objects.filter(shelter__room=signal.room_id).exclude(needs="")
-    return [each for each in needy if build_note_id(each) in ids] if ids else []
+    return [each for each in needy if build_note_message_id(each) in ids] if ids else []
 
 
 def count_received(room: Room) -> int | None:

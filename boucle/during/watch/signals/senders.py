@@ -20,7 +20,10 @@ def find_territory(number: str) -> Territory | None:
 
 
 def _list_candidates(key: str) -> Iterator[tuple[int, str, str]]:
-    """Yield (territory id, country, number as written) for the people who have this index key."""
+    """Yield (territory id, country, phone number as written) for the people indexed under the phone search key `key`.
+
+    They come from the register of vulnerable people and from the plans' directories.
+    """
     registered = RegisteredPerson.objects.filter(phone_keys__key=key)
     for pk, country, numbers in registered.values_list("territory", "territory__country", "phones"):
         yield from ((pk, country, each) for each in numbers)

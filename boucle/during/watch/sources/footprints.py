@@ -34,9 +34,9 @@ def load_footprint(territory: Territory) -> areas.Footprint:
 
 
 def _build_margin(territory: Territory, shape: base.BaseGeometry) -> base.BaseGeometry | None:
-    """Return a shape that covers all the land that may belong to the territory.
+    """Return a deliberately large shape around the territory's communes, for use when its border is not loaded.
 
-    Return None if the territory's real border is loaded.
+    Return None if the border is loaded.
     """
     if Outline.objects.filter(territory=territory.pk).exists():
         return None

@@ -62,7 +62,7 @@ def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
             (each, error_messages.format_error(each.trouble), queries.get_public_url(each)) for each in sources
         ],
         "alerts": queries.list_alerts_in_force(territory),
-        "worsenings": proposals_queries.select_unacknowledged(territory),
+        "worsenings": proposals_queries.select_unacknowledged_worsenings(territory),
         "lacks_borders": footprints.lacks_borders(territory),
         "stale": [source for source in coverage.get_coverage(territory).failing if source.read_at],
         "form": SourceUrlForm(),

@@ -183,7 +183,7 @@ def publish_replacing_notices(
 
 def reopen_contradicted_denials(alert: PublicAlert) -> None:
     """Reopen the denied signals that an alert contradicts. Runs in the caller's transaction."""
-    _reopen_similar(contradictions.list_denials(alert))
+    _reopen_similar(contradictions.list_alert_denials(alert))
 
 
 def reopen_denials_of_zone(zone: Zone) -> None:

@@ -21,7 +21,7 @@ def notify_reporters(*, signal: Signal, answer: str = "") -> int:
     """
     if queries.is_exercise(signal.room):
         return 0
-    cancel_unsent(signal)
+    cancel_unsent_verdict_emails(signal)
     is_decided = signal.rung in DECIDED_LEVELS
     count = 0
     for contribution in _select_reported(signal).select_related("territory", "author"):
@@ -38,7 +38,7 @@ def notify_reporters(*, signal: Signal, answer: str = "") -> int:
     return count
 
 
-def cancel_unsent(signal: Signal) -> None:
+def cancel_unsent_verdict_emails(signal: Signal) -> None:
     """Cancel unsent emails about the signal, so that an outdated decision does not arrive after a mail outage."""
     for contribution in _select_reported(signal):
         messages_actions.cancel_unsent(prefix=_build_key_prefix(contribution))

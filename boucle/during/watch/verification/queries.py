@@ -60,8 +60,7 @@ def find_public_notice(signal: Signal) -> Notice | None:
 class MessageOption:
     """A message that can be selected as evidence.
 
-    On a source's first message, `repeats` counts the source's other messages. Those other messages have `is_repeat`
-    set.
+    If one source sent three messages, the first has `repeats` = 2, and the other two have `is_repeat` set.
     """
 
     message: Message

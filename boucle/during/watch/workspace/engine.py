@@ -40,9 +40,9 @@ NAMED_STREET = re.compile(
 
 
 def matches(act: Act, title: str, name: str = "") -> bool:
-    """Return whether a task's title contains both a verb and an object of this act.
+    """Return whether a task's title describes this act, by containing one of its verbs and one of its nouns.
 
-    `name` is the name of the shelter or street concerned, and also counts as an object.
+    The words of each act are in `PATTERNS`. `name`, the name of the shelter or street concerned, can replace the noun.
     """
     verb, thing = PATTERNS[act]
     folded = fold(title)

@@ -206,7 +206,7 @@ def _count_waiting(situation: Situation) -> dict[str, int]:
         {
             "watch:signals": signals,
             "watch:tasks": Task.objects.open().filter(situation=situation),
-            "watch:resources": resources_queries.select_idle(situation.pk),
+            "watch:resources": resources_queries.select_idle_commitments(situation.pk),
             "exchange:board": needs,
             "exchange:campaigns": callees,
         }

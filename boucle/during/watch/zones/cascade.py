@@ -81,7 +81,10 @@ def _count_minutes(origin: datetime, moment: datetime) -> int:
 
 
 def _list_outages(town: inventory_queries.Town, zone: Zone, origin: datetime) -> list[tuple[int, int]]:
-    """Return (service row, start minute) for each service that the zone stops. A closed road stops no service."""
+    """Return (row, minute) for each service that the zone stops. A closed road stops no service.
+
+    `row` is the service's index in `town.services`. `minute` is when the zone was recorded, counted from `origin`.
+    """
     rows = [town.rows[zone.service_id]] if zone.service_id in town.rows else []
     if zone.geometry and zone.kind in (ZoneKind.FLOOD, ZoneKind.EVACUATED) and town.services:
         lons, lats = np.array([(service.lon, service.lat) for service in town.services], dtype=float).T
@@ -93,7 +96,7 @@ def _list_outages(town: inventory_queries.Town, zone: Zone, origin: datetime) ->
 def _find_first_losses(
     town: inventory_queries.Town, outages: list[tuple[int, int]], horizon: int
 ) -> dict[int, tuple[int, int]]:
-    """Return the minute and the cause of each service's first loss, by row."""
+    """Simulate the outages, and map each failing service's row to the minute and the cause of its first failure."""
     if not outages:
         return {}
     rows, starts = zip(*outages, strict=True)

@@ -29,7 +29,11 @@ def get_loggable_name(service: Service) -> str:
 
 
 def list_task_drafts(impact: Impact, role: str) -> list[TaskDraft]:
-    """Return one task for the zone, one for each sensitive site in it, and one for each of the next vital failures."""
+    """Return the tasks suggested for a zone.
+
+    One task secures the zone, and one checks each sensitive site in it. One more is added for each vital service that
+    is expected to fail, up to `MAX_SERVICE_TASKS`.
+    """
     zone, now = impact.zone, clock.now()
 
     def build(key: str, title: str, place: str = "", point: Any = None, due_at: datetime | None = None) -> TaskDraft:

@@ -27,7 +27,7 @@ T = TypeVar("T")
 
 @dataclass
 class Group(Generic[T]):
-    """The items of one kind, such as subscribers, sorted by whether they are in the zone.
+    """The items of one kind, such as subscribers: those inside the zone, and those that could not be located.
 
     A `total` of 0 means that Boucle has no such data. It does not mean that nobody is affected.
     """

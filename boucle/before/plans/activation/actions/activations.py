@@ -153,7 +153,10 @@ def read_recipients_and_log_access(*, activation: Activation, reader: User) -> l
 
 @transaction.atomic
 def set_reached(*, recipient: Recipient, user: User, is_reached: bool) -> None:
-    """Record whether a recipient was reached by phone. Marking them again does not change who reached them."""
+    """Record whether a recipient was reached by phone.
+
+    If the recipient is already marked as reached, the first caller and time are kept.
+    """
     activation_rules.check_staff(recipient.activation, user)
     is_changed = Recipient.objects.filter(pk=recipient.pk, reached_at__isnull=is_reached).update(
         reached_at=clock.now() if is_reached else None,
@@ -186,7 +189,7 @@ def end_activation(
         return locked
     for task in tasks_queries.list_situation_tasks(locked.situation).open().filter(pk__in=list(dropped)):
         tasks_actions.drop_task(task=task, by=user, reason=reason)
-    call_out.cancel_unsent(locked)
+    call_out.cancel_unsent_call_out(locked)
     # An activation that is cancelled before it starts gets its start time as its end time.
     locked.ended_at, locked.ended_by = max(clock.now(), locked.started_at), user
     locked.save(update_fields=["ended_at", "ended_by"])
@@ -202,5 +205,5 @@ def end_activation(
 def resume_activation(*, situation: Situation) -> None:
     """Mark a reopened situation's activation as running again, without alerting anybody."""
     for activation in Activation.objects.filter(situation=situation):
-        stand_down.cancel_unsent(activation)
+        stand_down.cancel_unsent_stand_down(activation)
     Activation.objects.filter(situation=situation).update(ended_at=None, ended_by=None, plays_alone=False)

@@ -136,7 +136,7 @@ def _send_sms(recipient: Recipient, message: str, key: str) -> None:
 
 
 def carry_over_answers(activation: Activation, recipients: Sequence[Recipient]) -> None:
-    """Find the recipients who are already mobilised for another real crisis in the territory. Mark them as coming.
+    """Mark as coming the recipients who are already mobilised for another real crisis in the territory.
 
     They get an SMS about the new crisis and need not reply. The caller saves the recipients.
     """
@@ -293,7 +293,7 @@ def _get_last_batch(number: str) -> str:
     return last.batch if last else ""
 
 
-def cancel_unsent(activation: Activation) -> None:
+def cancel_unsent_call_out(activation: Activation) -> None:
     """Cancel the activation's queued emails and SMS, so that nobody is called out after it has ended."""
     messages_actions.cancel_unsent(prefix=f"activated:{activation.pk}:")
     for batch in activation.recipients.filter(sms__next_at__isnull=False).values_list("sms__batch", flat=True):

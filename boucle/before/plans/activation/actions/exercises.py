@@ -111,8 +111,8 @@ def create_exercise_from_lessons(
 ) -> Exercise:
     """Schedule an exercise whose scenario has one inject per lesson. Idempotent on `form_key`.
 
-    Raises if the user does not manage the plan, there are no lessons or more than twelve, a lesson is not offered, a
-    scenario already has this title, the exercise already exists, or the date is invalid.
+    Raises if the user does not manage the plan, if the date is invalid, or if the exercise or a scenario with this
+    title already exists. There must be one to twelve lessons, all from `queries.list_offered_lessons`.
     """
     rules.check_manage(plan, user)
     scenarios.lock_plan(plan)

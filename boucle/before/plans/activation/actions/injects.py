@@ -146,7 +146,7 @@ def _play_activation_injects(activation: Activation) -> int:
 
 @transaction.atomic
 def create_injects(*, scenario: Scenario, user: User, timed: list[tuple[int, engine.Event]]) -> int:
-    """Add the `timed` events to the scenario as injects, and return how many were created.
+    """Add one inject to the scenario for each (minute, event) pair in `timed`, and return how many were created.
 
     An event is skipped if an inject with the same minute and title exists.
     """

@@ -39,7 +39,7 @@ def send_stand_down(*, activation: Activation, user: User) -> None:
     action_recorded.send(sender=None, situation=activation.situation, text=" ".join(lines), user=user)
 
 
-def cancel_unsent(activation: Activation) -> None:
+def cancel_unsent_stand_down(activation: Activation) -> None:
     if activation.ended_at is not None:
         enqueue.cancel_batch(batch=_get_batch_name(activation))
         messages_actions.cancel_unsent(prefix=f"{_get_batch_name(activation)}:")
@@ -54,7 +54,7 @@ def cancel_superseded(situation: Situation) -> None:
         situation__territory=situation.territory_id, ended_at__gt=clock.now() - call_out.CALL_OUT_PERIOD
     )
     for each in ended if situation.nature in PUBLIC_NATURES else ended.exclude(situation__nature__in=PUBLIC_NATURES):
-        cancel_unsent(each)
+        cancel_unsent_stand_down(each)
 
 
 def _notify_recipient(recipient: Recipient, activation: Activation, elsewhere: list[Recipient]) -> bool:
@@ -62,12 +62,14 @@ def _notify_recipient(recipient: Recipient, activation: Activation, elsewhere: l
     situation, batch = activation.situation, _get_batch_name(activation)
     prefix = "" if situation.nature in PUBLIC_NATURES else f"{_('EXERCISE.')} "
     subject = prefix + _("Crisis team stood down: %(situation)s.") % {"situation": situation.name}
-    own = _list_identifiers(recipient, situation.territory.country)
-    other = next((each for each in elsewhere if own & _list_identifiers(each, situation.territory.country)), None)
+    own = _list_emails_and_mobiles(recipient, situation.territory.country)
+    other = next(
+        (each for each in elsewhere if own & _list_emails_and_mobiles(each, situation.territory.country)), None
+    )
     message = f"{subject} " + (
         _("You are still needed for the real crisis: %(situation)s.") % {"situation": other.activation.situation.name}
         if other
-        else _format_release(activation, recipient)
+        else _format_stand_down(activation, recipient)
     )
     mobiles = call_out.list_mobiles(recipient, situation.territory.country) if sms_queries.has_gateway() else []
     if mobiles:
@@ -92,8 +94,11 @@ def _notify_recipient(recipient: Recipient, activation: Activation, elsewhere: l
     return True
 
 
-def _format_release(activation: Activation, recipient: Recipient) -> str:
-    """Return the stand-down sentence. It tells the recipient to stop, unless a task or another crisis needs them."""
+def _format_stand_down(activation: Activation, recipient: Recipient) -> str:
+    """Return the sentence that tells a recipient either not to come or to carry on.
+
+    They are told to carry on if they have a task that is under way or urgent, or if another real crisis is running.
+    """
     if count := _count_open_tasks(activation, recipient):
         return _("Your tasks under way or urgent: %(count)d. Carry on until you are relieved.") % {"count": count}
     others = Situation.objects.running().filter(territory=activation.situation.territory_id, nature=Nature.REAL)
@@ -114,13 +119,16 @@ def _count_open_tasks(activation: Activation, recipient: Recipient) -> int:
     return activation.situation.tasks.open().filter(own, begun_or_urgent).distinct().count()
 
 
-def _list_identifiers(recipient: Recipient, country: str) -> set[str]:
+def _list_emails_and_mobiles(recipient: Recipient, country: str) -> set[str]:
     """Return the mobile numbers and email addresses by which a person is recognised in another call-out."""
     emails = (each.email.casefold() for each in (recipient.user, recipient.contact) if each and each.email)
     return {*emails, *call_out.list_mobiles(recipient, country)}
 
 
 def _get_batch_name(activation: Activation) -> str:
-    """Return the batch name of the stand-down messages. It includes the end time, because a crisis can end twice."""
+    """Return the batch name of the stand-down messages.
+
+    The name includes the end time, because a crisis can be reopened and then ended again.
+    """
     assert activation.ended_at is not None
     return f"{call_out.STAND_DOWN_BATCH}{activation.pk}:{activation.ended_at.timestamp():.0f}"

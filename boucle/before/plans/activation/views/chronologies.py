@@ -108,7 +108,7 @@ def _format_lines(message: str, lines: list[int]) -> list[str]:
 
 
 def parse_events(file: BinaryIO, name: str, notes: list[str]) -> list[engine.Event]:
-    """Return the file's events, and add to `notes` what the reader noticed or left out."""
+    """Return the file's events. Append to `notes` the parser's warnings and the lines that were not imported."""
     names = {alias: field for field, aliases in HEADER_ALIASES.items() for alias in aliases}
     try:
         table = files.read_table(file, name=name, known=list(names))

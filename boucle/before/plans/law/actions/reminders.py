@@ -166,7 +166,7 @@ def _claim_reminder(due: DueItem) -> Reminder | None:
 
 
 def _send_reminder_email(person: User, items: list[ClaimedReminder]) -> None:
-    """Send one email that lists all of a person's reminders. The first reminder serves as its deduplication key."""
+    """Send one email that lists all of a person's reminders."""
     messages_actions.enqueue_email(
         template=Template.PLAN_DUE,
         user=person,

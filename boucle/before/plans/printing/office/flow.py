@@ -110,7 +110,10 @@ def _list_rows(person: blocks.Person, rank: str) -> Iterator[Sequence[str]]:
 
 
 def _convert_nodes(nodes: list[Node], marker: str | None = None) -> Iterator[Item]:
-    """Convert Markdown blocks. Inside a list, `marker` starts the item's first paragraph."""
+    """Convert Markdown blocks to paragraphs and tables.
+
+    For the blocks of a list item, `marker` is the bullet or number to put before the first paragraph.
+    """
     for node in nodes:
         kind, children = node["kind"], node.get("children", [])
         if kind in ("bullets", "numbers"):

@@ -166,12 +166,12 @@ def publish_section(request: HttpRequest, reference: str) -> HttpResponse:
 
 @require_POST
 @current_user.require_sign_in
-def review_section(request: HttpRequest, reference: str) -> HttpResponse:
+def approve_section(request: HttpRequest, reference: str) -> HttpResponse:
     """Approve a section without publishing it, and go to the next section to review."""
     section, user = views.get_managed_section(request, reference)
     message = _("“%(title)s” is approved.") % {"title": section.contribution.title}
     if not form_actions.run_with_message(
-        request, message, lambda: actions.review_section(section=section, user=user, seen=get_seen(request))
+        request, message, lambda: actions.approve_section(section=section, user=user, seen=get_seen(request))
     ):
         return views.redirect_to_section(section)
     following = tree.build_tree(section.plan, is_staff=True).find_next_to_review(section)

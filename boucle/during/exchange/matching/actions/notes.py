@@ -39,7 +39,7 @@ def send_note(
         alarm = cleaned or _("Somebody is in danger (no details given).")
         flag_need_as_urgent(need=match.need, text=prefix_with_author_role(alarm, is_helper=is_helper))
     if is_helper and match.agreed_at and scams.is_suspicious(core_text.fold(cleaned[:MAX_NOTE_LENGTH])):
-        reports.report_note(match=match, text=cleaned[:MAX_NOTE_LENGTH])
+        reports.report_suspicious_note(match=match, text=cleaned[:MAX_NOTE_LENGTH])
         raise NotAllowedError(
             _(
                 "The message was not passed on: it seems abusive, or to ask for a bank card, a PIN, cash or secrecy. "

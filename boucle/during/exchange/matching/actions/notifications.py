@@ -46,7 +46,7 @@ def send_receipt(*, contribution: Contribution, path: str) -> None:
 def notify_match(match: Match, event: Event, *, to_helper: bool, mark: str = "", text: str = "") -> None:
     """Notify one side of a match. `text` defaults to the event's standard message.
 
-    A notification is sent only once for each event and `mark`, a deduplication suffix.
+    Each side is notified only once of an event. To notify it of the same event again, pass a different `mark`.
     """
     recipient = match.offer.contribution if to_helper else match.need.contribution
     words = text or wording.format_notification(match, event, to_helper=to_helper)
@@ -113,10 +113,11 @@ def notify_closed(need: Need) -> None:
 
 
 def dismiss_callbacks(need: Need, *, for_helper: bool, events: tuple[Event, ...] = tuple(Event)) -> None:
-    """Mark one side's notifications of these `events` as obsolete, and cancel their queued emails.
+    """Mark one side's notifications of these `events` as obsolete, so that staff no longer deliver them by phone.
 
-    Safety warnings are always kept. A cancellation notice is kept if it is for the volunteer, or if both sides had
-    agreed to the match. A notice that the match has resumed is kept unless `events` includes PAUSED.
+    Their queued emails are cancelled too. Safety warnings (PAUSED) are always kept. A cancellation notice is kept if it
+    is for the volunteer, or if both sides had agreed to the match. A notice that the match has resumed is kept unless
+    `events` includes PAUSED.
     """
     is_expected = Q(is_for_helper=True) | Q(match__agreed_at__isnull=False)
     superseded = need.notifications.filter(is_for_helper=for_helper, event__in=events).exclude(event=Event.PAUSED)

@@ -31,8 +31,11 @@ def report_match(*, match: Match, is_helper: bool, text: str = "") -> Match:
 
 
 @transaction.atomic
-def report_note(*, match: Match, text: str) -> None:
-    """Report a volunteer's suspicious message on the requester's behalf. The requester gets a warning, not the text."""
+def report_suspicious_note(*, match: Match, text: str) -> None:
+    """Report the volunteer automatically because their message is suspicious.
+
+    The requester gets a warning instead of the message.
+    """
     locked = _save_report(match, False, text, author=_("Volunteer’s message, not passed on"))
     is_warning = Q(event=Event.PAUSED, is_for_helper=False, is_obsolete=False)
     if locked.standing in ACTIVE_STATUSES and not locked.notifications.filter(is_warning).exists():

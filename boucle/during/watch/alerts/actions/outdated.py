@@ -15,7 +15,7 @@ from boucle.during.watch.subscribers.actions import dispatch
 from boucle.foundation.core import clock
 
 
-def review_alerts(shelter: Shelter) -> None:
+def review_after_shelter_change(shelter: Shelter) -> None:
     """Update the queued messages of every alert that names this shelter.
 
     If the shelter is full or closed, also ask staff to update those alerts.
@@ -91,5 +91,8 @@ def _build_zone_uid(alert: PublicAlert, zone_id: int) -> UUID:
 
 
 def _build_shelter_uid(alert: PublicAlert, shelter: Shelter, *, is_closed: bool) -> UUID:
-    """Return a deterministic uid, so that staff are asked only once even if the shelter fills up repeatedly."""
+    """Return the uid of the log entry that asks staff to update an alert because this shelter is full or closed.
+
+    The uid is deterministic, so that staff are asked only once even if the shelter fills up repeatedly.
+    """
     return uuid5(alert.uid, f"shelter {shelter.pk} {'closed' if is_closed else 'full'}")

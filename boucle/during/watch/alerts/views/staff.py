@@ -99,7 +99,7 @@ def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
         "is_in_force": queries.is_in_force(alert),
         "is_mine": alert.written_by_id == ctx.user.pk,
         "country": ctx.room.situation.territory.country,
-        "denials": {} if alert.sent_at else contradictions.list_denials(alert),
+        "denials": {} if alert.sent_at else contradictions.list_alert_denials(alert),
         "overlapping": queries.list_overlapping(alert) if not alert.sent_at or queries.is_shown(alert) else {},
         "seen": alert.written_at.isoformat(),
         "can_edit_instructions": accounts_rules.can_coordinate(ctx.user, ctx.room.situation.territory_id),

@@ -70,9 +70,9 @@ def _find_house_number(tokens: list[str], start: int, end: int) -> str:
 
 
 def extract_commune_names(message: str) -> list[str]:
-    """Return the phrases that may name a commune, normalised.
+    """Return the normalised phrases that may name a commune.
 
-    These are capitalised in mid-sentence, or follow a word such as `à`, `vers` or `near`.
+    A phrase qualifies if it is capitalised in mid-sentence, or follows a word such as `à`, `vers` or `near`.
     """
     return _extract_names(message, with_capitals=not message.isupper())
 

@@ -94,7 +94,11 @@ def hash_word(language: str, word: str) -> list[int]:
 
 
 def hash_concepts(concepts: list[list[str]]) -> list[int]:
-    """Hash each concept and each pair of consecutive concepts, independently of language."""
+    """Hash each concept and each pair of consecutive concepts.
+
+    A concept is a label, such as "danger", that `data/words.txt` gives to related words in both French and English.
+    `concepts` holds the labels of each word of the message.
+    """
     groups = [group for group in concepts if group]
     features = {concept for group in groups for concept in group}
     for before, after in pairwise(groups):

@@ -71,7 +71,10 @@ def with_matched_offers(situation: Situation, choices: ClosingChoices) -> HandOv
 
 
 def without_settled_questions(inventory: queries.Inventory, choices: ClosingChoices) -> queries.Inventory:
-    """Return the open items, minus the questions that ending the chosen alerts will settle."""
+    """Return the inventory without the log entries that ask staff to update or renew the alerts chosen to be ended.
+
+    Ending those alerts settles these entries, so the preview must not count them as left open.
+    """
     count = sum(
         len(outdated.list_open_questions(alert)) + (alerts_queries.find_reminder(alert) is not None)
         for alert in inventory.alerts

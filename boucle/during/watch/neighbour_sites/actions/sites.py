@@ -21,7 +21,10 @@ POLL_INTERVAL = timedelta(minutes=5)
 
 @transaction.atomic
 def save_site(*, site: NeighbourSite, user: User) -> None:
-    """Save a new or edited site and watch its alerts. An empty key is replaced by a new one."""
+    """Save a new or edited site, and add its alert feed to the watched sources if the site is enabled.
+
+    If `site.key`, the secret shared with that site, is empty, a new one is generated.
+    """
     sources.check_manage_sources(site.territory, user)
     others = NeighbourSite.objects.filter(territory=site.territory).exclude(pk=site.pk)
     if others.filter(Q(url=site.url) | Q(key=site.key)).exists():

@@ -60,7 +60,7 @@ def get_or_create_draft(*, room: Room, user: User) -> SituationReport:
         to_at=now,
         figures=figures.serialize_figures(figures.compute_figures(locked, user, since, now, evacuated)),
         evacuated=evacuated,
-        sentences=serialize_checked(locked, sections.carry_over_texts(last)) if last else {},
+        sentences=serialize_marked_texts(locked, sections.carry_over_texts(last)) if last else {},
         severity=last.severity if last else CapSeverity.UNKNOWN,
         confidence=last.confidence if last else CapCertainty.UNKNOWN,
         next_at=_estimate_next_report_time(last, now),
@@ -105,7 +105,7 @@ def update_draft(*, report: SituationReport, user: User, draft: ReportDraft) -> 
         title = sections.BY_NAME[too_long[0]].title
         raise NotAllowedError(_("“%(title)s” becomes too long: shorten it first.") % {"title": title})
     now = clock.now()
-    locked.sentences = serialize_checked(locked.room, section_texts)
+    locked.sentences = serialize_marked_texts(locked.room, section_texts)
     locked.severity, locked.confidence, locked.next_at = draft.severity, draft.confidence, draft.next_at
     _set_evacuated(locked, draft.evacuated)
     locked.written_by_id = sections.find_main_writer(section_texts, user.pk)
@@ -116,8 +116,8 @@ def update_draft(*, report: SituationReport, user: User, draft: ReportDraft) -> 
     return conflicts
 
 
-def serialize_checked(room: Room, section_texts: Mapping[str, sections.SectionText]) -> dict[str, dict[str, Any]]:
-    """Serialize the texts with their outdated citations marked."""
+def serialize_marked_texts(room: Room, section_texts: Mapping[str, sections.SectionText]) -> dict[str, dict[str, Any]]:
+    """Serialize a report's section texts, adding a warning after each log citation that is out of date."""
     return sections.serialize_texts(
         {name: replace(each, text=citations.mark_outdated(room, each.text)) for name, each in section_texts.items()}
     )

@@ -41,7 +41,7 @@ def sign_report(
     room.last_report += 1
     room.save(update_fields=["last_report"])
     section_texts = sections.load_texts(locked)
-    locked.sentences = drafts.serialize_checked(  # signing counts as reviewing
+    locked.sentences = drafts.serialize_marked_texts(  # signing counts as reviewing
         room, {name: replace(each, is_taken=False) for name, each in section_texts.items()}
     )
     locked.number = room.last_report

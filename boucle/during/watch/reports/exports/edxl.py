@@ -19,7 +19,7 @@ from django.utils.translation import gettext as _
 from boucle.during.watch import queries
 from boucle.during.watch.enums import CapCertainty, CapStatus
 from boucle.during.watch.models import SituationReport
-from boucle.during.watch.open_items.scope import format_other
+from boucle.during.watch.open_items.scope import format_other_crises
 from boucle.during.watch.reports import figures, sections
 from boucle.during.watch.reports import queries as reports_queries
 from boucle.during.watch.reports.actions import emails
@@ -223,7 +223,7 @@ def _format_plain_text(data: SitRep) -> str:
 
 
 def _format_figure(figure: dict[str, Any]) -> str:
-    other = format_other(figure["other_crises"])
+    other = format_other_crises(figure["other_crises"])
     if figure["value"] is None:
         return f"{figure['label']} : {pgettext('figure', 'not known')}" + other
     return f"{figure['label']} : {figures.format_number(figure['value'])} {figure['unit']}".rstrip() + other

@@ -24,7 +24,7 @@ TEMPLATE = Path(__file__).parents[2] / "templates" / "watch" / "reports" / "repo
 def export_pdf(report: SituationReport) -> bytes:
     room, last = report.room, reports_queries.find_last_signed(report.room, report)
     rows = figures.compare_figures(report, last)
-    section_texts = citations.load_checked_texts(report)
+    section_texts = citations.load_marked_texts(report)
     content: dict[str, Any] = {
         "language": (get_language() or "fr")[:2],
         "title": edxl.format_title(report) if report.number else _("Draft of a situation report"),

@@ -103,7 +103,7 @@ def report_detail(request: HttpRequest, number: int, uid: UUID) -> HttpResponseB
 def build_report_context(report: SituationReport) -> dict[str, Any]:
     last = queries.find_last_signed(report.room, report)
     before = sections.load_texts(last) if last else {}
-    section_texts = citations.load_checked_texts(report)
+    section_texts = citations.load_marked_texts(report)
     rows = figures.compare_figures(report, last)
     shown = [
         {

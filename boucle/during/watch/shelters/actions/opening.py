@@ -122,7 +122,7 @@ def _assign_commune(shelter: Shelter) -> None:
 def _publish_and_log(shelter: Shelter, text: str, user: User) -> None:
     publication.sync_fiche(shelter)
     register.log(shelter, text, user, is_published=not is_exercise(shelter.room))
-    outdated.review_alerts(shelter)
+    outdated.review_after_shelter_change(shelter)
 
 
 @transaction.atomic
@@ -193,7 +193,7 @@ def reopen_shelter(*, shelter: Shelter, user: User) -> Shelter:
 
 
 @transaction.atomic
-def set_link(*, shelter: Shelter, user: User, is_enabled: bool) -> None:
+def set_check_in_link(*, shelter: Shelter, user: User, is_enabled: bool) -> None:
     """Create or revoke the check-in link for staff without an account. A revoked link never works again."""
     rules.check_publish(shelter.room, user)
     locked = register.lock_shelter(shelter)

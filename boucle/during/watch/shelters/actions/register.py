@@ -81,7 +81,7 @@ def recount(shelter: Shelter, text: str, user: User | None) -> None:
     log(shelter, f"{text} {queries.format_occupancy(shelter)}.{full}", user)
     if shelter.is_full != was_full:
         publication.sync_fiche(shelter)
-        outdated.review_alerts(shelter)
+        outdated.review_after_shelter_change(shelter)
     elif not is_exercise(shelter.room):
         invalidate_pages(shelter.room.situation)
 
@@ -192,7 +192,7 @@ def mark_needs_met(*, household: Household, user: User | None) -> None:
 
 def _end_signal(household: Household, user: User) -> None:
     """End the signal that the household's note raised, unless it has other messages or an open task."""
-    signals = household.shelter.room.signals.filter(messages__external_id=queries.build_note_id(household))
+    signals = household.shelter.room.signals.filter(messages__external_id=queries.build_note_message_id(household))
     signal = signals.first()
     if signal is not None and signal.messages.count() == 1 and not signal.tasks.open().exists():
         triage.end_signal(signal=signal, user=user, outcome=_("The needs of a household are met."))

@@ -120,8 +120,8 @@ def _find_command(
     departing = get_post_int(request, "departing") or 0
     closed = _("Shelter closed. If an alert names it, update the alert. Unmet needs stay in the open items.")
     commands: dict[str, tuple[str, Callable[[], object]]] = {
-        "link": (_("Check-in link created."), lambda: opening.set_link(**target, is_enabled=True)),
-        "unlink": (_("Check-in link disabled."), lambda: opening.set_link(**target, is_enabled=False)),
+        "link": (_("Check-in link created."), lambda: opening.set_check_in_link(**target, is_enabled=True)),
+        "unlink": (_("Check-in link disabled."), lambda: opening.set_check_in_link(**target, is_enabled=False)),
         "reopen": (_("Shelter opened."), lambda: opening.reopen_shelter(**target)),
         "departing": (closed, lambda: opening.close_shelter(**target, departing=departing)),
         "to": (closed, lambda: opening.close_shelter(**target, destination=destination)),

@@ -62,7 +62,7 @@ def reopen_denied(signal: Signal) -> None:
     priority = Priority.URGENT if signal.notices.exists() else Priority.NORMAL
     entries.create_entry(room=signal.room, draft=entries.EntryDraft(text, signal=signal, priority=priority))
     notices_actions.invalidate_public_pages(signal)
-    notifications.cancel_unsent(signal)
+    notifications.cancel_unsent_verdict_emails(signal)
 
 
 def mark_message_as_new(message: Message, signal: Signal, suggested: Classification) -> None:

@@ -60,7 +60,7 @@ class AnalysedDraft:
 
 @dataclass(frozen=True)
 class Placement:
-    """The signal a message is assigned to. Unsaved rows have negative ids."""
+    """The signal to which a message is assigned. Signals and messages that are not saved yet have negative ids."""
 
     signal: int
     duplicate_of: int | None  # id of the original message

@@ -31,7 +31,10 @@ TEXT_FIELD_LIMITS = {"title": 160, "place": 200}
 
 @transaction.atomic
 def triage_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> Signal:
-    """Apply a person's corrections. `changes` may hold reading, topic, urgency, title, place and point."""
+    """Apply a staff member's corrections to a signal.
+
+    `changes` may hold `reading` (the signal's category), `topic`, `urgency`, `title`, `place` and `point`.
+    """
     locked = lock_signal(signal, user)
     former_urgency, was_open, former_place = locked.urgency, locked.is_open, locked.place
     for name, values in CHOICE_FIELDS.items():
@@ -145,6 +148,9 @@ def reopen_signal(*, signal: Signal, user: User) -> Signal:
 
 
 def _sync_shelter_needs(signal: Signal) -> None:
-    """Update the shelter check-in notes behind this signal. They count as met while the signal is ended."""
+    """If the signal came from a shelter's check-in note, update the `needs_met_at` of that household.
+
+    The household's needs count as met when the signal ends, and as unmet again if the signal is reopened.
+    """
     households = [each.pk for each in shelters_queries.list_signal_households(signal)]
     Household.objects.filter(pk__in=households).update(needs_met_at=signal.ended_at)

@@ -58,7 +58,8 @@ class SignalIndex:
     def find_match(self, features: TextFeatures) -> SignalMatch | None:
         """Return the most similar signal that is close enough to merge with, or None.
 
-        A denied signal has a lower threshold, so that it receives the messages that contradict the denial.
+        A signal that staff marked as false needs less similarity, so that new reports of the same event reach it and
+        staff can reconsider.
         """
         found = self.rank_matches(features, SUGGEST_THRESHOLD)
         return next((each for each in found if each.score >= MERGE_THRESHOLD or each.signal in self.denied), None)

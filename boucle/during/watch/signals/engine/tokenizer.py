@@ -68,10 +68,9 @@ def extract_features(
 
 
 def _extract_place_names(text: str) -> list[str]:
-    """Return the normalised place names that follow words such as "rue" or "pont".
+    """Return the normalised words of the place names that follow a keyword such as "rue" or "pont".
 
-    The capitalised words that follow such a keyword are returned. If the text has none, the first word after each
-    keyword is returned.
+    Only capitalised words are taken. If no keyword is followed by one, the first word after each keyword is taken.
     """
     content_words = [
         (folded, word.istitle()) for word in WORD.findall(text) if (folded := core_text.fold(word)) not in STOP_WORDS

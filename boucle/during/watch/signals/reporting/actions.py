@@ -81,10 +81,11 @@ def _choose_situation(territory: Territory, home: Territory, content: dict[str, 
 
 
 def find_receiving_situation(territory: Territory, home: Territory) -> Situation | None:
-    """Return the situation that should receive a report, or None.
+    """Return the situation that should receive a report about `territory`, or None.
 
-    The first choice is the territory's current situation. Otherwise a situation in `home` or around the territory is
-    chosen. An open situation is preferred to one that has just closed.
+    `home` is the territory where the form was opened. The first choice is the current situation of `territory`.
+    Otherwise the situation is taken from a territory that lies inside `home` or encloses `territory`. An open situation
+    is preferred to one that has just closed.
     """
     if current := situations_queries.get_current_situation(territory):
         return current
@@ -95,9 +96,10 @@ def find_receiving_situation(territory: Territory, home: Territory) -> Situation
 
 
 def find_matching_situation(territory: Territory, content: dict[str, Any], chosen: str = "") -> Situation | None:
-    """Choose among several open situations that cover the territory. Return None if there are fewer than two.
+    """Choose the situation for a report when several open situations cover the territory.
 
-    The situation that has a signal similar to the report is preferred to the one whose id is `chosen`.
+    Return the one whose signals are most similar to the report. If no signal matches, return the one whose id the
+    author selected (`chosen`). Return None if there is neither, or if fewer than two situations are open.
     """
     running = _list_covering_situations(territory.pk)
     if len(running) < 2:
@@ -119,7 +121,10 @@ def _list_covering_situations(territory_id: int) -> QuerySet[Situation]:
 
 
 def is_crisis_only_elsewhere(territory: Territory, home: Territory) -> bool:
-    """Return whether the report would go to another commune's crisis, although its own commune has members to tell."""
+    """Return whether a report about `territory` would go to a crisis that does not cover that territory.
+
+    The result is False if no member is responsible for `territory`, because nobody else would then read the report.
+    """
     situation = find_receiving_situation(territory, home)
     if situation is None or territory == home or territories_queries.is_within(territory.pk, situation.territory_id):
         return False

@@ -72,7 +72,7 @@ def _build_filter_fields(filters: queue.Filters) -> list[tuple[str, str, list[tu
 
 
 def get_signal_or_404(request: HttpRequest, ctx: RoomContext, signal: int) -> Signal:
-    """Return the signal, with `last_seen_message` set from the posted form."""
+    """Return the signal, with `last_seen_message` set to the id of the last message that the user's page showed."""
     found = ctx.room.signals.select_related("holder", "merged_into").filter(pk=signal).first()
     if found is None:
         raise Http404

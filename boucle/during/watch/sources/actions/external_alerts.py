@@ -179,7 +179,10 @@ def _is_all_clear(info: cap.Info) -> bool:
 
 
 def _build_periods(infos: Sequence[cap.Info], sent_at: datetime) -> list[dict[str, Any]]:
-    """Return the fields of each period that has not ended, or [] if the alert has only one period and severity."""
+    """Split an alert whose info blocks have different times or severities into periods, and return their fields.
+
+    Periods that have ended are left out. Return [] if all the blocks have the same times and severity.
+    """
     groups: dict[object, list[cap.Info]] = defaultdict(list)
     for info in infos:
         if not _is_all_clear(info):

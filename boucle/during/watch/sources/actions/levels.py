@@ -108,7 +108,11 @@ def _translate(describe: Callable[[], dict[str, str]], begins_at: datetime) -> l
 
 @transaction.atomic
 def _replace_alerts(source: Source, alerts: Sequence[ExternalAlert], *, kept: Collection[str]) -> None:
-    """Replace the source's alerts in force with `alerts`. Stored alerts whose subject is in `kept` are not changed."""
+    """Replace the source's alerts in force with `alerts`.
+
+    An alert's `subject` identifies its river section or period. Stored alerts whose subject is in `kept` are not
+    changed.
+    """
     now, wanted = clock.now(), {alert.subject: alert for alert in alerts}
     has_changed = False
     for stored in source.alerts.filter(is_over=False).exclude(subject__in=kept).select_for_update():

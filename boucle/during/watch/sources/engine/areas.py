@@ -112,11 +112,11 @@ def is_stored_area_relevant(shape: dict[str, Any] | None, codes: Collection[str]
 def assess_stored_area(
     shape: dict[str, Any] | None, codes: Collection[str], description: str, footprint: Footprint, zones: Collection[str]
 ) -> Literal["here", "maybe", "neighbour"]:
-    """Return how surely a relevant alert applies to the territory: "here", "maybe" or "neighbour".
+    """Return how surely an alert that was kept for the territory applies to it: "here", "maybe" or "neighbour".
 
-    "maybe" means that the alert's shape misses the territory's shape, which is only approximate if no border is loaded.
-    "neighbour" means that the alert names another zone. `zones` holds the normalized names of départements and
-    provinces.
+    "neighbour" means that the alert is issued for another département or province. `zones` holds the normalized names
+    of all of these. "maybe" means that the alert's shape does not touch the territory's shape. The alert may still
+    apply, because the territory's shape is only approximate until its border is loaded.
     """
     names = list_place_names(description)
     if shape is None or footprint.shape is None or names & footprint.names or not footprint.codes.isdisjoint(codes):

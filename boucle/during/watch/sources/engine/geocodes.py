@@ -17,7 +17,10 @@ def resolve_codes(codes: Iterable[tuple[str, str]]) -> set[str]:
 
 
 def add_districts(territory_codes: Iterable[str]) -> frozenset[str]:
-    """Add the arrondissement code of each Belgian commune. Alerts may use these codes, but they are not territories."""
+    """Return the territory codes, plus the code of each Belgian commune's arrondissement.
+
+    Alerts may name an arrondissement, but Boucle has no territory at that level.
+    """
     codes = set(territory_codes)
     return frozenset(codes | {f"{code[:5]}000" for code in codes if code.startswith("BE-")})
 

@@ -18,9 +18,9 @@ MAX_CLOCK_SKEW = timedelta(minutes=10)
 
 
 def find_resume_time(sources: Sequence[Source]) -> datetime:
-    """Return the time from which to fetch.
+    """Return the time from which to fetch water heights.
 
-    It is just before the latest measurement, as stations correct recent ones.
+    This is `MAX_AGE` before the latest stored measurement, because stations correct their recent measurements.
     """
     start = clock.now() - queries.CHART_PERIOD
     latest = [source.readings.aggregate(at=Max("measured_at"))["at"] or start for source in sources]

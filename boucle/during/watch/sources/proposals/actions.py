@@ -105,8 +105,8 @@ def _propose_scenario(trigger: Trigger, match: queries.Match) -> None:
 def _find_recent_notification(scenario: Scenario, match: queries.Match) -> datetime | None:
     """Return when people were last notified about this scenario, or None if `match` needs a new notification.
 
-    A gauge and a warning about the same flood cause only one notification. A warning with a worse colour causes
-    another.
+    People are thus notified only once when both a gauge and a warning report the same flood. They are notified again if
+    the warning's level rises, or after `NOTIFICATION_VALIDITY`.
     """
     waiting = queries.select_undecided().filter(queries.IS_MET, scenario=scenario)
     found = waiting.aggregate(level=Max("level"), at=Max("notified_at"))
@@ -212,5 +212,5 @@ def _create_worsening(
 
 
 def acknowledge_worsening(*, territory: Territory, worsening_id: int | None, user: User) -> None:
-    rows = queries.select_unacknowledged(territory).filter(pk=worsening_id or 0)
+    rows = queries.select_unacknowledged_worsenings(territory).filter(pk=worsening_id or 0)
     rows.update(acknowledged_at=clock.now(), acknowledged_by=user)

@@ -14,14 +14,20 @@ MAX_NAMED_COORDINATORS = 2
 
 
 def find_duty_person(plan: Plan) -> recipients.ListedPerson | None:
-    """Return the first person in the plan's directory who is on call now. Failing that, use the call order."""
+    """Return the first person in the plan's directory whose on-call period includes now.
+
+    If there is none, return the first person of the call order who is not off duty, or None.
+    """
     people = [each for each in recipients.list_people(plan) if each.is_on_call(clock.now())]
     on_duty = [each for each in people if each.on_call] or [each for each in people if each.is_on_call_list]
     return next(iter(on_duty), None)
 
 
 def list_on_call(plan: Plan) -> list[User]:
-    """Return the closest coordinators who are present, since only a coordinator can activate the plan."""
+    """Return the coordinators of the nearest territory that has any who are not absent.
+
+    Only a coordinator can activate the plan. Deputies are returned only if no regular coordinator there is present.
+    """
     present = Scope.objects.filter(accounts_queries.match_present(), post=Post.COORDINATOR, user__is_active=True)
     around = present.filter(territory__inward__inside=plan.territory_id).select_related("user")
     scopes = list(around.annotate(distance=F("territory__inward__distance")))

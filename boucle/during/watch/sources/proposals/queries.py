@@ -48,7 +48,10 @@ def list_plan_warnings(plan: Plan) -> list[ExternalAlert]:
 
 
 def match_warnings(trigger: Trigger, warnings: Sequence[ExternalAlert]) -> list[Match]:
-    """Return the warnings that meet the trigger, as one Match per cause. Each Match describes the worst warning."""
+    """Return one Match per `cause` (see `build_match`) among the warnings that meet the trigger.
+
+    If several warnings have the same cause, the Match describes the most severe one.
+    """
     matches = {}
     for warning in sorted(warnings, key=lambda each: LEVELS.get(each.severity, 0)):
         level = LEVELS.get(warning.severity, 0)
@@ -61,8 +64,9 @@ def match_warnings(trigger: Trigger, warnings: Sequence[ExternalAlert]) -> list[
 def build_match(warning: ExternalAlert, phenomenon: str = "") -> Match:
     """Build the Match that describes a warning.
 
-    A warning that may not apply to the territory gets a separate `cause`. Declining it then never hides a warning that
-    certainly applies.
+    `cause` names the phenomenon, such as "flood", so that successive warnings about it lead to one proposal. If the
+    warning may not apply to the territory, its cause starts with "~". Staff can then decline the proposal for that
+    doubtful warning, and still get a new proposal for a warning that certainly applies.
     """
     content = sources_queries.localize_alert(warning)
     cause = ("~" if warning.is_uncertain else "") + (phenomenon or " ".join(warning.phenomena) or content.headline)
@@ -89,7 +93,10 @@ def _format_time(at: datetime) -> str:
 
 
 def list_triggers(scenario: Scenario) -> list[tuple[Trigger, bool]]:
-    """Return a scenario's triggers. Each comes with whether a working source supplies its data."""
+    """Return (trigger, has data) for each trigger of the scenario.
+
+    A trigger has data if its gauge has a recent measurement, or if a source of its warnings is up to date.
+    """
     places = Territory.objects.filter(pk__in=scenario.plan.place_ids)
     read = {source.variety for place in places for source in coverage.get_coverage(place).current}
     return [
@@ -162,17 +169,17 @@ def _build_item(proposal: Proposal) -> OpenItem:
     )
 
 
-def select_unacknowledged(territory: Territory | None = None) -> QuerySet[Worsening]:
+def select_unacknowledged_worsenings(territory: Territory | None = None) -> QuerySet[Worsening]:
     rows = Worsening.objects.filter(acknowledged_at=None, situation__closed_at=None)
     return rows.filter(territories_queries.match_within([territory.pk], "situation__territory")) if territory else rows
 
 
-def list_worsening_sources() -> list[ItemSource]:
+def list_worsening_item_sources() -> list[ItemSource]:
     return [
         ItemSource(
             kind="worsening",
             label=_("Worsening warnings"),
-            rows=select_unacknowledged().select_related("situation__territory"),
+            rows=select_unacknowledged_worsenings().select_related("situation__territory"),
             build=_build_worsening_item,
             territory_field="situation__territory",
             situation_field="situation",

@@ -38,9 +38,9 @@ def list_opposite_notices(signal: Signal, user: User | None = None) -> dict[Noti
 
 
 def list_denials_to_ask_about(signal: Signal) -> list[Notice]:
-    """Return the public denials whose text is not similar to the signal.
+    """Return the public denials that staff must check themselves before confirming the signal.
 
-    Confirming the signal does not suspend these automatically, so the form asks staff about each one.
+    Confirming a signal automatically suspends the denials whose text is similar to it. This lists the other denials.
     """
     opposite = list_opposite_notices(signal)
     return [each for each, is_similar in opposite.items() if each.is_denial and not (is_similar or each.is_disputed)]
@@ -54,7 +54,7 @@ def was_suspended_by(notice: Notice, signal: Signal) -> bool:
     return own is not None and other is not None and own.pk < other.pk and other.at - own.at < SAME_REQUEST
 
 
-def list_denials(alert: PublicAlert) -> dict[Notice, bool]:
+def list_alert_denials(alert: PublicAlert) -> dict[Notice, bool]:
     """Map each public denial in the alert's area to whether this alert should reopen it.
 
     A denial is reopened if it resembles this alert, unless it also resembled the alert's previous version. The result

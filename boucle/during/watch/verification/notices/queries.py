@@ -79,9 +79,9 @@ def is_over(notice: Notice) -> bool:
 
 
 def list_changes(territory: Territory, situation: Situation | None) -> list[Change]:
-    """Return the notices archived in the last day, latest first.
+    """Return the territory's notices that were archived in the last day, latest first.
 
-    If `situation` is given, only its notices are returned. Otherwise all notices are returned, except in exercises.
+    If `situation` is given, only its notices are returned. Otherwise the notices of exercises are left out.
     """
     archivals = Transition.objects.filter(
         territories_queries.match_within([territory.pk], "contribution__territory"),
@@ -140,7 +140,7 @@ def find_replacement(notice: Notice) -> Notice | None:
     return later.select_related("contribution").order_by("-pk").first()
 
 
-def build_share_text(notice: Notice, url: str, *, is_trial: bool) -> str:
+def build_share_text(notice: Notice, url: str, *, is_exercise: bool) -> str:
     """Return a self-contained text of the notice to paste into a chat.
 
     An exercise is marked at the start and the end.
@@ -157,4 +157,4 @@ def build_share_text(notice: Notice, url: str, *, is_trial: bool) -> str:
     ]
     parts = [line for line in lines if line]
     banner = _("EXERCISE, EXERCISE, EXERCISE")
-    return "\n".join([banner, *parts, banner] if is_trial else parts)
+    return "\n".join([banner, *parts, banner] if is_exercise else parts)

@@ -46,7 +46,7 @@ def notice_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
     page = pagination.get_page(search_filter)
     numbered = pagination.number_page(page, request.GET)
-    is_trial = search_filter.situation is not None and layout.is_exercise_or_test(search_filter.situation.nature)
+    is_exercise = search_filter.situation is not None and layout.is_exercise_or_test(search_filter.situation.nature)
     context = {
         "place": territory,
         "asked": search_filter,
@@ -60,8 +60,8 @@ def notice_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "map": static_map.build_list_map(page, queries.MAP_LABELS, numbered.first) if page.rows else None,
         "moving": maps_views.build_map_config(search_filter, MAP_ROUTES),
         "changes": [] if search_filter.after else queries.list_changes(territory, search_filter.situation),
-        "formats": [] if is_trial else exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=True),
-        "alternates": [] if is_trial else exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=False),
+        "formats": [] if is_exercise else exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=True),
+        "alternates": [] if is_exercise else exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=False),
     }
     return page_cache.mark_public(render(request, "watch/notices/list.html", context), territory)
 
@@ -109,19 +109,19 @@ def notice_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     territory = territories_queries.find_nearest_open(row.territory)
     layout.set_page_context(request, territory, row.situation or situations_queries.get_current_situation(territory))
     url = settings.ORIGIN + reverse("watch:notice", args=[row.reference])
-    is_trial = layout.is_exercise_or_test(row.nature)
+    is_exercise = layout.is_exercise_or_test(row.nature)
     archival = lifecycle_queries.get_last_transition(row) if row.state == State.ARCHIVED else None
     context = {
         "place": territory,
         "row": row,
         "own": notice,
-        "exercise": is_trial,
+        "exercise": is_exercise,
         "left": archival,
         "is_wrong": archival is not None and (archival.reason == Reason.UNVERIFIABLE or notice.is_disputed),
         "is_over": queries.is_over(notice),
         "instead": queries.find_replacement(notice) if archival else None,
         "corrections": queries.list_corrections(notice),
-        "share": "" if archival else queries.build_share_text(notice, url, is_trial=is_trial),
+        "share": "" if archival else queries.build_share_text(notice, url, is_exercise=is_exercise),
         "zone_map": places.build_zone_map(notice.zone) if hasattr(notice, "zone") and not archival else None,
         "map": static_map.build_detail_map(row.territory, row.lat, row.lon, row.title) if row.lat is not None else None,
     }

@@ -56,7 +56,7 @@ def reassign_task(*, room: Room, task: Task, draft: tasks_actions.TaskDraft, use
 
 
 def notify_role(*, room: Room, task: Task, update: str = "") -> None:
-    """Assign the task to the holders of its role, and notify them. They come from the plans or the field staff."""
+    """Assign the task to the plan contacts and field staff who hold its role, and notify them."""
     for contact in find_role_contacts(task.role, room.situation.territory):
         tasks_actions.assign_to_contact(tasks=[task], contact=contact)
         messages_actions.notify_task_contact(
