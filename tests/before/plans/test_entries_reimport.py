@@ -82,3 +82,15 @@ def test_a_changed_deputy_is_reported_and_an_unchanged_one_is_not(db):
 def test_a_bare_number_among_durations_is_reported(db):
     report = run_import(plan_entries.section(Content.MEANS), "Nom;Nombre total;Délai\nPompe;1;1h30\nTente;3;2")
     assert "2 min" in report.rows[1].sentence and report.unused_columns == []
+
+
+def test_a_corrected_directory_keeps_the_files_ranks_and_names_who_moves_down(db):
+    section, header = plan_entries.section(Content.DIRECTORY), "Ordre;Fonction;Nom\n"
+    run_import(section, f"{header}1;Maire;Ida Roux\n2;DGS;Luc Noir\n3;Voirie;Eva Gris\n4;École;Tom Brun")
+    report = run_import(section, f"{header}1;Maire;Ida Roux\n2;DGS;Zoé Blanc\n4;Voirie;Eva Gris")
+    ranks = dict(section.persons.values_list("contact__name", "rank"))
+    assert ranks == {"Ida Roux": 1, "Zoé Blanc": 2, "Eva Gris": 4, "Luc Noir": 5, "Tom Brun": 6}
+    [note] = report.notes
+    assert "(Luc Noir) 2 → 5" in note and outcomes(report) == ["known", "taken", "revised"]
+    run_import(section, f"{header}5;Eau;Léa Vert")
+    assert list(section.persons.values_list("rank", flat=True)) == [1, 2, 4, 5, 6, 7]

@@ -12,7 +12,7 @@ from boucle.foundation.files.cells import scalars
 from boucle.foundation.lifecycle.actions import ContactDetails
 
 CONTACT_PARTS = ("name", "phone", "email")
-KEPT_FIELDS = frozenset({"is_open", "rank"})  # staff set these fields on the site, so an import never changes them
+KEPT_FIELDS = frozenset({"is_open"})  # staff set this on the site, so an import never changes it
 
 
 @dataclass(frozen=True)

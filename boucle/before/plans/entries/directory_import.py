@@ -1,7 +1,7 @@
 """Derive the deputies and the call order of an imported directory."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 from django.utils.translation import gettext as _
 
@@ -45,10 +45,8 @@ def _parse_deputy_name(cell: str) -> str:
 
 
 def list_unapplied_changes(person: Person, parsed: ParsedRow, people: Sequence[Person]) -> list[str]:
-    """Say if a row's call order or deputy differs from the plan's, since an import changes neither."""
+    """Say if a row's deputy differs from the plan's, since an import does not change it."""
     notes = []
-    if parsed.data.get("rank") and parsed.data["rank"] != str(person.rank):
-        notes.append(_("The call order differs from the plan’s, and is not updated."))
     deputies = (each for each in people if each.stands_in_for_id == person.pk)
     if tokenize(parsed.deputy) and not any(_is_same_deputy(each, parsed.deputy, people) for each in deputies):
         notes.append(_("The deputy differs from the plan’s, and is not updated: change it by hand."))
@@ -80,3 +78,17 @@ def rank_in_file_order(drafts: list[EntryDraft], principals: Sequence[str]) -> b
     for rank, index in enumerate(ranked, start=1):
         drafts[index] = EntryDraft({**drafts[index].fields, "rank": rank}, drafts[index].contact)
     return bool(ranked)
+
+
+def rank_unlisted(people: Iterable[Person], taken: Collection[int]) -> dict[Person, int]:
+    """Return the ranks of the people whom a file does not rank, given the ranks that it takes.
+
+    They follow the file's people. If the file has no rank 1, it is only an addition, so they just make room for it.
+    """
+    ranks, last = {}, max(taken) if 1 in taken else 0
+    for person in sorted((each for each in people if each.rank), key=lambda each: (each.rank, each.position)):
+        last = max(last + 1, person.rank or 0)
+        while last in taken:
+            last += 1
+        ranks[person] = last
+    return ranks

@@ -13,7 +13,7 @@ from django.utils.translation import override
 
 from boucle.before.plans import rules
 from boucle.before.plans.entries import corrections, directory_import, engine, namesakes, publication, types
-from boucle.before.plans.entries.actions import contacts, editing, locking
+from boucle.before.plans.entries.actions import contacts, editing, locking, ordering
 from boucle.before.plans.entries.row_parser import PHONE_FIELDS, REMARK_SEPARATOR, ParsedRow, RowParser, revise_name
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.models import Entry, Means, Person, Section
@@ -99,6 +99,7 @@ def import_entries(
     row_importer.is_staff = bool(row_importer.existing) and rules.is_staff(section.plan, user)
     report.variety, report.offers = row_importer.cells.variety, row_importer.offers
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
+    report.notes += row_importer.move_unlisted(drafts)
     report.notes += row_importer.list_missing_entry_notes()
     if type_.model is Person and "rank" not in mapping.values() and not section.persons.exclude(rank=None).exists():
         report.is_ranked_by_row = directory_import.rank_in_file_order(drafts, row_importer.deputies)
@@ -121,6 +122,10 @@ def _save_rows(row_importer: "RowImporter", drafts: list[editing.EntryDraft], us
         if any(row_importer.deputy_cells):
             deputies = directory_import.build_deputies(created, drafts, row_importer.deputy_cells)
             editing.add_entries(section=section, user=user, model=Person, drafts=deputies)
+        # Saving an entry renumbers the call order, so the file's ranks are set last.
+        ranks = {each.pk: draft.fields.get("rank") for each, draft in zip(created, drafts, strict=True)}
+        if report.saved_count:
+            ordering.set_ranks({pk: rank for pk, rank in (ranks | row_importer.ranks).items() if rank})
         transaction.set_rollback(report.is_dry_run)
 
 
@@ -175,6 +180,8 @@ class RowImporter:
         self.existing = {self.get_key(entry): entry for entry in entries.select_related(*related)}
         self.first_lines: dict[tuple[str, ...], int] = {}
         self.with_deputy: set[int] = set()  # the existing entries whose row names a deputy
+        self.ranks: dict[int, int] = {}  # the call order of the existing people after the import, by id
+        self.moved: list[Person] = []  # those whose rank changes though the file gives them none
         self.corrections: list[corrections.Correction] = []
         self.is_staff = False  # whether the report may quote stored values
         self.suffixes = self.find_suffixes(rows) if type_.model is Means else {}
@@ -218,7 +225,10 @@ class RowImporter:
         form = self.build_form(parsed.data, parsed.notes)
         title = parsed.data.get(self.type.key[0], "")[:120]
         if form.errors:
-            report.rows.append(ImportedRow(row.line, title, Outcome.SKIPPED, _format_form_errors(form)))
+            sentence = _format_form_errors(form)
+            if self.build_key(parsed.data.get(name, "") for name in self.type.key) in self.existing:
+                sentence += " " + _("The earlier entry stays in the plan.")
+            report.rows.append(ImportedRow(row.line, title, Outcome.SKIPPED, sentence))
             return None
         key = self.build_key(form.cleaned_data[name] for name in self.type.key)
         first = self.first_lines.setdefault(key, row.line)
@@ -252,6 +262,7 @@ class RowImporter:
             people = [each for each in self.existing.values() if isinstance(each, Person)] if parsed.deputy else []
             parsed.notes += directory_import.list_unapplied_changes(entry, parsed, people)
             self.with_deputy |= {entry.pk} if parsed.deputy else set()
+            self.ranks |= {entry.pk: form.cleaned_data["rank"]} if given.get("rank") else {}
         correction = corrections.find_correction(entry, form, given, is_staff=self.is_staff)
         is_public = entry.is_open and self.type.is_public_by_default
         if is_public and (refusal := self.check.find_file_refusal(row)):
@@ -300,9 +311,24 @@ class RowImporter:
         self.offers.append(publication.Offer(row.line, shown))
         return self.offers[-1].token in self.public
 
+    def move_unlisted(self, drafts: Sequence[editing.EntryDraft]) -> list[str]:
+        """Rank the people whom the file does not rank, and return a note that names those who move."""
+        taken = {*self.ranks.values(), *filter(None, (each.fields.get("rank") for each in drafts))}
+        if not taken or not (drafts or self.corrections):
+            return []
+        others = self.section.persons.exclude(pk__in=self.ranks).select_related("contact")
+        ranks = directory_import.rank_unlisted(others, taken)
+        self.ranks |= {person.pk: rank for person, rank in ranks.items()}
+        self.moved = [person for person, rank in ranks.items() if rank != person.rank]
+        names = " ; ".join(f"{_format_entry(each)} {each.rank} → {ranks[each]}" for each in self.moved)
+        note = _("The call order follows the file. These people have no rank in it, and move down: %(names)s.")
+        return [note % {"names": names}] if names else []
+
     def list_missing_entry_notes(self) -> list[str]:
         """Return a note that lists the existing entries missing from the file. The import does not delete them."""
-        missing = (entry for key, entry in self.existing.items() if key not in self.first_lines)
+        missing = (
+            entry for key, entry in self.existing.items() if key not in self.first_lines and entry not in self.moved
+        )
         names = [
             _format_entry(each) for each in missing if getattr(each, "stands_in_for_id", 0) not in self.with_deputy
         ]

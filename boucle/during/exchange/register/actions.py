@@ -36,6 +36,7 @@ class ImportedRow:
     result: str
     changes: tuple[str, ...] = ()  # what is new in an existing entry
     is_known: bool = False  # the row matches or resembles an entry
+    kept: tuple[str, ...] = ()  # the entry's phone numbers and remarks that the row no longer has
 
 
 @transaction.atomic
@@ -169,7 +170,17 @@ def _update_person(
     else:
         result = _("same person as %(source)s") % {"source": first_source}
     _save_person_and_callees(person, merged)
-    return ImportedRow(listed, person, result, tuple(changes), is_known=True)
+    absent = () if first_source else _list_absent(merged, listed, country)
+    return ImportedRow(listed, person, result, tuple(changes), is_known=True, kept=absent)
+
+
+def _list_absent(merged: ListedPerson, listed: ListedPerson, country: str) -> tuple[str, ...]:
+    numbers = {phones.normalize(phone, country) for phone in listed.phones}
+    lines = [line for line in merged.remarks.splitlines() if not remarks.EARLIER_MARK.search(line)]
+    return (
+        *(phone for phone in merged.phones if phones.normalize(phone, country) not in numbers),
+        *(line for line in lines if line not in listed.remarks.splitlines()),
+    )
 
 
 def _merge_addresses(merged: ListedPerson, stored: str, new: str, stored_on: date | None) -> ListedPerson:

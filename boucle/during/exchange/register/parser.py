@@ -196,7 +196,7 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
             street = heading if STREET_HEADING.match(text.fold(heading)) else ""
         elif row.cells:
             own_roles = columns.classify_columns(list(row.cells)) if row.problem == "table" else roles
-            section.append(_add_street(_parse_row(row.cells, own_roles, source, country), street))
+            section.append(_parse_row_in_street(row.cells, own_roles, source, country, street))
             parsed.warnings += _list_row_warnings(section[-1], own_roles, country)
             parsed.call_warnings += _list_call_warnings(section[-1])
         if len(parsed.people) + len(parsed.skipped) + len(people) + len(former) > MAX_PEOPLE:
@@ -234,8 +234,11 @@ def _ignore_hidden_remarks(table: files.Table, roles: dict[str, str], parsed: Pa
 
 def _report_columns(table: files.Table, roles: dict[str, str], sheet: str, parsed: ParsedRegister) -> None:
     for column, role in roles.items():
+        label = columns.ROLE_LABELS.get(role) or _("a remark")
+        if role == "number" and not _is_next_to_street(column, roles):
+            label = _("a remark") if "street" in roles.values() else _("a remark, or a house number under a street")
         if not PRIVATE_COLUMN.search(text.fold(column)):
-            parsed.columns.setdefault(column, str(columns.ROLE_LABELS.get(role) or _("a remark")))
+            parsed.columns.setdefault(column, str(label))
     warning = _("The column “%(column)s” is not needed for calls, and was not imported.")
     parsed.warnings += [warning % {"column": each} for each in table.columns if PRIVATE_COLUMN.search(text.fold(each))]
     notes = [_(note.message) % note.values for note in table.notes if note.code not in ("sheet", "unnamed")]
@@ -249,8 +252,14 @@ def _find_heading(row: files.Row) -> str:
     return cell if row.heading or any(each.match(text.fold(cell)) for each in patterns) else ""
 
 
-def _add_street(person: ListedPerson, street: str) -> ListedPerson:
-    """If the address is only a house number, add the street from the heading above the row."""
+def _parse_row_in_street(
+    cells: dict[str, str], roles: dict[str, str], source: str, country: str, street: str
+) -> ListedPerson:
+    """Parse a row. If its address is only a house number, add the street from the heading above it."""
+    if street and "street" not in roles.values():
+        houses = [each for each, cell in cells.items() if roles.get(each) == "number" and HOUSE_NUMBER.fullmatch(cell)]
+        roles = roles | dict.fromkeys(houses[:1], "street")
+    person = _parse_row(cells, roles, source, country)
     number, comma, rest = person.address.partition(",")
     is_lone = street and HOUSE_NUMBER.fullmatch(number) and not STREET_HEADING.search(text.fold(rest))
     return replace(person, address=f"{number} {street}{comma}{rest}"[:200]) if is_lone else person
@@ -324,7 +333,9 @@ def _parse_row(raw: dict[str, str], roles: dict[str, str], source: str, country:
         name = _guess_unlabelled_name(cells)
     name = names.add_title(name, _find_title(cells))
     street = ", ".join(parts["street"])
-    if re.match(r"\d", street):  # the street already starts with a house number, so the number column holds row numbers
+    if re.match(r"\d", street):  # the street already starts with a house number, so this may be a row number
+        numbers = [each for each in parts["number"] if not street.startswith(f"{each} ")]
+        parts["other"] += [_("%(who)s: %(words)s") % {"who": "N°", "words": each} for each in numbers]
         parts["number"] = []
     address = ", ".join(
         filter(None, [" ".join([*parts["number"], street]).strip(), *parts["flat"], " ".join(parts["town"])])

@@ -7,20 +7,22 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.core import text
 
+DENIAL = re.compile(r"\b(?:plus|pas|sans|arret|fin|no longer)\b([^,;.\n]*)")
 EARLIER_MARK = re.compile(r" \[[^\[\]]+ \d\d/\d\d/\d{4}\]$")
 
 
 def merge(stored: str, new: str, stored_on: date) -> str:
     """Return the new lines followed by the stored lines.
 
-    If a new line has the same label as a stored line, the stored line is marked as an earlier value and dated.
+    A stored line is marked as an earlier value, and dated, if a new line has its label or denies one of its words.
     """
     lines = new.splitlines()
     labels = set(map(_get_label, lines)) - {""}
+    denied = {word for phrase in DENIAL.findall(text.fold(new)) for word in text.tokenize(phrase) if len(word) > 4}
     for line in stored.splitlines():
         if EARLIER_MARK.sub("", line) not in lines:
-            is_superseded = _get_label(line) in labels and not EARLIER_MARK.search(line)
-            lines.append(mark_earlier(line, stored_on) if is_superseded else line)
+            is_superseded = _get_label(line) in labels or denied.intersection(text.tokenize(line))
+            lines.append(mark_earlier(line, stored_on) if is_superseded and not EARLIER_MARK.search(line) else line)
     return "\n".join(dict.fromkeys(lines))
 
 

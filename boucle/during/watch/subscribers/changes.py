@@ -1,4 +1,4 @@
-"""Warn about subscriptions that an imported list makes doubtful. An import never removes one."""
+"""Warn about subscriptions that an imported list makes doubtful."""
 
 import re
 from collections import defaultdict

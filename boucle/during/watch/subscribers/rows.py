@@ -6,7 +6,7 @@ the row's remarks, and this module extracts them.
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from django.utils.translation import gettext as _
 
@@ -23,6 +23,7 @@ REFUSAL = re.compile(
     r"|\bne (plus|pas) (contacter|alerter|inscrire|envoyer)$|\b(desinscri|desabonn|unsubscrib|uitgeschreven)"
     r"|\brefus\w* (\w+ ){0,2}?(alert|sms|inscri)|^(stop|refus|refuse|ne (veut|souhaite) plus)$"
     r"|\ba (retirer|supprimer|rayer) de la liste\b|^pas d accord$"
+    r"|^stop (recu|envoye|demande|sms|par|le|du|\d+)\b|\b(repondu|envoye|demande|dit|sms) stop\b"
 )
 CALLS_ONLY = re.compile(  # refuses calls but accepts SMS
     r"(?!.*\b(alert|ni\b)).*\bappel\w*.*\b(fixe|(sms|textos?) (uniquement|seulement)|(uniquement|seulement) (par )?sms)"
@@ -45,6 +46,7 @@ class Row:
     emails: list[str] = field(default_factory=list)
     refusal: str = ""  # the cell that says that this person wants no alerts
     refused: list[str] = field(default_factory=list)  # the numbers and emails that this row declines
+    withdrawn: list[str] = field(default_factory=list)  # those of them that it declines by a clear no
     remarks: list[str] = field(default_factory=list)  # for whoever phones this person
     problems: list[str] = field(default_factory=list)
 
@@ -81,9 +83,17 @@ def parse_row(person: parser.ListedPerson, country: str, consent_columns: Sequen
         _("check the phone cell “%(value)s”: all or part of it is not used") % {"value": each} for each in unread
     ]
     listed = [*numbers, *row.emails]
-    _apply_consent(row, {column: person.cells[column] for column in consent_columns if column in person.cells})
-    row.refused = [each for each in listed if row.refusal or each not in row.destinations]
+    answers = {column: person.cells[column] for column in consent_columns if column in person.cells}
+    clear = {column: cell for column, cell in answers.items() if consent.is_yes(cell) or _normalize(cell) in NO}
+    withdrawn = _list_declined(replace(row, problems=[]), clear, listed)
+    row.refused = _list_declined(row, answers, listed)
+    row.withdrawn = [each for each in withdrawn if each in row.refused]
     return row
+
+
+def _list_declined(row: Row, answers: dict[str, str], listed: list[str]) -> list[str]:
+    _apply_consent(row, answers)
+    return [each for each in listed if row.refusal or each not in row.destinations]
 
 
 def _apply_consent(row: Row, answers: dict[str, str]) -> None:
@@ -103,6 +113,8 @@ def _apply_consent(row: Row, answers: dict[str, str]) -> None:
         )
         is_email, is_sms = columns.EMAIL_COLUMN.search(header), columns.SMS_COLUMN.search(header)
         if is_email and not is_sms and has_yes:
+            if not row.emails:
+                continue
             row.emails = []
         elif is_sms and not is_email and (has_yes or (landlines and SMS_ONLY.fullmatch(header))):
             row.numbers = [number for number in row.numbers if number in landlines]
@@ -122,18 +134,21 @@ def describe_column(header: str, reading: str) -> str:
         consent.OPT_OUT_COLUMN: _("refusal: anything but a no keeps the person out"),
         columns.EMAIL_COLUMN: _("their email address"),
         LANGUAGE_COLUMN: _("the language of their alerts"),
+        parser.BIRTH_DATE_COLUMN: str(columns.ROLE_LABELS["ignored"]),
     }
     return next((label for pattern, label in readings.items() if pattern.search(column)), reading)
 
 
 def _is_remark(column: str, value: str, country: str) -> bool:
-    """Return whether a cell is useful to staff who phone. Dates, file numbers and subscription details are not."""
+    """Return whether a cell is kept for staff who phone, as all are but birth dates and subscription details."""
     if columns.THIRD_PARTY.search(column) or phones.to_e164(value, country):
         return True
     is_tick = _normalize(value) in (*YES, *NO)
-    if LANGUAGE_COLUMN.search(column) or (is_tick and consent.OPT_OUT_COLUMN.search(column)):
+    if is_tick and consent.OPT_OUT_COLUMN.search(column):
         return False
-    return is_tick or any(map(str.isalpha, EMAIL.sub("", value.lower())))
+    if LANGUAGE_COLUMN.search(column) or parser.BIRTH_DATE_COLUMN.search(column):
+        return False
+    return is_tick or any(map(str.isalnum, EMAIL.sub("", value.lower())))
 
 
 def _normalize(cell: str) -> str:

@@ -1,6 +1,6 @@
 """Recognise panellists in a corrected list, and apply its corrections when that is safe."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -25,6 +25,7 @@ class Matcher:
 
     def __init__(self, consultation: Consultation, rows: Sequence[Identity], *, corrects: bool) -> None:
         self.corrects = corrects  # whether the user chose to replace the details of people already invited
+        self.counts = Counter(rows)
         self.emails = {row.email for row in rows} - {""}
         self.panel: dict[tuple[str, ...], list[tuple[Identity, Panellist]]] = defaultdict(list)
         self.rows: dict[tuple[str, ...], set[Identity]] = defaultdict(set)

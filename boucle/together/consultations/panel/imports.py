@@ -30,6 +30,7 @@ WITHDRAWAL = re.compile(
 )
 # A yes/no column with one of these headers says who may be invited.
 OPT_IN_COLUMN = re.compile(r"^(e ?)?mail$|^courriel$|\b(accord|accept|consent|autoris|rgpd|par (e ?)?(mail|courriel))")
+AGREEMENT_COLUMN = re.compile(r"^(accord|accept\w*|consent\w*)( (de |pour |a )?particip\w+| rgpd)?$")
 OPT_OUT_COLUMN = re.compile(r"\b(ne (pas|plus) (inviter|contacter|solliciter)|refus|desist|desinscri|opposition)")
 PERSON_WORDS = re.compile(
     r"\b(votre|(d[eu] |de la )?(representante?|participante?|membre|referente?|titulaire|(?<= )contact)( e\b)?)\b"
@@ -69,6 +70,7 @@ class ListedPerson:
     email: str = ""
     group: str = ""
     problem: str = ""
+    refuses: bool = False  # a clear refusal, not a blank or a doubtful answer
 
 
 def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedPerson]:
@@ -81,7 +83,8 @@ def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedP
         rows = list(table.rows)
         answers = [each for each in table.columns if scalars.is_yes_no_column(row.cells.get(each, "") for row in rows)]
         columns = _find_person_columns([each for each in table.columns if each not in answers])
-        people = [_parse_person(row, columns, answers) for row in rows]
+        spares = _list_matching([each for each in table.columns if each not in answers], "email")[1:]
+        people = [_parse_person(row, columns, answers, spares) for row in rows]
     except files.UnreadableFileError as error:
         if error.code == "columns":
             raise InvalidListError(
@@ -94,7 +97,10 @@ def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedP
         raise InvalidListError(_("The list contains only the header row."))
     if notes is not None:
         notes += [_(note.message) % note.values for note in table.notes]
-        notes += _list_column_notes([each for each in table.columns if each not in columns.values()], answers)
+        used = (*columns.values(), *spares)
+        notes += _list_column_notes([each for each in table.columns if each not in used], answers)
+        note = _("The column “%(column)s” is used only for rows without another email address.")
+        notes += [note % {"column": each} for each in spares]
         note = _("Line %(line)d has several email addresses: only the first is used.")
         several = (row for row in rows if scalars.find_first_email(row.cells.get(columns.get("email", ""), "")))
         notes += [note % {"line": row.line} for row in several]
@@ -125,16 +131,17 @@ def _find_person_columns(columns: list[str]) -> dict[str, str]:
 
 
 def match_columns(columns: list[str]) -> dict[str, str]:
-    matches = {}
-    for name, aliases in COLUMN_ALIASES.items():
-        matching = [column for column in columns if " ".join(text.tokenize(column)).removeprefix("contact ") in aliases]
-        matching += [column for column in columns if _strip_person_words(column) in aliases]
-        if matching:
-            matches[name] = matching[0]
+    matches = {name: matching[0] for name in COLUMN_ALIASES if (matching := _list_matching(columns, name))}
     fallbacks = (each for name in FALLBACK_GROUP_HEADERS for each in columns if files.normalize_header(each) == name)
     if group := next(fallbacks, ""):
         matches.setdefault("group", group)
     return matches
+
+
+def _list_matching(columns: list[str], name: str) -> list[str]:
+    aliases = COLUMN_ALIASES[name]
+    exact = [column for column in columns if " ".join(text.tokenize(column)).removeprefix("contact ") in aliases]
+    return list(dict.fromkeys(exact + [column for column in columns if _strip_person_words(column) in aliases]))
 
 
 def _strip_person_words(column: str) -> str:
@@ -152,15 +159,25 @@ def _list_consent_errors(row: files.Row, yes_no_columns: list[str]) -> Iterator[
             yield _("The column “%(column)s” does not show this person’s consent.") % {"column": column[:60]}
 
 
-def _parse_person(row: files.Row, columns: dict[str, str], yes_no_columns: list[str]) -> ListedPerson:
+def _parse_person(
+    row: files.Row, columns: dict[str, str], yes_no_columns: list[str], spares: list[str]
+) -> ListedPerson:
     cells = {name: text.clean_line(row.cells.get(column, "")) for name, column in columns.items()}
     name = " ".join(cells[part] for part in ("first_name", "name") if cells.get(part))
     name = "" if VACANT.fullmatch(text.fold(name)) else name
-    named = NAMED_EMAIL.fullmatch(email := cells.get("email", ""))
+    email = cells.get("email") or next((row.cells[each] for each in spares if "@" in row.cells.get(each, "")), "")
+    named = NAMED_EMAIL.fullmatch(email)
     email = named[1] if named else scalars.find_first_email(email) or email
     person = ListedPerson(row.line, name, email, cells.get("group", ""))
     problem = next(_list_row_errors(row, person), "") or next(_list_consent_errors(row, yes_no_columns), "")
-    return replace(person, problem=problem)
+    return replace(person, problem=problem, refuses=any(_is_clear_refusal(*each) for each in row.cells.items()))
+
+
+def _is_clear_refusal(column: str, cell: str) -> bool:
+    header, words = files.normalize_header(column), text.fold(cell)
+    if OPT_OUT_COLUMN.search(header):
+        return scalars.parse_boolean(cell) is True
+    return bool(WITHDRAWAL.search(words) or (AGREEMENT_COLUMN.search(header) and REFUSAL.fullmatch(words)))
 
 
 def _list_row_errors(row: files.Row, person: ListedPerson) -> Iterator[str]:
@@ -215,7 +232,7 @@ def invite_many(
     first_rows: dict[corrections.Identity, InvitedRow] = {}
     for person, identity in zip(people, identities, strict=True):
         if person.problem:
-            rows.append(InvitedRow(person))
+            rows.append(InvitedRow(person, notes=_withdraw_or_warn(person, identity, matcher, user)))
         elif first := first_rows.get(identity):
             note = _("Same person as line %(line)d.") % {"line": first.person.line}
             rows.append(InvitedRow(replace(person, problem=first.person.problem), first.panellist, notes=(note,)))
@@ -223,6 +240,21 @@ def invite_many(
             first_rows[identity] = _import_row(consultation, user, person, matcher, groups)
             rows.append(first_rows[identity])
     return rows
+
+
+def _withdraw_or_warn(
+    person: ListedPerson, identity: corrections.Identity, matcher: corrections.Matcher, user: User
+) -> tuple[str, ...]:
+    """Remove the panellist whose rejected row is a refusal, or say that they stay invited."""
+    same = matcher.find_same(identity)
+    found = [each for each in ([same] if same else matcher.list_unlisted_namesakes(identity)) if not each.is_struck]
+    if not found:
+        return ()
+    is_certain = matcher.counts[identity] == 1 and (same or (matcher.corrects and matcher.is_correction(identity)))
+    if person.refuses and is_certain:
+        actions.remove_panellist(panellist=found[0], user=user)
+        return (_("This person was invited earlier, and is now removed from the panel."),)
+    return (_("Somebody with this name was invited earlier, and stays invited: remove them from the panel if needed."),)
 
 
 def _import_row(

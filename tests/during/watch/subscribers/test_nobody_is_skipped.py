@@ -172,10 +172,14 @@ def test_namesakes_on_one_number_are_both_named(crew):
     assert {"M. ROY, Mme ROY", "GIL, GIL (2)"} <= set(AlertSubscriber.objects.values_list("name", flat=True))
 
 
-def test_a_corrected_list_names_the_details_that_stay_subscribed(crew):
+def test_a_corrected_list_ends_what_is_refused_and_names_what_stays_subscribed(crew):
     header = "Nom;Portable;Fixe;Accord SMS;Remarques\n"
     run_import(crew, f"{header}Léa Roy;0639980001;0465712001;oui;\nZoé Gil;0639980002;;oui;\n")
     rows = "Léa Roy;0639980001;0465712001;non;\nZoé Gil;0639980092;;oui;a déménagé\nLuc Gay;0639980003;;oui;décédé\n"
     warnings = " ".join(" ".join(run_import(crew, header + rows).warnings).split())
-    for words in ("active pour 06 39 98 00 01", "fixe 04 65 71 20 01", "avec 06 39 98 00 02", "un départ", "décès"):
+    for words in ("abonnement avec 06 39 98 00 01", "fixe 04 65 71 20 01", "avec 06 39 98 00 02", "un départ", "décès"):
         assert words in warnings
+    rows = "Zoé Gil;0639980092;;;\nLuc Gay;0639980003;;oui;STOP reçu le 12/11\n"
+    assert "active pour 06 39 98 00 92" in " ".join(" ".join(run_import(crew, header + rows).warnings).split())
+    mobiles = AlertSubscriber.objects.filter(destination__startswith="+336").values_list("destination", flat=True)
+    assert set(mobiles) == {"+33639980002", "+33639980092"}

@@ -1,6 +1,6 @@
 """Move entries up or down, and keep positions and call order numbered."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from django.db import transaction
 from django.db.models import Max
@@ -36,6 +36,11 @@ def renumber_ranks(entry: Entry) -> None:
     ranked.sort(key=lambda person: (person.rank, person.pk != entry.pk, person.position, person.pk))
     _renumber_entries(ranked, "rank")
     entry.rank = next((person.rank for person in ranked if person.pk == entry.pk), entry.rank)
+
+
+def set_ranks(ranks: Mapping[int, int]) -> None:
+    """Give people, by id, exactly these ranks. The caller holds the section's lock."""
+    Person.objects.bulk_update([Person(pk=pk, rank=rank) for pk, rank in ranks.items()], ["rank"])
 
 
 def _swap_with_neighbour(entry: Entry, *, is_up: bool) -> bool:

@@ -1,7 +1,7 @@
 """Import subscribers from a town's spreadsheet, and report each row that could not be used."""
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, BinaryIO
 
@@ -27,13 +27,15 @@ class ImportReport:
     skipped: list[str] = field(default_factory=list)  # these are also listed at the top of `warnings`
     warnings: list[str] = field(default_factory=list)
     columns: dict[str, str] = field(default_factory=dict)  # header → how it was read
+    withdrawn: list[int] = field(default_factory=list)  # the ids of the subscriptions that a refusal ends
 
 
 def import_subscribers(
     *, territory: Territory, user: User, file: BinaryIO, name: str, chosen: Mapping[str, str] | None = None
 ) -> ImportReport:
-    """Enrol the people in a file; nobody is removed. Raise NotAllowedError if the file cannot be read."""
+    """Enrol the people in a file, and remove those who now refuse. Raise NotAllowedError if the file cannot be read."""
     report, accepted = _select_rows_to_enrol(parser.parse_register(file, name, territory.country, chosen), territory)
+    subscriptions.remove_subscribers(queries.select_subscribers(territory).filter(pk__in=report.withdrawn))
     for person, row in accepted:
         _enrol_person(report, person, row, territory, user)
     return report
@@ -42,14 +44,16 @@ def import_subscribers(
 def preview_import(parsed: parser.ParsedRegister, territory: Territory) -> parser.ParsedRegister:
     """Return the people who would be enrolled from a parsed list, with warnings about the other rows."""
     report, accepted = _select_rows_to_enrol(parsed, territory)
-    people = [_drop_unused_phones(person, row, territory.country) for person, row in accepted]
+    people = [_describe_row(person, row, territory.country) for person, row in accepted]
     return replace(
         parsed, people=people, skipped=[], warnings=report.warnings, call_warnings=[], columns=report.columns
     )
 
 
-def _drop_unused_phones(person: parser.ListedPerson, row: rows.Row, country: str) -> parser.ListedPerson:
-    return replace(person, phones=tuple(each for each in person.phones if phones.to_e164(each, country) in row.numbers))
+def _describe_row(person: parser.ListedPerson, row: rows.Row, country: str) -> parser.ListedPerson:
+    """Return the person with only what `_enrol_person` saves."""
+    numbers = (each for each in person.phones if phones.to_e164(each, country) in row.numbers)
+    return replace(person, address=row.address, phones=(*numbers, *row.emails), remarks="\n".join(row.remarks))
 
 
 def _select_rows_to_enrol(
@@ -59,23 +63,24 @@ def _select_rows_to_enrol(
     consent_columns += [each for each, role in parsed.chosen.items() if role == "consent"]
     report = ImportReport(warnings=list(parsed.warnings), columns=_describe_columns(parsed, consent_columns))
     accepted = []
-    for person in parsed.skipped:
-        _report_skipped(report, person, _("on a sheet of former entries"))
     listed, former = (
         [(person, rows.parse_row(person, territory.country, consent_columns)) for person in people]
         for people in (parsed.people, parsed.skipped)
     )
+    for person, row in former:
+        _report_skipped(report, person, _("on a sheet of former entries"))
+        _report_still_subscribed(report, person, row.destinations, territory)
     in_file = refusals.Refusals(listed, former)
     for person, row in listed:
         if row.refusal:
             _report_skipped(report, person, _("the row says “%(words)s”") % {"words": row.refusal})
-            _report_still_subscribed(report, person, row.refused, territory)
+            _report_still_subscribed(report, person, row.refused, territory, row.withdrawn)
             continue
         if source := in_file.find_withdrawal(person, row):
             _report_skipped(report, person, _("the refusal on %(source)s prevails") % {"source": source})
             _report_still_subscribed(report, person, row.destinations, territory)
             continue
-        _report_still_subscribed(report, person, row.refused, territory)
+        _report_still_subscribed(report, person, row.refused, territory, row.withdrawn)
         in_file.remove_refused(row)
         template = _("%(name)s (%(source)s): %(problem)s.")
         report.warnings += [template % {**vars(person), "problem": problem} for problem in row.problems]
@@ -83,6 +88,8 @@ def _select_rows_to_enrol(
             _report_skipped(report, person, _("they unsubscribed or were removed; enrol them by hand if they ask"))
         elif row.destinations:
             accepted.append((person, row))
+            if any(map(sms_queries.has_opted_out, filter(phones.is_mobile, row.numbers))):
+                report.warnings.append(_("%(name)s (%(source)s) replied STOP, and gets no SMS.") % vars(person))
         else:
             _report_skipped(report, person, _("no usable phone number or email address"))
     report.warnings += changes.list_warnings(accepted, [row for _person, row in listed], territory)
@@ -117,15 +124,32 @@ def _report_skipped(report: ImportReport, person: parser.ListedPerson, reason: s
 
 
 def _report_still_subscribed(
-    report: ImportReport, person: parser.ListedPerson, destinations: list[str], territory: Territory
+    report: ImportReport,
+    person: parser.ListedPerson,
+    destinations: list[str],
+    territory: Territory,
+    withdrawn: Container[str] = (),
 ) -> None:
-    found = queries.select_subscribers(territory).filter(destination__in=destinations)
-    if stored := set(found.values_list("destination", flat=True)):
-        warning = _(
+    """Report the subscriptions to `destinations`, and mark for removal those that the person has withdrawn.
+
+    A subscription stays if it is shared with somebody else, or if the resident signed up by themselves.
+    """
+    removed, kept = set(), set()
+    for each in queries.select_subscribers(territory).filter(destination__in=destinations):
+        if each.destination in withdrawn and each.enrolled_by_id and names.is_same(person.name, each.name):
+            report.withdrawn.append(each.pk)
+            removed.add(each.destination)
+        else:
+            kept.add(each.destination)
+    warnings = {
+        _("%(name)s (%(source)s): this refusal ends their subscription with %(details)s."): removed,
+        _(
             "%(name)s (%(source)s): still subscribed with %(details)s. Delete these details if nobody else uses them."
-        )
-        details = ", ".join(phones.format_for_display(each, territory.country) for each in sorted(stored))
-        report.warnings.append(warning % {**vars(person), "details": details})
+        ): kept,
+    }
+    for warning, stored in warnings.items():
+        if details := ", ".join(phones.format_for_display(each, territory.country) for each in sorted(stored)):
+            report.warnings.append(warning % {**vars(person), "details": details})
 
 
 def _enrol_person(
@@ -153,8 +177,6 @@ def _enrol_person(
     ]
     report.added += any(is_new)
     report.known += not any(is_new)
-    if any(map(sms_queries.has_opted_out, mobiles)):
-        report.warnings.append(_("%(name)s (%(source)s) replied STOP, and gets no SMS.") % vars(person))
 
 
 def _geocode_address(address: str, territory: Territory) -> tuple[Territory, float | None, float | None]:
