@@ -28,8 +28,13 @@ def row():
 
 
 def upload(row, route, content, **data):
+    """Upload a file, and confirm its preview if it has one."""
+    client, url = client_for(row.facilitator), consultation_url(row, route)
     file = SimpleUploadedFile("liste.csv", content.encode("cp1252"))
-    return client_for(row.facilitator).post(consultation_url(row, route), {"file": file, **data}, follow=True)
+    if route == "paper_import":
+        return client.post(url, {"file": file, **data}, follow=True)
+    preview = client.post(url, {"file": file}).context
+    return client.post(url, {**preview["form"].data, "content": preview["content"], "go": "1", **data}, follow=True)
 
 
 @pytest.fixture
@@ -63,6 +68,19 @@ def test_projects_come_with_their_image_and_place_and_stay_private_until_the_vot
 def test_a_renamed_project_is_reported_as_kept(row):
     upload(row, "projects_import", PROJECTS)
     assert "were kept: Fontaine." in upload(row, "projects_import", PROJECTS.replace("Fontaine", "Lavoir")).text
+
+
+def test_the_preview_saves_nothing_and_the_chosen_cost_has_its_headers_unit(row):
+    content = (
+        "Titre;Coût;Montant (k€);Description;Avis\nVerger;1;4,5;Appeler le 06 39 98 00 01;\nRampe;2;9;;Non recevable"
+    )
+    file = SimpleUploadedFile("liste.csv", content.encode())
+    page = client_for(row.facilitator).post(consultation_url(row, "projects_import"), {"file": file}).text
+    assert "will be public: 06 39 98 00 01" in page and "“Rampe” is not imported" in page and not row.items.exists()
+    upload(row, "projects_import", content, column_1="", column_2="cost")
+    upload(row, "projects_import", "Titre;Coût en milliers d'euros\nVerger;6")
+    assert list(row.items.values_list("cost", "detail")) == [(6000, "Appeler le 06 39 98 00 01")]
+    assert "still among" in upload(row, "projects_import", "Titre;Coût;Avis\nVerger;6;Retiré").text
 
 
 def test_a_cost_that_is_unclear_imports_nothing(row):

@@ -344,3 +344,13 @@ def test_the_questions_follow_each_letter_and_a_blank_ballot_can_be_copied() -> 
         assert "<span>0</span><span>1</span><span>2</span><span>3</span><span>4</span>" in page
         assert "la préfecture" in page and "Tick 2 boxes at most." in page and "4000 euros" in page
     assert client_for(accounts.stranger()).get(consultation_url(row, "blank_sheet")).status_code == 403
+
+
+def test_a_refusal_in_a_corrected_list_removes_the_panellist_and_a_blank_only_warns() -> None:
+    row = consultations_factories.consultation(access=Access.PANEL)
+    for answers_given in (("oui", "oui", "oui"), ("non", "", "oui")):
+        lines = "Nom;Mail pro;Mail perso;Accord\nIda;;i@example.org;{}\nLuc;l@example.org;;{}\nEva;e@example.org;;{}"
+        people = imports.parse_people(io.BytesIO(lines.format(*answers_given).encode()))
+        rows = imports.invite_many(consultation=row, user=consultations_factories.facilitator(row), people=people)
+    assert [bool(each.notes) for each in rows] == [True, True, False]
+    assert list(row.panel.filter(is_struck=True).values_list("contact__email", flat=True)) == ["i@example.org"]

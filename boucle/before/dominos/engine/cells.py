@@ -14,6 +14,7 @@ from boucle.foundation.files.cells.result import ParsedCell
 
 MAX_HOURS = 1_000_000.0  # more than a century
 CLOCK_TIME = re.compile(r"\d{1,2} ?(?:[hH] ?(?:\d\d)?|:\d\d)")
+NEXT_DAY = re.compile(r" ?\(?(?:(?:le )?lendemain|j ?\+ ?1|(?:the )?next day)\)?$", re.IGNORECASE)
 MISSING, INVALID = math.nan, math.inf
 
 
@@ -62,10 +63,11 @@ def parse_hour(cell: str) -> float:
 @lru_cache(maxsize=1024)
 def resolve_overnight(start: str, end: str) -> str:
     """Return the end of a cut, moved to the next day if it runs from an evening to a morning: `22h` to `2h`."""
-    if not (CLOCK_TIME.fullmatch(start) and CLOCK_TIME.fullmatch(end)):
+    clock = NEXT_DAY.sub("", end)
+    if not CLOCK_TIME.fullmatch(clock) or math.isinf(hour := parse_hour(clock)):
         return end
-    is_overnight = parse_hour(end) < 12 <= parse_hour(start) < 24
-    return "{}:{:02}".format(*divmod(round(60 * (parse_hour(end) + 24)), 60)) if is_overnight else end
+    is_overnight = clock != end or (CLOCK_TIME.fullmatch(start) and hour < 12 <= parse_hour(start) < 24)
+    return "{}:{:02}".format(*divmod(round(60 * (hour + 24)), 60)) if is_overnight else end
 
 
 def normalize_kinds(column: Sequence[str], names: Mapping[str, str]) -> list[str]:

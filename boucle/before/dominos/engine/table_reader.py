@@ -14,7 +14,7 @@ from boucle.before.dominos.engine.model import Flags, Longs
 from boucle.foundation import files
 from boucle.foundation.core import errors, text
 from boucle.foundation.core.errors import gettext_noop as _
-from boucle.foundation.files.cells import numbers
+from boucle.foundation.files.cells import numbers, units
 from boucle.foundation.files.engine import encodings
 from boucle.foundation.files.engine.headers import normalize_header
 
@@ -27,9 +27,11 @@ UNCLOSED_QUOTE = _("A quotation mark is not closed.")
 IGNORED_COLUMNS = _("Ignored columns: %(names)s.")
 FILLER_WORDS = frozenset("nb nbre nombre de d du des l la le en desservi desservie desservis desservies".split())
 DURATION_COLUMNS = frozenset({"restart", "autonomy", "autonomy_min", "autonomy_max", "refill"})
+NUMBER_COLUMNS = frozenset({"people", "failure", "price", "k"})
 HEADER_UNIT = re.compile(r"(?:\((?:en )?|\ben )(min|mn|minutes?|j|jours?|days?|h|heures?)\)?$", re.IGNORECASE)
 BOUND = re.compile(r"\((min|max)i?\.?\)", re.IGNORECASE)
-BARE_NUMBER = re.compile(r"\d+([.,]\d+)?")
+MINIMUM = re.compile(r"(?<![a-z])(?<!en )min(?![a-z])", re.IGNORECASE)
+NO_AUTONOMY = ("aucune", "aucun", "nulle", "sans", "none")
 PLAIN_DURATION = re.compile(r"[\d.,:]*")
 PRUDENT_BOUND = _("“%(cell)s” is a range: its prudent end, %(value)s, is used.")
 
@@ -80,17 +82,15 @@ def iter_blocks(
         if name not in header:
             raise errors.TranslatableError(MISSING_COLUMN, column=name)
     written = dict(zip(header, table.columns, strict=True))
-    units = _find_units(written)
     filled: set[str] = set()
     is_fast = _can_use_fast_path(file, table)
     blocks = _iter_csv_blocks(file, table, header, problems) if is_fast else _iter_table_blocks(table, header, problems)
     for block in blocks:
         filled |= {name for name in written.keys() - used if any(block.columns[name])}
-        durations = {
-            name: _resolve_durations(block, name, units.get(name, ""), problems)
-            for name in sorted(DURATION_COLUMNS & written.keys())
-        }
-        yield replace(block, columns=block.columns | durations, headers=written)
+        resolved = {name: _add_unit(block.get(name), written[name]) for name in NUMBER_COLUMNS & written.keys()}
+        for name in sorted(DURATION_COLUMNS & written.keys()):
+            resolved[name] = _resolve_durations(block, name, written[name], problems)
+        yield replace(block, columns=block.columns | resolved, headers=written)
     if ignored := ", ".join(column for name, column in written.items() if name in filled):
         problems.append(Problem(1, IGNORED_COLUMNS, {"names": ignored}, is_kept=True))
     problems += [Problem(note.values.get("line", 1), note.message, note.values, is_kept=True) for note in table.notes]
@@ -113,31 +113,31 @@ def _resolve_header(columns: Sequence[str], known: Mapping[str, str]) -> list[st
     return header
 
 
-def _find_units(written: Mapping[str, str]) -> dict[str, str]:
-    """Return the unit of each duration column whose header gives one, as in “Autonomie (jours)”."""
-    found = {name: HEADER_UNIT.search(written[name]) for name in DURATION_COLUMNS & written.keys()}
-    return {name: unit[1] for name, unit in found.items() if unit and (name, unit[0]) != ("autonomy_min", "(min)")}
-
-
-def _resolve_durations(block: Block, column: str, unit: str, problems: list[Problem]) -> Sequence[str]:
+def _resolve_durations(block: Block, column: str, header: str, problems: list[Problem]) -> Sequence[str]:
     """Add the header's unit to bare numbers, and replace a range with the shorter autonomy or the longer delay."""
-    cells, bounds = block.get(column), {}
+    header = MINIMUM.sub(" ", header, count=1) if column == "autonomy_min" else header
+    cells, bounds, unit = block.get(column), {}, units.find_unit(header, is_duration=True)
     notes: dict[str, tuple[str, Mapping[str, Any]]] = {}
     for cell in filterfalse(PLAIN_DURATION.fullmatch, set(cells)):
         if ends := numbers.split_duration_range(cell, unit or "h"):
             bounds[cell] = ends[0] if column in ("autonomy", "autonomy_min") else ends[1]
             notes[cell] = PRUDENT_BOUND, {"cell": cell, "value": bounds[cell]}
+        elif column.startswith("autonomy") and cell.lower() in NO_AUTONOMY:
+            bounds[cell] = "0"
+            notes[cell] = numbers.APPROXIMATION_NOTE, {"cell": cell, "value": "0 h"}
         elif (parsed := numbers.parse_hours(cell)).note:
             notes[cell] = parsed.note, parsed.values
     if notes:
         listed = zip(block.lines.tolist(), cells, strict=True)
         problems += [Problem(line, *notes[cell], is_kept=True) for line, cell in listed if cell in notes]
         cells = [bounds.get(cell, cell) for cell in cells]
-    return _add_unit(cells, unit) if unit else cells
+    return _add_unit(cells, header, is_duration=True)
 
 
-def _add_unit(cells: Sequence[str], unit: str) -> Sequence[str]:
-    return [f"{cell} {unit}" if BARE_NUMBER.fullmatch(cell) else cell for cell in cells]
+def _add_unit(cells: Sequence[str], header: str, *, is_duration: bool = False) -> Sequence[str]:
+    if not units.find_unit(header, is_duration=is_duration):
+        return cells
+    return [units.add_unit(cell, header, is_duration=is_duration) for cell in cells]
 
 
 def build_aliases(headers: Mapping[str, str]) -> dict[str, str]:

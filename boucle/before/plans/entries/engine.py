@@ -120,6 +120,8 @@ def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]
     if "people" in HEADERS[content].keys() - fields_by_column.values():
         counts = [each for each in columns if (words := folded[each] - COUNT_WORDS) and words <= PEOPLE_WORDS]
         fields_by_column |= dict.fromkeys(counts[:1], "people")
+    if content == "refuges" and "name" not in fields:
+        fields_by_column |= {each: "name" for each in columns if folded[each] == {"lieu"}}
     if "quantity" in fields:
         fields_by_column |= {each: "quantity" for each in columns if folded[each] == {"unite"}}
     return {column: fields_by_column.get(column, "") for column in columns}

@@ -15,7 +15,7 @@ from boucle.commons.opendata.engine import privacy
 from boucle.foundation import files
 from boucle.foundation.core import phones, text
 from boucle.foundation.files import queries as files_queries
-from boucle.foundation.files.cells import kinds, numbers, scalars, statuses
+from boucle.foundation.files.cells import kinds, numbers, scalars, statuses, units
 from boucle.foundation.files.cells.result import ParsedCell
 
 COUNT_FIELDS = frozenset({"quantity", "people", "seats", "beds", "rank"})
@@ -24,16 +24,19 @@ ALWAYS_ON_CALL = re.compile(
     r"(astreinte )?((oui|x|yes|true|toujours|permanente|h24|24 ?h? ?(/|sur) ?(24|7)|7 ?j? ?(/|sur) ?7)( et |[ ,-]*))+"
 )
 AMOUNT_WITH_UNIT = re.compile(
-    r"\d+[.,]\d+ ?[^\W\d_][\w³² .]{0,20}|\d[\d ]{0,8}(t|tonnes?|kg|l|litres?|m[23²³]?|ml|m[èe]tres?|st[èe]res?)"
+    r"\d+[.,]\d+ ?[^\W\d_][\w³² .]{0,20}|\d[\d ]{0,8}(t|tonnes?|kg|km|ha|l|litres?|m[23²³]?|ml|m[èe]tres?|st[èe]res?)"
     r"|\d[\d ]{0,8}(palette|carton|lot|rouleau|caisse|bo[iî]te|pack|paquet|colis|big.?bag|bidon|f[uû]t)[sx]?",
     re.IGNORECASE,
 )
 COUNT_UNITS = frozenset("u unite unites piece pieces pce pces pc pcs nb nombre ex".split())
 PARTIAL_STATE = re.compile(r"\b(\d+) (?:sont |est )?(\D+)")
 WORKING_STATE = re.compile(r"(en )?(tres )?bon(ne)?( etat)?|ok|neu(f|ve)|reparee?|en service|operationnel(le)?")
-AREA = re.compile(r"(?<![^\W\d])m[2²]")
+AREA = re.compile(r"(?<![^\W\d])(m[2²]|ha\b)")
+LIVESTOCK = re.compile(
+    r"\d (poul\w+|volailles|canards|dindes|vaches|bovins|veaux|porcs|truies|ovins|brebis|moutons|chevres|chevaux"
+    r"|animaux|betes|tetes)\b"
+)
 DURATION_UNITS = {"minutes": "min", "hours_without_power": "h"}
-HEADER_UNIT = re.compile(r"\b(heures?|h|jours?|j|minutes?|min)\b")
 WRITTEN_UNIT = re.compile(r"\d ?[hjm:]", re.IGNORECASE)
 SEPARATORS = {"on_call": "; ", "remark": "; ", "point": " ; ", "contact_phone": ", ", "public_phone": ", "}
 AVAILABILITY_HEADERS = ("disponible", "dispo", "en service", "operationnel", "fonctionne", "utilisable", "actif")
@@ -81,7 +84,7 @@ class RowParser:
         self.columns_with_units = {
             column
             for column, name in columns.items()
-            if name in DURATION_UNITS and not HEADER_UNIT.search(text.fold(column))
+            if name in DURATION_UNITS and not units.find_unit(column, is_duration=True)
             if any(WRITTEN_UNIT.search(row.cells.get(column, "")) for row in rows)
         }
         self.columns_by_field: dict[str, list[str]] = {}
@@ -144,12 +147,16 @@ class RowParser:
         if name == "contact_email" and (first := scalars.find_first_email(cell)):
             notes.append(_("Only the first email address is kept."))
             return first
+        cell = units.add_unit(cell, column) if name in COUNT_FIELDS else cell
         if name == "quantity" and AMOUNT_WITH_UNIT.fullmatch(cell):
             return cell
         if name in COUNT_FIELDS:
             parse = numbers.parse_quantity if name == "quantity" else partial(numbers.parse_number, is_whole=True)
             if AREA.search(f"{cell} {column}"):
                 notes.append(_("“%(cell)s” is an area, not a count: it is left out.") % {"cell": cell[:60]})
+                return ""
+            if name == "people" and LIVESTOCK.search(text.fold(cell)):
+                notes.append(_("“%(cell)s” counts animals, not people: it is left out.") % {"cell": cell[:60]})
                 return ""
             parsed = parse(cell, self.decimal_separators[column])
             if name == "quantity" and parsed.value == 0:  # a stored quantity is at least 1, so this goes in the name
@@ -221,7 +228,7 @@ def _find_condition(remark: str) -> str:
 
 def _parse_duration(column: str, name: str, cell: str, notes: list[str]) -> str:
     """Return a duration in its field's unit. A bare number has the unit of its header, as in “Délai (heures)”."""
-    unit = found[1] if (found := HEADER_UNIT.search(text.fold(column))) else DURATION_UNITS[name]
+    unit = units.find_unit(column, is_duration=True) or DURATION_UNITS[name]
     parsed = numbers.parse_hours(f"{cell} {unit}")
     parsed = numbers.parse_hours(cell) if parsed.is_unclear else parsed
     return _format_parsed_number(

@@ -9,7 +9,7 @@ from boucle.commons.opendata.engine import synonyms
 from boucle.foundation import files
 from boucle.foundation.core import text
 from boucle.foundation.core.errors import gettext_noop as _
-from boucle.foundation.files.cells import dates, scalars, statuses
+from boucle.foundation.files.cells import dates, scalars, statuses, units
 from boucle.foundation.files.cells.result import ParsedCell
 
 DECIMAL = re.compile(r"^[+-]?\d{1,3}[.,]\d+$|^[+-]?\d{1,3}$")
@@ -154,7 +154,11 @@ def format_cell_list(cells: Mapping[str, str], columns: Iterable[str]) -> str:
 
 def _format_detail(column: str, value: str) -> str:
     """Format a raw cell for French readers: `oui` or `non`, a day-first date, or a price in euros."""
-    if AMOUNT.fullmatch(value) and PRICE_HEADER.fullmatch(files.normalize_header(column)):
+    if (
+        AMOUNT.fullmatch(value)
+        and PRICE_HEADER.fullmatch(files.normalize_header(column))
+        and not units.find_unit(column)
+    ):
         return f"{float(value.replace(',', '.')):.2f} €".replace(".00", "").replace(".", ",")
     if found := ISO_DAY.fullmatch(value):
         return "/".join(found.groups()[::-1])

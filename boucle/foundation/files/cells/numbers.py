@@ -23,15 +23,13 @@ MULTIPLIERS = {"k": 1e3, "mille": 1e3, "millier": 1e3, "thousand": 1e3, "million
 KILOMETRES: Mapping[str, float] = {"km": 1, "kilometre": 1, "kilometer": 1, "m": 1e-3, "metre": 1e-3, "meter": 1e-3}
 DAYS: Mapping[str, float] = {"j": 1, "d": 1, "jour": 1, "day": 1, "semaine": 7, "week": 7}
 EUROS = {"€": 1, "eur": 1, "euro": 1, "k€": 1e3, "keur": 1e3, "m€": 1e6, "meur": 1e6, **MULTIPLIERS}
-PEOPLE: Mapping[str, float] = dict.fromkeys(
-    ("personne", "per", "people", "person", "membre", "participant", "place"), 1
-)
-VOTES = dict.fromkeys(("voix", "vote", "point", "pt"), 1)
+PEOPLE = MULTIPLIERS | dict.fromkeys(("personne", "per", "people", "person", "membre", "participant", "place"), 1)
+VOTES = MULTIPLIERS | dict.fromkeys(("voix", "vote", "point", "pt"), 1)
 PROBABILITY = {"%": 0.01}
 SUPERSCRIPTS = str.maketrans({"¹": "^1", "²": "^2", "³": "^3"})  # folding would turn them into digits
 HOURS_MINUTES = re.compile(r"(\d+)\s*(?::|h)\s*(\d{1,2})(?::\d{2}(?:[.,]\d+)?|\s*(?:min(?:utes?)?|mn|m)\.?)?", re.ASCII)
 DURATION_PART = re.compile(
-    r"(\d+(?:[.,]\d+)?)\s*(journees?|jours?|days?|j|d|heures?|hours?|hrs?|h|minutes?|mins?|mn|m)\b\.?(?:\s*et)?\s*",
+    r"(\d+(?:[.,]\d+)?)\s*(semaines?|journees?|jours?|days?|j|d|heures?|hours?|hrs?|h|minutes?|mins?|mn|m)\b\.?(?:\s*et)?\s*",
     re.ASCII,
 )
 PACKS = re.compile(
@@ -44,7 +42,8 @@ DEGREES = re.compile(
 FRACTIONS = {"1/2": 0.5, "demi": 0.5, "1/4": 0.25, "3/4": 0.75}
 DURATION_FRACTION = re.compile(r"(?:une? )?(1/2|demi|1/4|3/4)e?[ -]?(?:de |d['’] ?)?(journee|jour|j|day|heure|hour|h)")
 DURATION_RANGE = re.compile(r"(?:de |entre )?(\d[^-–]{0,20}?) ?(?:-|–| a | et | ou | to ) ?(\d[\d.,:]* ?(\D*).*)")
-HOURS_PER_UNIT = {"j": 24.0, "d": 24.0, "h": 1.0, "m": 1 / 60}
+MINUTES_SIGN = re.compile(r"(?<=\d) ?['’′]$")
+HOURS_PER_UNIT = {"s": 168.0, "j": 24.0, "d": 24.0, "h": 1.0, "m": 1 / 60}
 
 THOUSANDS_NOTE = _("“%(cell)s” is read as %(value)s: the sign between its digits marks thousands.")
 DECIMALS_NOTE = _("“%(cell)s” is read with decimals, not with thousands.")
@@ -148,7 +147,7 @@ def _format_number(value: float) -> str:
 def parse_hours(cell: str, decimal_separator: str = "") -> ParsedCell[float]:
     """Parse a duration or time of day, in hours: `1:30`, `1h30`, `90 min`, `2 jours`, `0,5`."""
     normalized = _normalize_cell(cell)
-    exact = APPROXIMATION.sub("", normalized)
+    exact = MINUTES_SIGN.sub(" min", APPROXIMATION.sub("", normalized))
     parsed = _parse_exact_hours(cell, exact, decimal_separator)
     if exact == normalized or parsed.value is None or parsed.note:
         return parsed

@@ -2,7 +2,9 @@
 
 import hashlib
 import secrets
+from collections import Counter
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from typing import Any
 
 from django.db import transaction
@@ -44,31 +46,58 @@ def save_image(*, item: Item, content: bytes) -> None:
     ItemImage.objects.update_or_create(item=item, defaults={"content": content})
 
 
+@dataclass(frozen=True)
+class ImportedProject:
+    project: Project
+    item: Item | None  # None if the row is rejected and matches no project
+    before: Mapping[str, Any] | None = None  # the values of the project that the row updated
+
+
 @transaction.atomic
 def import_projects(
-    *, consultation: Consultation, user: User, projects: Sequence[Project], images: Mapping[str, bytes]
-) -> list[Item]:
+    *,
+    consultation: Consultation,
+    user: User,
+    projects: Sequence[Project],
+    images: Mapping[str, bytes],
+    is_trial: bool = False,
+) -> list[ImportedProject]:
     """Add the projects, and update those with the same title. `images` is keyed by `Project.image_name`.
 
-    Raise NotAllowedError if a title is listed twice, or belongs to a project that is already being voted on.
+    An empty cell erases nothing, and `is_trial` saves nothing. Raise NotAllowedError if a title is listed twice, or
+    belongs to a project that is already being voted on.
     """
     locked = setup_consultation.lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     rules.check_not_closed(locked)
-    existing, saved = {text.fold(item.text): item for item in locked.items.all()}, {}
+    existing, rows = {text.fold(item.text): item for item in locked.items.all()}, []
+    counts = Counter(text.fold(project.title) for project in projects if not project.rejection)
     for project in projects:
         key = text.fold(project.title)
-        if key in saved:
+        if project.rejection:
+            rows.append(ImportedProject(project, None if counts[key] else existing.get(key)))
+        elif counts[key] > 1:
             raise NotAllowedError(_("Two projects are called “%(title)s”: rename one.") % {"title": project.title[:60]})
-        place = build_location_settings(locked.contribution.territory, project.address, project.position)
-        fields = {"detail": project.detail, "cost": project.cost, "settings": place}
-        if key in existing:
-            saved[key] = setup_consultation.update_item(item=existing[key], user=user, **fields)
         else:
-            saved[key] = setup_consultation.create_item(locked, ItemType.OPTION, project.title, **fields)
-        if project.image_name in images:
-            save_image(item=saved[key], content=images[project.image_name])
-    return list(saved.values())
+            rows.append(_save_project(locked, user, project, existing.get(key), images.get(project.image_name)))
+    transaction.set_rollback(is_trial)
+    return rows
+
+
+def _save_project(
+    consultation: Consultation, user: User, project: Project, item: Item | None, image: bytes | None
+) -> ImportedProject:
+    place = build_location_settings(consultation.contribution.territory, project.address, project.position)
+    fields: dict[str, Any] = {"detail": project.detail, "cost": project.cost, "settings": place}
+    before = {name: getattr(item, name) for name in fields} if item else None
+    if item:
+        filled = {name: value for name, value in fields.items() if value or value == 0}
+        item = setup_consultation.update_item(item=item, user=user, **filled)
+    else:
+        item = setup_consultation.create_item(consultation, ItemType.OPTION, project.title, **fields)
+    if image is not None:
+        save_image(item=item, content=image)
+    return ImportedProject(project, item, before)
 
 
 def split_totals(consultation: Consultation, totals: Mapping[Item, int], count: int) -> list[PaperBallot]:

@@ -1,5 +1,6 @@
 """Parse spreadsheets of projects and of paper ballots. One error rejects the whole file."""
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import BinaryIO
@@ -9,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation import files
 from boucle.foundation.core import text
-from boucle.foundation.files.cells import numbers, scalars
+from boucle.foundation.files.cells import numbers, scalars, units
 from boucle.together.consultations.models import Item
 
 MAX_PROJECTS, MAX_BALLOTS, MAX_ERRORS = 500, 5000, 20
@@ -27,6 +28,12 @@ PROJECT_WORDS = {
     "private": ("porteur", "porteuse", "auteur", "deposant", "contact", "author"),
     "title": TITLE_WORDS,
 }
+FINAL_COST = re.compile(r"\b(retenu|valide|final|definitif)")
+VERDICT_COLUMN = re.compile(r"(projet )?(recevable|recevabilite|retenu|eligible|eligibilite|faisable|valide)")
+REJECTION = re.compile(
+    r"(projet )?((non|pas)[ -](recevable|retenu|eligible|faisable|realisable)|irrecevable|ineligible|retire|refuse"
+    r"|rejete|abandonne|annule|ecarte|(avis )?defavorable|withdrawn|rejected)e?\b"
+)
 TOTALS_WORDS = {
     "votes": ("voix", "votes", "total", "points", "suffrages"),
     "number": NUMBER_WORDS,
@@ -42,6 +49,8 @@ class Project:
     address: str
     position: str  # "latitude, longitude", or ""
     image_name: str
+    line: int
+    rejection: str  # the cell that says that the project is ruled out or withdrawn
 
 
 @dataclass(frozen=True)
@@ -88,25 +97,48 @@ def match_columns(columns: Sequence[str], words: Mapping[str, Sequence[str]]) ->
     return matched
 
 
-def parse_projects(file: BinaryIO, *, needs_cost: bool) -> tuple[list[Project], list[str]]:
-    """Return the projects and the names of the columns that were not used."""
-    columns, rows = read_rows(file, MAX_PROJECTS, [word for words in PROJECT_WORDS.values() for word in words])
-    matched = match_columns(columns, PROJECT_WORDS)
-    used = {name: column for name, column in matched.items() if name not in ("number", "private")}
+def read_project_rows(file: BinaryIO) -> tuple[list[str], list[files.Row]]:
+    return read_rows(file, MAX_PROJECTS, [word for words in PROJECT_WORDS.values() for word in words])
+
+
+def guess_project_mapping(columns: Sequence[str]) -> dict[str, str]:
+    """Map each column to a field, or to "" if it is left out."""
+    final_first = sorted(columns, key=lambda column: not FINAL_COST.search(text.fold(column)))
+    matched = match_columns(columns, PROJECT_WORDS) | match_columns(final_first, {"cost": PROJECT_WORDS["cost"]})
+    fields = {column: name for name, column in matched.items() if name not in ("number", "private")}
+    return {column: fields.get(column, "") for column in columns}
+
+
+def parse_projects(rows: Sequence[files.Row], mapping: Mapping[str, str], *, needs_cost: bool) -> list[Project]:
+    """Return the project of each row. `mapping` gives each column's field."""
+    used = {name: column for column, name in mapping.items() if name}
     if "title" not in used:
         raise ValidationError(_("No column gives the projects’ titles: name it “Title”."))
+    if len(used) < len(list(filter(None, mapping.values()))):
+        raise ValidationError(_("Choose one column for each field."))
     projects, errors = [], []
     for row in rows:
         cells = {name: row.cells.get(used.get(name, ""), "") for name in PROJECT_WORDS}
-        cost = _parse_whole_number(cells["cost"], numbers.EUROS)
+        cost_cell = units.add_unit(cells["cost"], used.get("cost", ""))
+        cost, rejection = _parse_whole_number(cost_cell, numbers.EUROS), _find_rejection(row, mapping)
         position = f"{cells['lat'].replace(',', '.')}, {cells['lon'].replace(',', '.')}".strip(", ")
         title, address = text.clean_line(cells["title"]), text.clean_line(cells["address"])
-        project = Project(title, text.clean(cells["detail"]), cost, address, position, cells["image"])
-        messages = _list_project_errors(project, cells["cost"], needs_cost=needs_cost)
+        project = Project(
+            title, text.clean(cells["detail"]), cost, address, position, cells["image"], row.line, rejection
+        )
+        messages = () if rejection else _list_project_errors(project, cost_cell, needs_cost=needs_cost)
         errors += [format_error(row.line, message) for message in messages]
         projects.append(project)
     raise_errors(errors)
-    return projects, [column for column in columns if column not in used.values()]
+    return projects
+
+
+def _find_rejection(row: files.Row, mapping: Mapping[str, str]) -> str:
+    for column, cell in row.cells.items():
+        is_no = VERDICT_COLUMN.fullmatch(files.normalize_header(column)) and scalars.parse_boolean(cell) is False
+        if mapping.get(column, "") in ("", "cost") and (is_no or REJECTION.match(text.fold(cell))):
+            return f"{column} : {cell}"[:120]
+    return ""
 
 
 def _list_project_errors(project: Project, cost_cell: str, *, needs_cost: bool) -> Iterator[str]:
@@ -118,8 +150,8 @@ def _list_project_errors(project: Project, cost_cell: str, *, needs_cost: bool) 
         yield _("The cost must be a whole number of euros, not “%(cell)s”.") % {"cell": cost_cell[:40]}
 
 
-def _parse_whole_number(cell: str, units: Mapping[str, float]) -> int | None:
-    value = numbers.parse_number(cell, is_whole=True, units=units).value
+def _parse_whole_number(cell: str, accepted: Mapping[str, float]) -> int | None:
+    value = numbers.parse_number(cell, is_whole=True, units=accepted).value
     return int(value) if value is not None and 0 <= value <= 10**12 and value == int(value) else None
 
 
@@ -177,7 +209,7 @@ def parse_totals(file: BinaryIO, items: Sequence[Item]) -> dict[Item, int]:
     for row in rows:
         # Prefer the title: the number may be a row number rather than the project's number.
         label = row.cells.get(matched.get("title") or matched["number"], "")
-        item, cell = find_item(items, label), row.cells.get(matched["votes"], "")
+        item, cell = find_item(items, label), units.add_unit(row.cells.get(matched["votes"], ""), matched["votes"])
         votes = _parse_whole_number(cell, numbers.VOTES)
         if item is None or item in totals:
             message = _("“%(name)s” is not a project of this vote, or is listed twice.") % {"name": label[:60]}

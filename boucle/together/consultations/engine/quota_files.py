@@ -5,6 +5,7 @@ from typing import BinaryIO
 
 from boucle.foundation import files
 from boucle.foundation.core.text import clean_line
+from boucle.foundation.files.cells import units
 from boucle.foundation.files.engine.headers import normalize_header
 from boucle.together.consultations.engine import errors
 from boucle.together.consultations.engine.errors import gettext_noop as _
@@ -38,7 +39,11 @@ def read_rows(file: BinaryIO, required: Sequence[str], name: str) -> Rows:
             raise errors.TranslatableError(MALFORMED_ROW, name=name, line=row.line)
         if row.is_withdrawn:
             raise errors.TranslatableError(WITHDRAWN_ROW, name=name, line=row.line)
-        yield row.line, {canonical: clean_line(row.cells.get(column, "")) for column, canonical in columns.items()}
+        cells = {canonical: clean_line(row.cells.get(column, "")) for column, canonical in columns.items()}
+        bounds = {
+            each: units.add_unit(cells[each], column) for column, each in columns.items() if each in ("min", "max")
+        }
+        yield row.line, cells | bounds
 
 
 def _resolve_column(column: str, by_folded_name: Mapping[str, str]) -> str:

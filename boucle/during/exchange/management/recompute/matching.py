@@ -1,5 +1,6 @@
 """`boucle recompute matching`: match two anonymous CSV files (docs/reference/recompute-matching.md)."""
 
+import re
 from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
@@ -13,7 +14,7 @@ from boucle.during.exchange.enums import ANY_TIME_SLOT
 from boucle.foundation import files
 from boucle.foundation.core import errors, text
 from boucle.foundation.files import queries as files_queries
-from boucle.foundation.files.cells import numbers
+from boucle.foundation.files.cells import numbers, units
 from boucle.foundation.files.engine.headers import normalize_header
 
 HELP = "Match needs with offers at the least total cost, from two anonymous CSV files, and explain each pair."
@@ -88,7 +89,7 @@ def _match(needs: list[dict[str, Any]], offers: list[dict[str, Any]], themes: di
 
 def _has_themes(rows: list[dict[str, Any]]) -> bool:
     """Return whether the theme column holds themes, rather than nothing or free text."""
-    return 0 < max((len(theme) for row in rows for theme in row["themes"]), default=0) <= MAX_THEME_LENGTH
+    return 0 < max((row["theme_length"] for row in rows), default=0) <= MAX_THEME_LENGTH
 
 
 def _build_arrays(rows: list[dict[str, Any]], themes: dict[str, int], *names: str) -> list[np.ndarray]:
@@ -110,7 +111,7 @@ def _load_rows(path: str, defaults: dict[str, int], notes: list[str]) -> list[di
                 column: COLUMN_ALIASES.get(normalize_header(column), normalize_header(column))
                 for column in table.columns
             }
-            rows = [(row.line, {names[column]: cell for column, cell in row.cells.items()}) for row in table.rows]
+            rows = [(row.line, _rename_cells(row, names)) for row in table.rows]
     except OSError as error:
         message = _("“%(path)s” cannot be read: %(reason)s.")
         raise CommandError(message % {"path": path, "reason": error.strerror}) from None
@@ -122,6 +123,15 @@ def _load_rows(path: str, defaults: dict[str, int], notes: list[str]) -> list[di
         notes.append(_("%(file)s: ignored columns: %(names)s.") % {"file": Path(path).name, "names": ignored})
     has_point = any("lat" in cells or "lon" in cells for _line, cells in rows)
     return [_parse_row(path, line, cells, defaults, notes, has_point=has_point) for line, cells in rows]
+
+
+def _rename_cells(row: files.Row, names: dict[str, str]) -> dict[str, str]:
+    """Key a row's cells by column name, and give each quantity its header's unit."""
+    return {
+        name: units.add_unit(cell, column, is_duration=name == "waited") if name in UNITS else cell
+        for column, cell in row.cells.items()
+        for name in [names[column]]
+    }
 
 
 def _parse_row(
@@ -137,5 +147,6 @@ def _parse_row(
         if value is None or (name in defaults and name != "reach" and value != int(value)):
             message = _("“%(path)s”, line %(line)s: “%(column)s” is missing or is not a valid number.")
             raise CommandError(message % {"path": path, "line": line, "column": name})
-    themes = {text.fold(theme).strip() for theme in cells.get("theme", "").split("|")} - {""}
+    themes = {text.fold(theme).strip() for theme in re.split("[|,;]", cells.get("theme", ""))} - {""}
+    values["theme_length"] = max(map(len, cells.get("theme", "").split("|")))
     return {"id": cells.get("id") or str(line), "themes": sorted(themes), "has_point": has_point, **values}

@@ -1,0 +1,46 @@
+"""Read the unit or scale that a header gives to its bare numbers: `Coût (k€)`, `Délai en heures`, `Panne (%)`."""
+
+import re
+from functools import lru_cache
+
+from boucle.foundation.core import text
+
+EURO = r"(?:€|eur(?:o|os)?\b)"
+# Each unit is spelt as the parsers of `numbers` accept it. The first pattern that matches wins.
+MEASURES = {
+    "k€": rf"\bk ?{EURO}|\b(?:milliers?|thousands?|1 ?000) (?:d.|of )?{EURO}",
+    "M€": rf"\b(?:m|mio) ?{EURO}|\bmillions? (?:d.|of )?{EURO}",
+    "milliers": r"\b(?:milliers?|thousands?)\b|[x×] ?1 ?000\b(?! ?000)|\(k\)",
+    "millions": r"\bmillions?\b|[x×] ?1 ?000 ?000\b",
+    "centimes": r"\b(?:centimes|cents)\b",
+    "%": r"%|\b(?:pour ?cent(?:age)?s?|percent(?:age)?)\b",
+    "m2": r"\bm2\b|\bmetres carres\b",
+    "ha": r"\b(?:ha|hectares?)\b",
+    "km": r"\b(?:kms?|kilomet(?:re|er)s?)\b",
+    "m": r"(?:[(\[]|\b(?:en|in) )(?:m|met(?:re|er)s?)\b",
+    "kg": r"\b(?:kg|kilos)\b",
+    "tonnes": r"(?:[(\[]|\ben )(?:t|tonnes)\b",
+    "litres": r"(?:[(\[]|\ben )(?:l|litres)(?:[)\]]|$)",
+}
+DURATIONS = {
+    "min": r"\b(?:min|mn|minutes?)\b",
+    "h": r"\b(?:h|heures?|hours?)\b",
+    "jours": r"\b(?:j|jours?|days?)\b",
+    "semaines": r"\b(?:semaines?|weeks?)\b",
+}
+# “max 50 k€” and “TVA 20 %” are amounts, not the unit of the column.
+AMOUNT = re.compile(r"(?<![\w.,])(?<!\bx )(?<!× )(?<!\ben )(?<!\d )(?!1 ?000\b)\d[\d.,]* ?(?:[km]? ?€|%|[a-z]+2?\b)")
+BARE_NUMBER = re.compile(r"(?:env\w*\.? ?|~ ?)?[+-]?\d(?:[\d\s.,'’]*\d)?")
+
+
+def add_unit(cell: str, header: str, *, is_duration: bool = False) -> str:
+    """Return a bare number followed by its header's unit, for the cell's parser to convert or reject."""
+    unit = find_unit(header, is_duration=is_duration)
+    return f"{cell} {unit}" if unit and BARE_NUMBER.fullmatch(cell) else cell
+
+
+@lru_cache(maxsize=256)
+def find_unit(header: str, *, is_duration: bool = False) -> str:
+    """Return a header's unit, or "". Units of time count only for a duration: “Effectif (jour)” has none."""
+    folded, patterns = AMOUNT.sub(" ", text.fold(header)), DURATIONS if is_duration else MEASURES
+    return next((unit for unit, pattern in patterns.items() if re.search(pattern, folded)), "")

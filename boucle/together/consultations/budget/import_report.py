@@ -1,0 +1,57 @@
+"""Say what an import of projects changes, and what to check. The preview and the saved import share this report."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from django.utils.translation import gettext as _
+
+from boucle.commons.opendata.engine import privacy
+from boucle.together.consultations.budget.actions import ImportedProject
+from boucle.together.consultations.budget.spreadsheets import format_error
+from boucle.together.consultations.models import Consultation, Item
+
+
+def list_warnings(consultation: Consultation, rows: Sequence[ImportedProject], mapping: Mapping[str, str]) -> list[str]:
+    saved = [(row.project, row.item) for row in rows if row.item and not row.project.rejection]
+    kept = consultation.items.exclude(pk__in=[row.item.pk for row in rows if row.item]).values_list("text", flat=True)
+    lists = {
+        _("Projects that are not in this file, and were kept: %(names)s. Delete any that the file renames."): [*kept],
+        _("Columns not imported: %(names)s."): [column for column, name in mapping.items() if not name],
+        _("Projects whose place was not found on the map: %(names)s."): [
+            item.text
+            for project, item in saved
+            if (project.address or project.position) and "point" not in item.settings
+        ],
+    }
+    warnings = [template % {"names": ", ".join(names)[:500]} for template, names in lists.items() if names]
+    country = consultation.contribution.territory.country
+    return warnings + [
+        format_error(row.project.line, each) for row in rows for each in _list_row_warnings(row, country)
+    ]
+
+
+def _list_row_warnings(row: ImportedProject, country: str) -> Iterator[str]:
+    project = row.project
+    if project.rejection:
+        message = _("“%(title)s” is not imported: the row says “%(words)s”.")
+        yield message % {"title": project.title[:60], "words": project.rejection}
+        if row.item:
+            yield _("It was imported earlier, and is still among the projects: delete it if it is withdrawn.")
+    elif found := privacy.find_personal_text([project.title, project.detail, project.address], country):
+        yield _("These personal details will be public: %(words)s.") % {"words": ", ".join(found)[:200]}
+
+
+def describe_changes(row: ImportedProject) -> str:
+    """Return what a row changes in the project that it updates, and what its empty cells leave as it was."""
+    if row.before is None or row.item is None:
+        return ""
+    project, old, new = row.project, _label_values(Item(**row.before)), _label_values(row.item)
+    given = _label_values(Item(cost=project.cost, detail=project.detail, settings={"address": project.address}))
+    changed = [f"{name} ({old[name][:80] or '—'} → {new[name][:80]})" for name in new if old[name] != new[name]]
+    kept = [name for name in new if new[name] and not given[name]]
+    notes = {_("Changed: %(fields)s."): changed, _("Empty in the file, and kept: %(fields)s."): kept}
+    return " ".join(note % {"fields": ", ".join(names)} for note, names in notes.items() if names)
+
+
+def _label_values(item: Item) -> dict[str, str]:
+    cost = "" if item.cost is None else f"{item.cost} €"
+    return {_("Cost"): cost, _("Description"): item.detail, _("Address"): item.settings.get("address", "")}

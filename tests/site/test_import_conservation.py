@@ -1,0 +1,122 @@
+"""No importer loses a cell silently: it is stored, or the report names its column or quotes it."""
+
+import io
+from functools import partial
+
+import pytest
+
+from boucle.before.dominos.files import actions as dominos_actions
+from boucle.before.dominos.files import parser as dominos_parser
+from boucle.before.plans.entries import types
+from boucle.before.plans.enums import Content
+from boucle.during.exchange.models import RegisteredPerson
+from boucle.during.exchange.register import actions as register_actions
+from boucle.during.exchange.register import parser as register_parser
+from boucle.during.watch.models import AlertSubscriber
+from boucle.during.watch.subscribers.actions import importer as subscribers_importer
+from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.together.consultations.budget import actions as budget_actions
+from boucle.together.consultations.budget import import_report, spreadsheets
+from boucle.together.consultations.enums import Method
+from boucle.together.consultations.panel import imports as panel_imports
+from tests.before.plans import test_entries_import
+from tests.commons.opendata import test_import
+from tests.factories import accounts, consultations, dominos, exchange, plan_entries
+
+COMMON = ["Adresse", "Description", "Remarques", "Étage", "Âge", "Nb de personnes", "Date de visite", "Divers"]
+
+
+def build_rows(required):
+    """Return a row of words, one of bare numbers and one of dates. `required` gives the cells that need a format."""
+    columns = ["N°", *COMMON]
+    markers = (
+        [f"mot{letter}x" for letter in "abcdefghi"],
+        [str(7310 + index) for index in range(9)],
+        [f"{13 + index}/03/2031" for index in range(9)],
+    )
+    return [
+        {**dict(zip(columns, cells, strict=True)), **{name: cell.format(at) for name, cell in required.items()}}
+        for at, cells in enumerate(markers, start=1)
+    ]
+
+
+def dump(*querysets):
+    return str([list(each.values()) for each in (*querysets, Contact.objects)])
+
+
+def import_directory(text):
+    run = test_import.read(exchange.place(), text)
+    test_import.run_import(run)
+    unused = [column for column in run.columns if not run.mapping.get(column)]
+    return dump(Contribution.objects), [*unused, *test_import.list_row_messages(run)]
+
+
+def import_plan_list(content, text):
+    report = test_entries_import.run_import(plan_entries.section(content), text)
+    assert report.saved_count == 3
+    said = [*report.unused_columns, *report.notes, *(row.sentence for row in report.rows)]
+    return dump(types.BY_CONTENT[content].model.objects), said
+
+
+def import_register(text):
+    place, parsed = exchange.place(), register_parser.parse_register(io.BytesIO(text.encode()), "a.csv")
+    register_actions.import_people(territory=place, user=accounts.coordinator(place), people=parsed.people)
+    return dump(RegisteredPerson.objects), parsed.warnings
+
+
+def import_subscribers(text):
+    place, file = exchange.place(), io.BytesIO(text.encode())
+    user = accounts.coordinator(place)
+    report = subscribers_importer.import_subscribers(territory=place, user=user, file=file, name="a.csv")
+    return dump(AlertSubscriber.objects), report.warnings
+
+
+def import_panel(text):
+    row, notes = consultations.consultation(), []
+    people = panel_imports.parse_people(io.BytesIO(text.encode()), notes)
+    panel_imports.invite_many(consultation=row, user=row.facilitator, people=people)
+    return dump(row.groups), notes
+
+
+def import_projects(text):
+    row = consultations.consultation(Method.BUDGET, rule={"ballot": "knapsack", "budget": 9000, "allocation": "greedy"})
+    columns, rows = spreadsheets.read_project_rows(io.BytesIO(text.encode()))
+    mapping = spreadsheets.guess_project_mapping(columns)
+    projects = spreadsheets.parse_projects(rows, mapping, needs_cost=True)
+    saved = budget_actions.import_projects(consultation=row, user=row.facilitator, projects=projects, images={})
+    return dump(row.items), import_report.list_warnings(row, saved, mapping)
+
+
+def import_services(text):
+    inventory = dominos.inventory()
+    parsed = dominos_parser.parse_files(inventory, io.BytesIO(text.encode()), None, "liste")
+    dominos_actions.import_files(inventory=inventory, user=accounts.coordinator(inventory.territory), parsed=parsed)
+    assert inventory.services.count() == 3
+    return dump(inventory.services), [str(problem) for _file, problem in parsed.problems]
+
+
+NAME = {"Nom": "Nomx{}"}
+PERSON = {**NAME, "Portable": "063998000{}"}
+IMPORTERS = {
+    "directory": (import_directory, {**NAME, "Thème": "manger"}),
+    "contacts": (partial(import_plan_list, Content.DIRECTORY), {**NAME, "Fonction": "Postex{}", "N°": "{}"}),
+    "means": (partial(import_plan_list, Content.MEANS), {**NAME, "Quantité": "852{}"}),
+    "stakes": (partial(import_plan_list, Content.STAKES), {"Nom": "École x{}"}),
+    "refuges": (partial(import_plan_list, Content.REFUGES), {**NAME, "Lits": "852{}"}),
+    "register": (import_register, PERSON),
+    "subscribers": (import_subscribers, PERSON),
+    "panel": (import_panel, {**NAME, "Courriel": "x{}@example.org", "Groupe": "Groupex{}"}),
+    "projects": (import_projects, {**NAME, "Coût": "852{}"}),
+    "services": (import_services, {**NAME, "Type": "other", "Nb de personnes": "852{}"}),
+}
+
+
+@pytest.mark.parametrize("name", IMPORTERS)
+def test_every_cell_is_stored_or_reported(db, name):
+    run, required = IMPORTERS[name]
+    rows = build_rows(required)
+    stored, said = run("\n".join(";".join(cells) for cells in (rows[0], *(row.values() for row in rows))))
+    stored, report = stored.replace("+33", "0"), " ".join(said)
+    cells = [(column, cell) for row in rows for column, cell in row.items() if column != "Thème"]
+    assert [(column, cell) for column, cell in cells if cell not in stored + report and column not in report] == []
+    assert rows[0]["Nom"] in stored
