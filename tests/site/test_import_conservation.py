@@ -80,7 +80,7 @@ def import_panel(text):
 
 def import_projects(text):
     row = consultations.consultation(Method.BUDGET, rule={"ballot": "knapsack", "budget": 9000, "allocation": "greedy"})
-    columns, rows = spreadsheets.read_project_rows(io.BytesIO(text.encode()))
+    columns, rows = spreadsheets.read_project_rows(io.BytesIO(text.encode()), [])
     mapping = spreadsheets.guess_project_mapping(columns)
     projects = spreadsheets.parse_projects(rows, mapping, needs_cost=True)
     saved = budget_actions.import_projects(consultation=row, user=row.facilitator, projects=projects, images={})

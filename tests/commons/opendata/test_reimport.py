@@ -19,7 +19,7 @@ from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
-from tests.commons.opendata.test_import import read, run_import
+from tests.commons.opendata.test_import import list_row_messages, read, run_import
 from tests.factories import accounts
 
 HEADER = "Nom;Description;Thématique;Adresse"
@@ -48,6 +48,13 @@ def test_a_corrected_address_corrects_the_fiche(bron: Territory) -> None:
     assert run_import(read(bron, corrected, "corrected.csv", user=somebody)) == {"revised": 1, "known": 2}
     assert run_import(read(bron, corrected, "corrected.csv", user=somebody)) == {"known": 3}
     assert Contribution.objects.count() == 3
+
+
+def test_a_row_that_is_now_rejected_says_that_its_fiche_stays(bron: Territory) -> None:
+    text = "Nom;Thème;Commune\nSoupe;manger;Bron\nPain;manger;Bron\n"
+    run_import(read(bron, text))
+    run_import(again := read(bron, text.replace("Bron", "Nulleville", 1)))
+    assert "import précédent" in list_row_messages(again)[0]
 
 
 def test_two_rows_of_one_title_stay_two(bron: Territory) -> None:

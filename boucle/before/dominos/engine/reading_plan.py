@@ -24,6 +24,7 @@ MEASURE_HEADERS = {
     "debut": "from", "de": "from",
 }  # fmt: skip
 
+OVERNIGHT = _("The end “%(value)s” is read as the next day.")
 UNKNOWN_SERVICE = _("No service has the id “%(value)s”.")
 UNKNOWN_TRANCHE = _("No service is in the tranche “%(value)s”.")
 MISSING_TARGET = _("The row names neither a service nor a tranche.")
@@ -104,7 +105,17 @@ def _parse_times(
     start = cells.to_minutes(starts).astype(np.int64)
     end = np.where(np.isnan(ends), NEVER, cells.to_minutes(ends))
     reject((end <= start) | np.isinf(ends), INVALID_END, "to")
+    problems += list_overnight_notes(block)
     return start, end, np.flatnonzero(is_valid)
+
+
+def list_overnight_notes(block: Block) -> list[Problem]:
+    spans = zip(block.lines.tolist(), block.get("from"), block.get("to"), strict=True)
+    return [
+        Problem(line, OVERNIGHT, {"value": end}, is_kept=True)
+        for line, start, end in spans
+        if cells.resolve_overnight(start, end) != end
+    ]
 
 
 def _reject_overlaps(table: Longs, problems: list[Problem]) -> Flags:

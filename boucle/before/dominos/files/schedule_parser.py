@@ -59,6 +59,7 @@ def parse_cuts(
     lines = 0
     for block in table_reader.iter_blocks(file, HEADER_ALIASES, ("from",), problems):
         lines += len(block.lines)
+        problems += reading_plan.list_overnight_notes(block)
         columns = {name: block.get(name) for name in COLUMNS}
         for index, line in enumerate(block.lines.tolist()):
             cell = {name: column[index] for name, column in columns.items()}

@@ -75,8 +75,10 @@ class RowImporter:
                 draft.data["title"],
                 first.contribution,
             )
-        if error := self._find_exclusion(row) or self.communes.resolve(draft.postal_code, draft.commune).error:
-            return RowResult(Outcome.SKIPPED, error, draft.data["title"])
+        if exclusion := self._find_exclusion(row):
+            return RowResult(Outcome.SKIPPED, exclusion, draft.data["title"])
+        if error := self.communes.resolve(draft.postal_code, draft.commune).error:
+            return self._reject(draft, error)
         notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.parser_notes)]
         notes += _list_contact_warnings(draft.contact)
         notes += _list_hours_notes(
@@ -88,8 +90,15 @@ class RowImporter:
         if self.form.errors:
             notes += self.drop_invalid_optional(data)
         if self.form.errors:
-            return RowResult(Outcome.SKIPPED, self.format_errors(self.form, draft), draft.data["title"])
+            return self._reject(draft, self.format_errors(self.form, draft))
         return self._save_row(row, draft, notes)
+
+    def _reject(self, draft: drafts.Draft, error: str) -> RowResult:
+        matcher, title = self.writer.matcher, draft.data["title"]
+        source = matcher.get_source(draft)
+        if matcher.by_key.get((source, draft.key)) or matcher.by_title.get((source, title)):
+            error += " " + _("The fiche from an earlier import is left as it is.")
+        return RowResult(Outcome.SKIPPED, error, title)
 
     def _find_refusal(self, row: ImportRow) -> str:
         """Return an error message if the file says that this row must not be published, or else ""."""

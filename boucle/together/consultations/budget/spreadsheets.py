@@ -60,7 +60,8 @@ class PaperBallot:
     votes: dict[Item, int]
 
 
-def read_rows(file: BinaryIO, limit: int, known: Sequence[str] = ()) -> tuple[list[str], list[files.Row]]:
+def read_rows(file: BinaryIO, limit: int, known: Sequence[str], notes: list[str]) -> tuple[list[str], list[files.Row]]:
+    """Return the columns and rows, and add what the reader skipped or inferred to `notes`."""
     try:
         table = files.read_table(file, known=known)
         rows = [row for _index, row in zip(range(limit + 1), table.rows, strict=False)]
@@ -76,6 +77,7 @@ def read_rows(file: BinaryIO, limit: int, known: Sequence[str] = ()) -> tuple[li
     )
     withdrawn = _("This row is hidden or struck through in the workbook.")
     raise_errors([format_error(row.line, withdrawn) for row in rows if row.is_withdrawn])
+    notes += [_(note.message) % note.values for note in table.notes]
     return table.columns, rows
 
 
@@ -97,8 +99,8 @@ def match_columns(columns: Sequence[str], words: Mapping[str, Sequence[str]]) ->
     return matched
 
 
-def read_project_rows(file: BinaryIO) -> tuple[list[str], list[files.Row]]:
-    return read_rows(file, MAX_PROJECTS, [word for words in PROJECT_WORDS.values() for word in words])
+def read_project_rows(file: BinaryIO, notes: list[str]) -> tuple[list[str], list[files.Row]]:
+    return read_rows(file, MAX_PROJECTS, [word for words in PROJECT_WORDS.values() for word in words], notes)
 
 
 def guess_project_mapping(columns: Sequence[str]) -> dict[str, str]:
@@ -166,10 +168,10 @@ def find_item(items: Sequence[Item], label: str) -> Item | None:
     return next(by_title, None) or next(by_number, None)
 
 
-def parse_ballots(file: BinaryIO, items: Sequence[Item]) -> list[PaperBallot]:
+def parse_ballots(file: BinaryIO, items: Sequence[Item], notes: list[str]) -> list[PaperBallot]:
     """Parse a sheet with one row per ballot and one column per project. A column of access codes is optional."""
     known = [*(files.normalize_header(item.text) for item in items), "code", "bulletin", "ballot"]
-    columns, rows = read_rows(file, MAX_BALLOTS, known)
+    columns, rows = read_rows(file, MAX_BALLOTS, known, notes)
     by_column = {column: item for column in columns if (item := find_item(items, column))}
     words = {"code": ("code",), "number": ("bulletin", "ballot", *NUMBER_WORDS)}
     others = match_columns([column for column in columns if column not in by_column], words)
@@ -199,12 +201,14 @@ def _format_not_a_number(line: int, cell: str) -> str:
     return format_error(line, _("“%(value)s” is not a number.") % {"value": cell[:40]})
 
 
-def parse_totals(file: BinaryIO, items: Sequence[Item]) -> dict[Item, int]:
+def parse_totals(file: BinaryIO, items: Sequence[Item], notes: list[str]) -> dict[Item, int]:
     """Parse a sheet with one row per project. Each row gives the project's title or number, and its votes."""
-    columns, rows = read_rows(file, MAX_PROJECTS, [word for words in TOTALS_WORDS.values() for word in words])
+    columns, rows = read_rows(file, MAX_PROJECTS, [word for words in TOTALS_WORDS.values() for word in words], notes)
     matched = match_columns(columns, TOTALS_WORDS)
     if "votes" not in matched or len(matched) < 2:
         raise ValidationError(_("Totals need two columns, named “Project” and “Votes”."))
+    if unused := [column for column in columns if column not in matched.values()]:
+        notes.append(_("Columns not imported: %(names)s.") % {"names": ", ".join(unused)})
     totals, errors = {}, []
     for row in rows:
         # Prefer the title: the number may be a row number rather than the project's number.

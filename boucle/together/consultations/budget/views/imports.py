@@ -114,6 +114,7 @@ class ProjectImport(ImportWizard[bytes]):
     user: User
     columns: list[str] = field(default_factory=list)
     rows: list[files.Row] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
     upload_template = "facilitate/import"
     preview_template = "facilitate/import_preview"
 
@@ -125,7 +126,7 @@ class ProjectImport(ImportWizard[bytes]):
 
     def review(self, upload: bytes, data: QueryDict | None) -> HttpResponse:
         try:
-            self.columns, self.rows = spreadsheets.read_project_rows(io.BytesIO(upload))
+            self.columns, self.rows = spreadsheets.read_project_rows(io.BytesIO(upload), self.notes)
         except forms.ValidationError as error:
             form = ProjectsForm({})
             form.errors["file"] = form.error_class(error.messages)
@@ -139,10 +140,11 @@ class ProjectImport(ImportWizard[bytes]):
 
     def build_preview_context(self, upload: bytes, form: ReviewForm) -> dict[str, Any]:
         rows = [] if form.errors else self.run_import(form, is_trial=True)
+        warnings = import_report.list_warnings(self.consultation, rows, form.get_mapping()) if rows else []
         return {
             "content": base64.b64encode(upload).decode(),
             "columns": form.list_columns(files_queries.collect_samples([row.cells for row in self.rows], self.columns)),
-            "warnings": import_report.list_warnings(self.consultation, rows, form.get_mapping()) if rows else [],
+            "warnings": self.notes + warnings,
             "projects": [(row.item, import_report.describe_changes(row)) for row in rows if not row.project.rejection],
         }
 
@@ -206,14 +208,17 @@ def import_paper_ballots(request: HttpRequest, reference: str) -> HttpResponseBa
     def save() -> None:
         round_ = validators.require_open_round(lookups.find_open_round(consultation))
         items, file, count = lookups.list_round_items(round_), form.cleaned_data["file"], form.cleaned_data["count"]
+        notes: list[str] = []
         if count:
-            ballots = actions.split_totals(consultation, spreadsheets.parse_totals(file, items), count)
+            ballots = actions.split_totals(consultation, spreadsheets.parse_totals(file, items, notes), count)
         else:
-            ballots = spreadsheets.parse_ballots(file, items)
+            ballots = spreadsheets.parse_ballots(file, items, notes)
         is_repeat = form.cleaned_data["is_repeat"]
         actions.import_ballots(round_=round_, user=user, ballots=ballots, is_totals=bool(count), is_repeat=is_repeat)
         message = ngettext("%(count)d paper ballot is counted.", "%(count)d paper ballots are counted.", len(ballots))
         messages.success(request, message % {"count": len(ballots)})
+        for note in notes:
+            messages.warning(request, note)
 
     if form_actions.run_form_action(form, save):
         return layout.redirect_to_route("paper", consultation)

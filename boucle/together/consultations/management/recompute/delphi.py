@@ -150,12 +150,12 @@ def _parse_round(path: Path, line: int, row: Mapping[str, str]) -> int:
 
 
 def _parse_value(path: Path, line: int, row: Mapping[str, str], rule: Rule) -> float | None:
-    text = row["value"]
+    text = re.sub(r",(?=\d\d?$)", ".", row["value"])  # three digits after a comma may be thousands
     if not text:
         return None
     if not NUMBER_PATTERN.fullmatch(text):
         message = _("“%(value)s” is not a number; leave the cell empty for “no opinion”")
-        inputs.raise_cell_error(path, line, "value", message % {"value": text})
+        inputs.raise_cell_error(path, line, "value", message % {"value": row["value"]})
     low, high = rule.scale
     if not low <= float(text) <= high:
         params = {"value": text, "low": f"{low:g}", "high": f"{high:g}"}
