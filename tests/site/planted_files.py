@@ -68,7 +68,7 @@ def importable() -> list[registry.Kind]:
 def import_means(plan: Plan) -> str:
     """Import means; return the reference of their section."""
     section = plan_entries.section(Content.MEANS, of=plan)
-    importer.import_entries(section=section, user=plans.manager(plan), file=file(MEANS), is_trial=False)
+    importer.import_entries(section=section, user=plans.manager(plan), file=file(MEANS), is_dry_run=False)
     assert section.contribution is not None
     return section.contribution.reference
 

@@ -34,12 +34,12 @@ MEANS = (
 )
 
 
-def run_import(section: Section, text: str, *, is_trial: bool = False, **options: dict[str, str]) -> ImportReport:
+def run_import(section: Section, text: str, *, is_dry_run: bool = False, **options: dict[str, str]) -> ImportReport:
     return importer.import_entries(
         section=section,
         user=plans.manager(section.plan),
         file=io.BytesIO(text.encode()),
-        is_trial=is_trial,
+        is_dry_run=is_dry_run,
         **options,  # type: ignore[arg-type]  # columns
     )
 
@@ -60,7 +60,7 @@ def test_columns_are_guessed_from_their_names() -> None:
 def test_a_corrected_list_changes_phones_and_quantities(db: None) -> None:
     people, head = plan_entries.section(Content.DIRECTORY), "Fonction;Nom;Portable;Courriel\nMédecin;Claire Noël;"
     run_import(people, f"{head}06 39 98 00 01;claire@example.org")
-    assert outcomes(run_import(people, f"{head}06 39 98 00 99;", is_trial=True)) == ["revised"]
+    assert outcomes(run_import(people, f"{head}06 39 98 00 99;", is_dry_run=True)) == ["revised"]
     assert people.persons.get().contact.phone.endswith("01")
     run_import(people, f"{head}06 39 98 00 99;")
     contact = people.persons.get().contact
@@ -96,7 +96,7 @@ def test_an_unambiguous_address_is_geocoded_and_no_other_is_rejected(db: None) -
 
 def test_a_reimport_creates_no_duplicates_and_a_dry_run_writes_nothing(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
-    assert outcomes(run_import(section, DIRECTORY, is_trial=True)).count("taken") == 2
+    assert outcomes(run_import(section, DIRECTORY, is_dry_run=True)).count("taken") == 2
     assert Person.objects.count() == 0
     run_import(section, DIRECTORY)
     assert outcomes(run_import(section, DIRECTORY)).count("taken") == 0
@@ -139,7 +139,7 @@ def test_an_unreadable_list_is_reported(db: None) -> None:
         run_import(section, "Fonction,Service\n" + "Pompiers,Liège\n" * 2001)
     with pytest.raises(ForbiddenError):
         importer.import_entries(
-            section=section, user=accounts.stranger(), file=io.BytesIO(DIRECTORY.encode()), is_trial=True
+            section=section, user=accounts.stranger(), file=io.BytesIO(DIRECTORY.encode()), is_dry_run=True
         )
 
 
@@ -226,9 +226,9 @@ def test_a_doubtful_phone_number_is_noted_and_costs_no_row(db: None) -> None:
 def test_a_deputy_is_linked_by_name_and_an_unknown_principal_is_reported(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     text = "Nom;Fonction;Remplace\nBéa Roux;Logistique;\nCarl Petit;Adjoint;ROUX Bea\nGil Morel;Police;Inconnu\n"
-    for is_trial in (True, False):
-        (note,) = run_import(section, text, is_trial=is_trial).notes
-        assert "Police" in note and "Inconnu" in note and Person.objects.exists() is not is_trial
+    for is_dry_run in (True, False):
+        (note,) = run_import(section, text, is_dry_run=is_dry_run).notes
+        assert "Police" in note and "Inconnu" in note and Person.objects.exists() is not is_dry_run
     assert Person.objects.get(function="Adjoint").stands_in_for.function == "Logistique"
 
 

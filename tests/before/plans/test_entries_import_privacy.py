@@ -11,7 +11,7 @@ from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
 
 
 def import_ticking_all(section, text):
-    offers = run_import(section, text, is_trial=True).offers
+    offers = run_import(section, text, is_dry_run=True).offers
     return run_import(section, text, public={offer.token for offer in offers})
 
 

@@ -14,7 +14,7 @@ def test_a_second_list_keeps_the_numbers_that_it_does_not_replace(db):
     run_import(section, f"{both}06 39 98 00 01;04 65 71 00 01")
     for text in (f"{both}06 39 98 00 01;", f"{one}0639980001"):
         assert outcomes(run_import(section, text)) == ["known"]
-    [row] = run_import(section, f"{one}06 39 98 00 02", is_trial=True).rows
+    [row] = run_import(section, f"{one}06 39 98 00 02", is_dry_run=True).rows
     assert "06 39 98 00 01, 04 65 71 00 01 → 06 39 98 00 02, 04 65 71 00 01" in row.sentence
     assert ContactReading.objects.count() == 1
     run_import(section, f"{one}06 39 98 00 02")

@@ -47,10 +47,10 @@ def section() -> Section:
 
 
 def run_import(
-    section: Section, text: str = FILE, *, is_trial: bool = False, encoding: str = "utf-8"
+    section: Section, text: str = FILE, *, is_dry_run: bool = False, encoding: str = "utf-8"
 ) -> list[tuple[int, str]]:
     report = risk_import.import_risks(
-        section=section, user=plans.manager(section.plan), file=io.BytesIO(text.encode(encoding)), is_trial=is_trial
+        section=section, user=plans.manager(section.plan), file=io.BytesIO(text.encode(encoding)), is_dry_run=is_dry_run
     )
     return [(row.line, row.outcome.value) for row in report.rows]
 
@@ -69,7 +69,7 @@ def test_each_row_is_imported_already_present_or_skipped(section: Section) -> No
 
 
 def test_each_skipped_row_has_a_reason(section: Section) -> None:
-    report = risk_import.import_risks(section=section, user=None, file=io.BytesIO(FILE.encode()), is_trial=True)
+    report = risk_import.import_risks(section=section, user=None, file=io.BytesIO(FILE.encode()), is_dry_run=True)
     assert [row.sentence.replace("\xa0", " ") for row in report.rows if row.outcome == Outcome.SKIPPED] == [
         "Cette commune est hors des territoires du plan.",
         "« 999 » n’est pas un code de la liste des risques.",
@@ -79,7 +79,7 @@ def test_each_skipped_row_has_a_reason(section: Section) -> None:
 
 
 def test_a_dry_run_writes_nothing_and_a_reimport_creates_no_duplicates(section: Section) -> None:
-    run_import(section, is_trial=True)
+    run_import(section, is_dry_run=True)
     assert list_stored_risks() == []
     run_import(section)
     assert [outcome for _line, outcome in run_import(section)].count("taken") == 0
@@ -152,7 +152,7 @@ def test_belgium_is_reported_as_having_no_national_list(section: Section) -> Non
 def test_a_stranger_cannot_import(section: Section) -> None:
     with pytest.raises(ForbiddenError):
         risk_import.import_risks(
-            section=section, user=accounts.stranger(), file=io.BytesIO(FILE.encode()), is_trial=False
+            section=section, user=accounts.stranger(), file=io.BytesIO(FILE.encode()), is_dry_run=False
         )
 
 

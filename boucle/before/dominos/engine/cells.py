@@ -62,7 +62,7 @@ def parse_hour(cell: str) -> float:
 
 @lru_cache(maxsize=1024)
 def resolve_overnight(start: str, end: str) -> str:
-    """Return the end of a cut, moved to the next day if it runs from an evening to a morning: `22h` to `2h`."""
+    """Return a cut's end time, plus 24 hours if it falls on the next day: `22h` to `2h` gives `26:00`."""
     clock = NEXT_DAY.sub("", end)
     if not CLOCK_TIME.fullmatch(clock) or math.isinf(hour := parse_hour(clock)):
         return end

@@ -119,7 +119,7 @@ def list_overnight_notes(block: Block) -> list[Problem]:
 
 
 def _reject_overlaps(table: Longs, problems: list[Problem]) -> Flags:
-    """Return a mask of the rows to keep, rejecting those that overlap an earlier cut of the same target.
+    """Return a mask of the rows to keep, rejecting those that overlap an earlier cut of the same service or tranche.
 
     A service's own cut may overlap a cut of its tranche. The service is then down during both cuts.
     """

@@ -42,7 +42,7 @@ def french(feeders: Sequence[str], days: int) -> list[Cut]:
 
 
 def outages(services: Services, cuts: Sequence[Cut]) -> Outages:
-    """Expand cuts into one outage per service of each tranche; unknown tranches are ignored."""
+    """Turn each cut of a tranche into one outage per service in that tranche. Unknown tranches are ignored."""
     tranches = group_by_tranche(services)
     cut_services = [(tranches[cut.tranche], cut) for cut in cuts if cut.tranche in tranches]
     times = np.array([(cut.start, cut.end) for _, cut in cut_services], np.int32).reshape(-1, 2)

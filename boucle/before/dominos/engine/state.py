@@ -58,7 +58,7 @@ class State:
         return found
 
     def get_gate_values(self, values: NDArray[np.int32], gates: Longs) -> Ints:
-        """Return the values of these gates. `values` may hold one entry per copy, or one entry for all copies."""
+        """Return `values` at these gates. The array may cover every copy of the territory, or one shared by all."""
         return values[gates] if len(values) == len(self.over) else values[gates // self.copies]
 
     def get_service_values(self, values: NDArray[Any], services: Longs) -> NDArray[Any]:
@@ -151,9 +151,9 @@ class State:
         return left
 
     def compute_used(self, gates: Longs, minute: int) -> Longs:
-        """Return how much of each reserve is used.
+        """Return how much of each gate's reserve has been used at this minute.
 
-        The value is in minutes multiplied by the refill rate, so that it stays an integer.
+        The result is the minutes used times the gate's `refill` (at least 1), so that it stays an integer.
         """
         refill = self.get_gate_values(self.refill, gates).astype(np.int64)
         rate = np.maximum(refill, 1)

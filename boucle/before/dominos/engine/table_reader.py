@@ -114,7 +114,10 @@ def _resolve_header(columns: Sequence[str], known: Mapping[str, str]) -> list[st
 
 
 def _resolve_durations(block: Block, column: str, header: str, problems: list[Problem]) -> Sequence[str]:
-    """Add the header's unit to bare numbers, and replace a range with the shorter autonomy or the longer delay."""
+    """Return a duration column's cells, with the header's unit added to bare numbers.
+
+    A range such as “4 à 6 h” becomes its pessimistic end: 4 h for a likely or minimum autonomy. Other columns get 6 h.
+    """
     header = MINIMUM.sub(" ", header, count=1) if column == "autonomy_min" else header
     cells, bounds, unit = block.get(column), {}, units.find_unit(header, is_duration=True)
     notes: dict[str, tuple[str, Mapping[str, Any]]] = {}
@@ -141,7 +144,7 @@ def _add_unit(cells: Sequence[str], header: str, *, is_duration: bool = False) -
 
 
 def build_aliases(headers: Mapping[str, str]) -> dict[str, str]:
-    """Map each header to its column, given each column's headers separated by “|”."""
+    """Map each accepted header to its column name. In `headers`, a column's aliases are separated by “|”."""
     return {name: column for column, names in headers.items() for name in (column, *filter(None, names.split("|")))}
 
 

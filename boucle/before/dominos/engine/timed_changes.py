@@ -86,7 +86,7 @@ def expand_for_draws(model: Model, changes: TimedChanges, reserves: Ints, variat
 
 
 class SampledGate:
-    """One gate's sampled reserves in every copy, and its failure probability."""
+    """One gate's failure probability, and the reserve sampled for it in each Monte Carlo draw."""
 
     def __init__(self, reserves: Ints, variates: Floats, failure: float) -> None:
         self.reserves, self.variates, self.failure = reserves.astype(float), variates, failure

@@ -12,7 +12,10 @@ NOBODY = -1
 
 @dataclass(frozen=True)
 class Outages:
-    """Outages as parallel arrays. `service` is cut from minute `start` to minute `end` (NEVER if permanent)."""
+    """Outages as parallel arrays: each row cuts `service` from `start` to `end`.
+
+    Times are minutes since the start of the run. `end` is NEVER if the outage is permanent.
+    """
 
     service: Longs
     start: Ints

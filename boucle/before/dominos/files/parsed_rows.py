@@ -50,7 +50,10 @@ class NewDependency:
 
 @dataclass(frozen=True)
 class NewCut:
-    """An imported cut of a tranche or of a service (by code), from minute `start` to minute `end`."""
+    """An imported outage of one load-shedding group (`tranche`) or of one service.
+
+    `service` is the service's code. `start` and `end` are minutes since midnight on the schedule's day.
+    """
 
     tranche: str
     service: str
@@ -59,7 +62,7 @@ class NewCut:
 
 
 @dataclass(frozen=True)
-class NewSchedule:
+class NewOutageSchedule:
     """Imported cuts to add to the schedule `pk`, or to a new schedule if `pk` is None."""
 
     name: str
@@ -81,7 +84,7 @@ class ParsedFiles:
     former: dict[str, dict[str, str]] = field(default_factory=dict)
     sources: dict[str, FigureSource] = field(default_factory=dict)
     needs: list[NewDependency] = field(default_factory=list)
-    schedules: list[NewSchedule] = field(default_factory=list)
+    schedules: list[NewOutageSchedule] = field(default_factory=list)
     problems: list[tuple[str, Problem]] = field(default_factory=list)  # (file name, problem)
     error: str = ""
     unchanged: int = 0
@@ -119,14 +122,19 @@ def parse_dependencies_file(
         except errors.TranslatableError as error:
             line = extra[_get_dependency_key(services, arrays, row, groups)][0]
             problems.append(Problem(line, error.message, error.values))
-    problems += _list_former_suppliers(inventory, file_contents.needs, extra)
+    problems += _warn_about_unlisted_suppliers(inventory, file_contents.needs, extra)
     file_contents.problems += [
         ("dependencies", problem) for problem in sorted(problems, key=lambda problem: problem.line)
     ]
 
 
-def _list_former_suppliers(inventory: Inventory, needs: list[NewDependency], extra: ExtraCells) -> Iterator[Problem]:
-    """Warn about each new dependency that may be the correction of a stored one."""
+def _warn_about_unlisted_suppliers(
+    inventory: Inventory, needs: list[NewDependency], extra: ExtraCells
+) -> Iterator[Problem]:
+    """Yield a warning if the file gives a service a new supplier but omits one of its stored suppliers.
+
+    The user may have meant to replace that supplier, whereas the import keeps both.
+    """
     stored: dict[str, set[str]] = defaultdict(set)
     dependencies = Dependency.objects.filter(service__inventory=inventory)
     for service, supplier in dependencies.values_list("service__code", "supplier__code"):

@@ -8,7 +8,7 @@ from typing import BinaryIO
 
 from boucle.before.dominos.engine import cells, reading_plan, table_reader
 from boucle.before.dominos.engine.table_reader import Problem
-from boucle.before.dominos.files.parsed_rows import INVALID_DATE, NewCut, NewSchedule, ParsedFiles
+from boucle.before.dominos.files.parsed_rows import INVALID_DATE, NewCut, NewOutageSchedule, ParsedFiles
 from boucle.before.dominos.models import Inventory, Schedule, Service
 from boucle.foundation.core import errors, text
 from boucle.foundation.files.cells import dates, weekly_hours
@@ -41,9 +41,12 @@ TimeSpan = tuple[int, int]  # minutes from midnight of the schedule's day
 
 @dataclass
 class KnownSchedule:
-    """A schedule and its cuts, grouped by target. `lines` gives the line number of each imported cut."""
+    """A schedule's stored and imported cuts, grouped by the tranche or service that they affect.
 
-    imported: NewSchedule
+    `lines` gives the line number of each cut that is in the file.
+    """
+
+    imported: NewOutageSchedule
     cuts: dict[Target, list[TimeSpan]] = field(default_factory=dict)
     lines: dict[tuple[Target, TimeSpan], int] = field(default_factory=dict)
 
@@ -69,15 +72,18 @@ def parse_cuts(
                 problems.append(Problem(line, error.message, error.values))
     if not lines and not problems:
         problems.append(Problem(1, reading_plan.EMPTY_SCHEDULE, is_kept=True))
-    problems += [problem for known_schedule in known_schedules for problem in _list_former_cuts(known_schedule)]
+    problems += [problem for known_schedule in known_schedules for problem in _warn_about_unlisted_cuts(known_schedule)]
     file_contents.schedules = [
         known_schedule.imported for known_schedule in known_schedules if known_schedule.imported.cuts
     ]
     file_contents.problems += [("schedules", problem) for problem in sorted(problems, key=lambda problem: problem.line)]
 
 
-def _list_former_cuts(schedule: KnownSchedule) -> Iterator[Problem]:
-    """Warn about each new cut that may be the correction of a stored one."""
+def _warn_about_unlisted_cuts(schedule: KnownSchedule) -> Iterator[Problem]:
+    """Yield a warning if the file adds a cut but omits a stored cut of the same tranche or service.
+
+    The user may have meant to change that cut's times, whereas the import keeps both.
+    """
     for cut in schedule.imported.cuts:
         target = cut.tranche, cut.service
         if former := [span for span in schedule.cuts[target] if (target, span) not in schedule.lines]:
@@ -87,7 +93,7 @@ def _list_former_cuts(schedule: KnownSchedule) -> Iterator[Problem]:
 
 
 def _build_known_schedule(schedule: Schedule) -> KnownSchedule:
-    known_schedule = KnownSchedule(NewSchedule(schedule.name, schedule.day, schedule.season, schedule.pk))
+    known_schedule = KnownSchedule(NewOutageSchedule(schedule.name, schedule.day, schedule.season, schedule.pk))
     for cut in schedule.cuts.all():
         target = ("", cut.service.code) if cut.service else (cut.tranche, "")
         known_schedule.cuts.setdefault(target, []).append((cut.start, cut.end))
@@ -151,7 +157,7 @@ def _get_or_add_schedule(known_schedules: list[KnownSchedule], cell: dict[str, s
         return same[0]
     if day is None:
         raise errors.TranslatableError(MISSING_DAY, value=name)
-    new_schedule = KnownSchedule(NewSchedule(name, day, text.clean_line(cell["season"])[:60]))
+    new_schedule = KnownSchedule(NewOutageSchedule(name, day, text.clean_line(cell["season"])[:60]))
     known_schedules.append(new_schedule)
     return new_schedule
 

@@ -129,7 +129,7 @@ def _format_counts(parsed: ParsedFiles) -> list[str]:
 
 
 def _format_values(parsed: ParsedFiles) -> list[str]:
-    """Describe the first rows of each file as they were understood."""
+    """Describe the first parsed services, dependencies and cuts, one line each, for the preview."""
     services = [
         _("%(name)s (%(kind)s): people served %(people)s, restart %(restart)s")
         % {

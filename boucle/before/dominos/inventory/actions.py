@@ -206,7 +206,10 @@ def validate_row(row: Service | Dependency) -> None:
 def record_provenance(
     row: Service | Dependency, previous: dict[str, str] | None, figure_source: FigureSource, user: User | None
 ) -> None:
-    """Record the source of each new or changed figure. Figures that the source does not cover are marked as assumed."""
+    """Record where each new or changed figure of a service or dependency comes from.
+
+    A figure that `figure_source` does not list is recorded as a default value, with the confidence "assumed".
+    """
     holder: dict[str, Any] = {"service": row} if isinstance(row, Service) else {"dependency": row}
     default_source = FigureSource(_("default value, no source available"), Confidence.ASSUMED)
     figure_sources = {

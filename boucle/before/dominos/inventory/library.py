@@ -33,7 +33,7 @@ class Rule:
 
 @dataclass(frozen=True)
 class Addition:
-    """A dependency that a rule would create or, if `former` is set, update."""
+    """A dependency suggested by a library rule. `former` is the stored dependency that it would update, if any."""
 
     rule: Rule
     service: Service

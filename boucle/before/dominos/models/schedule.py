@@ -33,7 +33,10 @@ class Schedule(models.Model):
 
 
 class Cut(models.Model):
-    """An outage that lasts from minute `start` to minute `end`. It affects a tranche or a single service."""
+    """An outage of one load-shedding group (`tranche`) or of one service.
+
+    `start` and `end` are minutes since midnight on the schedule's day.
+    """
 
     schedule = models.ForeignKey(Schedule, models.CASCADE, related_name="cuts")
     tranche = models.CharField(max_length=40, blank=True)

@@ -61,7 +61,10 @@ def explain_loss(run: Run, affected_services: list[AffectedService], code: str =
 
 
 def _find_side_branch(run: Run, affected_services: list[AffectedService], main: list[Step]) -> tuple[list[Step], int]:
-    """Return the costliest side branch of the causal chain `main`, and the index at which it forks."""
+    """Find the costliest other loss whose chain of causes begins like `main`, then diverges.
+
+    Return its first steps after the fork, and the index in `main` of the last shared step. Return ([], 0) if none does.
+    """
     in_main = [step.service for step in main]
     others = sorted(
         (affected for affected in affected_services if affected.wave > 0),

@@ -93,7 +93,10 @@ def _compute_bands(schedule_run: Run, samples: draws.Draws) -> dict[str, Any]:
 def _compare_measures(
     schedule_run: Run, computation: Computed, before: draws.Draws, client: Any
 ) -> list[dict[str, Any]]:
-    """Return the person-hours that each measure saves, with a 90% interval from paired Monte Carlo draws."""
+    """Return the person-hours that each measure saves, with a 90% interval.
+
+    The interval comes from running the same Monte Carlo draws with and without the measure.
+    """
     inventory = computation.schedule.inventory
     given = {measure.name: measure for measure in inventory.measures.prefetch_related("parts")}
     engine_measures = [to_engine_measure(schedule_run.town, measure) for measure in given.values()]

@@ -43,9 +43,10 @@ def create_schedule(*, inventory: Inventory, user: User, name: str, day: date, s
 def add_cut(
     *, schedule: Schedule, user: User, start: int, end: int, tranche: str = "", service: Service | None = None
 ) -> Cut:
-    """Cut a tranche or service from minute `start` to minute `end`.
+    """Add an outage of a load-shedding group (`tranche`) or of a service to a schedule.
 
-    Raises NotAllowedError if it overlaps another cut of the same target, or the target is not in the inventory.
+    `start` and `end` are minutes since midnight on the schedule's day. Raises NotAllowedError if the tranche or service
+    is already cut during that time, or is not in the inventory.
     """
     inventory = schedule.inventory
     rules.check_manage(inventory, user)

@@ -76,7 +76,7 @@ def create_risk_note(*, attachment: Attachment, section: Section, user: User, ri
 
 
 def build_note_key(attachment: Attachment, section: Section, risk: str) -> UUID:
-    """Return a deterministic form key, so that each run, section and risk gets only one note."""
+    """Return an idempotency key, so that a run adds at most one note about a given risk to a section."""
     return uuid5(
         NOTE_KEY_NAMESPACE, f"{attachment.schedule.inventory.slug}/{attachment.schedule.slug}/{section.pk}/{risk}"
     )

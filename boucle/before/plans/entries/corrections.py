@@ -59,11 +59,12 @@ def _find_contact_changes(old: Mapping[str, str], form: Any) -> dict[str, str]:
 
 
 def _merge_phones(stored: str, form: Any, name: str) -> str:
-    """Merge the imported phone numbers with the stored ones.
+    """Return the phone numbers to store when an imported row updates an entry.
 
-    Stored mobiles are dropped if the row has at least as many mobiles. The other stored numbers are dropped if the row
-    also has at least as many other numbers. If the result is too long for the field, only the imported numbers are
-    kept.
+    If the row has no new number, nothing changes. Otherwise its numbers come first, followed by the stored ones,
+    except:
+    - Stored mobiles are dropped if the row has at least as many mobiles.
+    - All stored numbers are dropped if the row also has at least as many landlines, or if the result is too long.
     """
     given, country, limit = text.clean_line(form.cleaned_data[name]), form.phone_country, form.fields[name].max_length
     old, new = ({phones.normalize(each, country): each for each in phones.split(cell)} for cell in (stored, given))

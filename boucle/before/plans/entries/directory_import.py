@@ -45,7 +45,7 @@ def _parse_deputy_name(cell: str) -> str:
 
 
 def list_unapplied_changes(person: Person, parsed: ParsedRow, people: Sequence[Person]) -> list[str]:
-    """Say if a row's deputy differs from the plan's, since an import does not change it."""
+    """Return a note if the row names a deputy other than the stored one, because imports never change deputies."""
     notes = []
     deputies = (each for each in people if each.stands_in_for_id == person.pk)
     if tokenize(parsed.deputy) and not any(_is_same_deputy(each, parsed.deputy, people) for each in deputies):
@@ -81,9 +81,10 @@ def rank_in_file_order(drafts: list[EntryDraft], principals: Sequence[str]) -> b
 
 
 def rank_unlisted(people: Iterable[Person], taken: Collection[int]) -> dict[Person, int]:
-    """Return the ranks of the people whom a file does not rank, given the ranks that it takes.
+    """Return new call-order ranks for stored people to whom the imported file gives no rank.
 
-    They follow the file's people. If the file has no rank 1, it is only an addition, so they just make room for it.
+    `taken` holds the ranks that the file uses. If it includes 1, these people come after everybody in the file.
+    Otherwise they keep their rank, and move down only as far as needed to avoid a rank in use.
     """
     ranks, last = {}, max(taken) if 1 in taken else 0
     for person in sorted((each for each in people if each.rank), key=lambda each: (each.rank, each.position)):

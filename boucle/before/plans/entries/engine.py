@@ -137,7 +137,7 @@ def is_longitude(column: str) -> bool:
 
 
 def add_phone_columns(mapping: Mapping[str, str], samples: Mapping[str, Sequence[str]]) -> dict[str, str]:
-    """Treat an unrecognised column as the private phone if it holds only phone numbers, as “Domicile” may."""
+    """Return the mapping, with unrecognised columns that hold only phone numbers mapped to `contact_phone`."""
     unused = [each for each, field in mapping.items() if not field and not _list_words(each) & OTHER_PHONE_WORDS]
     found = [each for each in unused if _holds_phones(each, samples.get(each, ()))]
     return {**mapping, **dict.fromkeys(found, "contact_phone")}
@@ -158,7 +158,7 @@ def _list_words(header: str) -> frozenset[str]:
 
 
 def _find_address_parts(columns: Sequence[str], fields: Mapping[str, str]) -> dict[str, str]:
-    """Add the house number, postal code and town columns to the address field, if they are next to its column."""
+    """Map house number, postal code and town columns to the address field, if they adjoin the address column."""
     names = [normalize_header(column) for column in columns]
     parts: dict[str, str] = {}
     for index, column in enumerate(columns):

@@ -77,21 +77,22 @@ def import_entries(
     columns: Mapping[str, str] | None = None,
     variety: str = "",
     public: Container[str] = (),
-    is_trial: bool,
+    is_dry_run: bool,
 ) -> ImportReport:
-    """Import the rows of a file as entries of the section. With `is_trial`, save nothing.
+    """Import the rows of a file as entries of the section. With `is_dry_run`, save nothing.
 
     `columns` maps the file's columns to fields, and `variety` is the type of the rows that have none. Both are guessed
-    if omitted. `public` holds the tokens of the rows that the user chose to publish; all other rows stay private.
+    if omitted. The preview shows a checkbox beside each row that may be published. `public` holds the values of the
+    ticked checkboxes (`publication.Offer.token`); all other rows stay private.
     """
     locking.check_can_edit(section, user)
     type_ = types.BY_CONTENT[section.content]
     rows, header, notes = parse_file(file, section.content)
     samples = files_queries.collect_samples([row.cells for row in rows], header)
     mapping = dict(columns or engine.add_phone_columns(engine.guess_column_mapping(header, section.content), samples))
-    report = ImportReport(is_trial, mapping, samples, notes=notes)
+    report = ImportReport(is_dry_run, mapping, samples, notes=notes)
     if problem := _format_missing_column(type_, mapping):
-        if not is_trial:
+        if not is_dry_run:
             raise NotAllowedError(problem)
         report.notes.append(problem)
         return report
@@ -252,7 +253,10 @@ class RowImporter:
         return editing.EntryDraft({**form.get_entry_values(), "is_open": is_open}, form.get_contact_details())
 
     def queue_correction(self, entry: Entry, form: Any, row: files.Row, parsed: ParsedRow) -> tuple[Outcome, str]:
-        """Add the row's changes to `self.corrections`, and return (outcome, note). Guessed values are ignored."""
+        """Queue the changes that a row makes to an existing entry, and return (outcome, note for the report).
+
+        A type that the parser only guessed does not replace the stored type.
+        """
         mapped = set(self.cells.columns.values()) - set(self.type.key) - ({"variety"} if parsed.notes else set())
         given = {name: parsed.data.get(name, "") for name in mapped}
         if isinstance(entry, Means) and (revised := revise_name(entry.name, parsed)) != entry.name:
@@ -279,9 +283,9 @@ class RowImporter:
         return Outcome.REVISED, " ".join([correction.note, *parsed.notes]).strip()
 
     def build_form(self, data: dict[str, str], notes: list[str]) -> Any:
-        """Return the entry form bound to a row.
+        """Return the entry form, bound to a row's data.
 
-        An invalid phone number is accepted and an invalid point left out, with a warning added to `notes`.
+        An invalid phone number is kept, and invalid coordinates are dropped. Both add a warning to `notes`.
         """
         form = self.form_class(data, section=self.section)
         if "point" in form.errors:
@@ -297,7 +301,7 @@ class RowImporter:
         return self.form_class({**data, **kept}, section=self.section, initial=kept) if kept else form
 
     def offer_publication(self, form: Any, row: files.Row, parsed: ParsedRow) -> bool:
-        """List the row as publishable, and return whether the user ticked it.
+        """Give the row a "publish" checkbox in the preview, and return whether the user ticked it.
 
         If the row must stay private, add the reason to its notes instead.
         """
@@ -312,7 +316,7 @@ class RowImporter:
         return self.offers[-1].token in self.public
 
     def move_unlisted(self, drafts: Sequence[editing.EntryDraft]) -> list[str]:
-        """Rank the people whom the file does not rank, and return a note that names those who move."""
+        """Make room in the call order for the file's ranks, and return a note naming the people who move down."""
         taken = {*self.ranks.values(), *filter(None, (each.fields.get("rank") for each in drafts))}
         if not taken or not (drafts or self.corrections):
             return []

@@ -16,7 +16,7 @@ def list_identifiers(row: files.Row, columns: Mapping[str, str]) -> list[str]:
 
 
 def find_suffixes(rows: Sequence[files.Row], columns: Mapping[str, str]) -> dict[int, str]:
-    """Return a name suffix for each of these same-name rows, by line number.
+    """Return {line number: suffix} to tell apart rows that have the same name.
 
     Rows get suffixes only if they differ in a column that is not imported. The suffix is a plate or serial number if
     there is one, or else a counter.

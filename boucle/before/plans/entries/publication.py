@@ -39,7 +39,7 @@ class Offer:
 
     @property
     def token(self) -> str:
-        """The value of the row's checkbox. It is a hash of the row, so a tick is void if the row changes."""
+        """The value of the row's "publish" checkbox: a hash, so that a row changed after the preview is unticked."""
         return hashlib.sha256(repr((self.line, self.fields)).encode()).hexdigest()[:16]
 
 
@@ -49,7 +49,7 @@ class PublicationCheck:
         self.flags = cells.list_flag_columns({column for row in rows for column in row.cells})
 
     def find_file_refusal(self, row: files.Row) -> str:
-        """Return a note if the file says not to publish the row, else "". A blank consent cell is a refusal."""
+        """Return a note if the file forbids publishing the row, or "". A blank consent cell counts as a no."""
         answers = {**row.cells, **{column: "" for column in self.flags if column not in row.cells}}
         confidential = (column for column, cell in row.cells.items() if _is_confidential(cell))
         column = cells.find_excluding_column(answers, self.flags) or next(confidential, "")

@@ -238,7 +238,7 @@ class Lender:
 
 
 def list_lenders(plan: Plan, *, is_staff: bool) -> list[Lender]:
-    """Return the resources shared by neighbouring plans, followed by this plan's shared resources.
+    """Return each neighbouring plan with the resources that it lends, followed by this plan with its own.
 
     Contacts are left out. The public sees only the public entries of public plans. Crisis staff also see private
     entries.

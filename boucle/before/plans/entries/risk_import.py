@@ -106,7 +106,7 @@ def get_risk_section(plan: Plan) -> Section:
 
 
 @transaction.atomic
-def import_risks(*, section: Section, user: User | None, file: BinaryIO, is_trial: bool) -> ImportReport:
+def import_risks(*, section: Section, user: User | None, file: BinaryIO, is_dry_run: bool) -> ImportReport:
     """Import the rows of the plan's communes; `user` is None from the command line.
 
     Raises if the country has no register or the file is not that register.
@@ -122,9 +122,9 @@ def import_risks(*, section: Section, user: User | None, file: BinaryIO, is_tria
         raise NotAllowedError(_("No national list of risks is available for this country: enter them one by one."))
     rows = parse_gaspar_file(file)
     reader = RiskImporter(section, rows)
-    report = ImportReport(is_trial)
+    report = ImportReport(is_dry_run)
     drafts = [reader.build_draft(row) for row in rows if reader.accept_row(row, report)]
-    if not is_trial:
+    if not is_dry_run:
         editing.add_entries(section=section, user=user, model=Risk, drafts=drafts)
     return report
 

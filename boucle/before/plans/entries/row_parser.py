@@ -173,7 +173,10 @@ class RowParser:
         return cell
 
     def fill_ownership(self, parsed: ParsedRow) -> None:
-        """Set the row's `ownership`. An owner that is not clearly the plan's commune is a guess, and never "own"."""
+        """Set the row's `ownership` from its ownership or holder cell.
+
+        If the cell is neither a known choice nor the plan's commune, guess a value other than "own" and add a note.
+        """
         stated = parsed.data.get("ownership", "")
         owner = stated or parsed.data.get("holder", "")
         words = f" {' '.join(text.tokenize(owner))} ".replace(f" {self.territory_words} ", " ").split()
@@ -207,14 +210,14 @@ class RowParser:
 
 
 def _format_access(column: str, cell: str) -> str:
-    """Put the column's header before a yes or a no, which means nothing alone. Keep any words that follow it."""
+    """Prefix a yes or a no with its column's header, as in “Accès PMR : oui”. Return other cells unchanged."""
     if (answer := scalars.parse_boolean(cell)) is not None and not scalars.has_remark(cell):
         return f"{column} : {_('yes') if answer else _('no')}"
     return f"{column} : {cell}" if re.match(r"(oui|non|yes|no)\b", cell, re.IGNORECASE) else cell
 
 
 def _has_own_unit(cells: Sequence[str]) -> bool:
-    """Return whether the row's quantity has a unit, rather than being a count of single items."""
+    """Return whether the cells are a number and a unit of measure, rather than a count of items."""
     return len(cells) == 2 and cells[0].isdigit() and not COUNT_UNITS.issuperset(text.tokenize(cells[1]))
 
 
@@ -227,7 +230,10 @@ def _find_condition(remark: str) -> str:
 
 
 def _parse_duration(column: str, name: str, cell: str, notes: list[str]) -> str:
-    """Return a duration in its field's unit. A bare number has the unit of its header, as in “Délai (heures)”."""
+    """Convert a duration to minutes for the `minutes` field, and to hours for any other field.
+
+    A bare number is read in the unit of its header, as in “Délai (heures)”, or else in the field's unit.
+    """
     unit = units.find_unit(column, is_duration=True) or DURATION_UNITS[name]
     parsed = numbers.parse_hours(f"{cell} {unit}")
     parsed = numbers.parse_hours(cell) if parsed.is_unclear else parsed
@@ -268,7 +274,10 @@ def _append_to_name(parsed: ParsedRow) -> None:
 
 
 def revise_name(stored: str, parsed: ParsedRow) -> str:
-    """Return a resource's stored name with the row's amount and condition. What the row does not state is kept."""
+    """Update the amount (“2,5 t”) and condition (“en panne”) that end a resource's stored name.
+
+    Each is replaced only if the imported row states it.
+    """
     name, _separator, suffix = stored.partition(REMARK_SEPARATOR)
     parts = list(filter(None, suffix.split(", ")))
     conditions = [part for part in parts if _find_condition(part)]

@@ -47,8 +47,9 @@ def import_plan(
 ) -> ImportResult:
     """Create a plan of draft sections from a document, and attach the original file.
 
-    `contents` has one value per table: the entry type to import it as, or "" to keep it as text. The text is staff-
-    only. With `prepares_public_text`, sections in which no personal data is found get a draft public text instead.
+    `contents` has one value per table: the entry type to import it as, or "" to keep it as text. Only staff can read
+    the imported text. With `prepares_public_text`, a section in which no personal data is found gets it as a draft
+    public text instead.
     """
     plan = actions.create_plan(territory=territory, user=user, name=name)
     if not Attachment.objects.filter(pk=original.pk, plan=None).update(plan=plan):
@@ -137,7 +138,7 @@ class _PlanBuilder:
             rows, header, _notes = importer.parse_file(tables.to_csv(table), section.content)
             columns = tables.map_columns(header, section.content)
             report = importer.import_entries(
-                section=section, user=self.user, file=tables.to_csv(table), columns=columns, is_trial=False
+                section=section, user=self.user, file=tables.to_csv(table), columns=columns, is_dry_run=False
             )
         except NotAllowedError:
             return False

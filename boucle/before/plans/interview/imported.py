@@ -47,7 +47,10 @@ def _list_stems(text: str) -> list[str]:
 
 
 def is_named(name: str, label: str) -> bool:
-    """Return whether `name` starts with the first words of `label`: “Lit de camp” matches “Lits de camp et draps”."""
+    """Return whether `name` starts with the first item in `label`, comparing word stems.
+
+    For example, “Lit de camp” matches “Lits de camp et draps”.
+    """
     stems = _list_stems(re.split(r" \(| et | ou ", label)[0])
     return _list_stems(name)[: len(stems)] == stems
 

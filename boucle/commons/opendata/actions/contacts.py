@@ -37,9 +37,9 @@ def _is_email(value: str) -> bool:
 def update_contact(
     *, run: ImportRun, row: ImportRow, fiche: Contribution, given: Mapping[str, str]
 ) -> tuple[bool, str]:
-    """Apply a row's private contact to its fiche. Return whether it changes, and a sentence for the report.
+    """Update a fiche's private contact from its imported row. Return (whether it changed, note for the report).
 
-    The sentence quotes no value, because the report is stored.
+    The note quotes no contact details, because the report is stored. A dry run saves nothing.
     """
     contact = next((each for each in fiche.contacts.all() if each.purpose == Purpose.AUTHOR), None)
     new = asdict(build_details(given)) | {"email": text.clean_email(build_details(given).email)}

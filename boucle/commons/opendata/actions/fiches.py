@@ -137,9 +137,9 @@ class FicheWriter:
 
 
 def _is_unchanged(fiche: Contribution, content: Content, digest: str) -> bool:
-    """Return whether the row is unchanged since its last import.
+    """Return whether the row is unchanged since its last import, or already matches the fiche.
 
-    If so, it must not overwrite edits made on the site.
+    The caller skips such a row, so that importing it again does not undo edits made on the site.
     """
     revisions = sorted(fiche.revisions.all(), key=lambda revision: revision.number)
     matches = [all(each.content.get(name) == value for name, value in content.items()) for each in revisions]

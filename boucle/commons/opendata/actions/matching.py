@@ -78,7 +78,10 @@ class FicheMatcher:
         return fiche
 
     def _is_same(self, fiche: Contribution, draft: Draft, content: Content) -> bool:
-        """Return whether a fiche found by key describes the same thing as the row. Short keys may have been reused."""
+        """Return whether the fiche that has this row's key really describes the same thing as the row.
+
+        A short identifier, such as a row number, may belong to something else in a later version of the file.
+        """
         if draft.has_stable_identifier or not draft.has_identifier:
             return fiche.pk not in self.claimed
         if not self._is_unmatched(fiche) or not (
@@ -100,7 +103,7 @@ class FicheMatcher:
         return next(filter(self._is_unmatched, candidates), None)
 
     def _find_renamed(self, draft: Draft, content: Content) -> Contribution | None:
-        """Find the fiche that this row renames. Return None unless exactly one fiche qualifies.
+        """Find the fiche that this row describes under a new title. Return None unless exactly one fiche qualifies.
 
         The fiche's title must be similar to the row's title, and must no longer appear in the file.
         """

@@ -113,7 +113,11 @@ class RowImporter:
         return ""
 
     def _refuse(self, row: ImportRow, first: ImportRow, refusal: str) -> RowResult:
-        """Skip a confidential row, and withdraw the fiche that an earlier import or its duplicate `first` made."""
+        """Skip a row that must not be published, and withdraw its fiche if one exists.
+
+        The fiche may come from an earlier import, or from `first`, the first row of this file that has the same
+        content.
+        """
         draft = self.drafts[row.pk]
         if first is row:
             self.form.data = self.build_form_data(draft, [])
@@ -139,7 +143,10 @@ class RowImporter:
         return ""
 
     def _report_doubt(self, row: ImportRow, result: RowResult) -> RowResult:
-        """Report a row that may be confidential. If that is new and clear enough, withdraw its published fiche."""
+        """Add a warning to the result of a row that may be confidential, and withdraw its published fiche.
+
+        The fiche stays online if the wording is ambiguous (“interne”, “privé”) or an earlier import already flagged it.
+        """
         around = (str(values.get("said", "")) for _message, values in self.run.notes)
         words = confidentiality.find_hint(" | ".join([*row.cells.values(), *around]))
         warning = _("The file may mark this row as confidential (“%(words)s”).") % {"words": words or "…"}
@@ -235,7 +242,10 @@ class RowImporter:
         return notes
 
     def choose_theme(self, draft: drafts.Draft, notes: list[str]) -> str:
-        """Return the row's theme. If the user chose none, guess one and add a warning to `notes`."""
+        """Return the theme for the row's category, or else the import's default theme, or else a guess.
+
+        A default or a guess adds a warning to `notes`.
+        """
         decided = self.run.themes.get(draft.category) if draft.category else ""
         if decided:
             return decided
@@ -296,7 +306,10 @@ def _list_contact_warnings(contact: dict[str, str]) -> list[str]:
 
 
 def _list_hours_notes(expression: str, written: Sequence[str]) -> list[str]:
-    """Say how free-text hours were read. Hours that are stored as written, or as a remark, need no note here."""
+    """Return notes that show how the `written` opening hours were interpreted as `expression`.
+
+    There are none if the hours are stored unchanged, or only as a comment.
+    """
     if not expression or expression.startswith('"') or expression in written:
         return []
     warning = _("“%(days)s” is read as a range of days. If it means these two days only, write “and”.")

@@ -78,7 +78,7 @@ def create_run(
         created_at=clock.now(),
     )
     run.total = _save_rows(run, table.rows)
-    _flag_rows_from_notes(run, table)
+    _flag_confidential_rows(run, table)
     # Put the notes on hidden columns first, so that MAX_NOTES does not drop them. `_drop_hidden_columns` reads them.
     notes = sorted(table.notes, key=lambda note: "hidden_column" not in note.values)
     run.notes = [[note.message, dict(note.values)] for note in notes[:MAX_NOTES]]
@@ -130,8 +130,12 @@ def _find_doubt(row: files.Row) -> str:
     return ImportRow.SECRET if confidentiality.find_hint(" | ".join(row.cells.values())) else ""
 
 
-def _flag_rows_from_notes(run: ImportRun, table: files.Table) -> None:
-    """Flag the rows that a comment may mark as confidential, or all rows if a title, footer or worksheet name does."""
+def _flag_confidential_rows(run: ImportRun, table: files.Table) -> None:
+    """Flag rows as possibly confidential, judging by the text around the table.
+
+    A cell comment such as “confidentiel” flags its own row. The same word in a title, a footer or the worksheet's name
+    flags every row.
+    """
     hints = [note for note in table.notes if confidentiality.find_hint(note.values.get("said", ""))]
     lines = {note.values.get("line", 0) for note in hints}
     rows = run.rows.filter(problem="")

@@ -38,7 +38,7 @@ class SecretBearer(HttpBearer):
     openapi_description = "The secret of a fiche: what its private link ends with."
 
     def authenticate(self, request: HttpRequest, token: str) -> Any:
-        return keys.find_by_secret(token)
+        return keys.find_contribution_by_secret(token)
 
 
 def resolve_territory(value: str) -> Territory:

@@ -111,7 +111,10 @@ def find_closure(cells: Mapping[str, str], mapping: Mapping[str, str], remark_co
 
 
 def list_flag_columns(columns: Iterable[str]) -> dict[str, tuple[bool | None, ...]]:
-    """Find the yes/no columns such as "Ne pas publier". Map each to the values that exclude a row."""
+    """Map each yes/no column that controls publication to the answers that exclude a row.
+
+    For example, “Ne pas publier” excludes on True. A consent column excludes on False and on None (no clear answer).
+    """
     headers = {column: re.sub(" (oui non|o n)$", "", files.normalize_header(column)) for column in columns}
     patterns = {
         synonyms.EXCLUDING_HEADER: (True,),

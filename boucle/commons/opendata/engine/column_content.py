@@ -57,7 +57,8 @@ def complete_mapping(
 def _find_schedule_columns(guessed: Mapping[str, str], cells: Mapping[str, Sequence[str]]) -> dict[str, str]:
     """Map the columns that hold opening days or times to "hours".
 
-    A column that contains dates is never mapped to "hours". If its header is like “Jour”, it is mapped to the dates.
+    A column that contains calendar dates is never mapped to "hours". If its header is like “Jour”, it becomes the date
+    column, unless there already is one.
     """
     parts = {column: schedules.classify_column(column)[0] for column in cells if column not in guessed}
     dated = [column for column in parts if any(DATE.search(cell) for cell in cells[column])]

@@ -115,7 +115,10 @@ def guess_theme(value: str, themes: Sequence[ThemeNames]) -> str:
 
 
 def _match_by_stems(source: set[str], themes: Sequence[ThemeNames]) -> str:
-    """Return the theme that shares the most stems with `source`. A tie gives the common parent, or "" if none."""
+    """Return the theme whose names share the most word stems with `source`.
+
+    If several themes tie, return their common parent, or "" if they have none.
+    """
     parents = {theme.slug: theme.parent for theme in themes}
     scored = [
         (_score_stems((source - IGNORED_STEMS) & set(_list_stems([theme.slug, *theme.names]))), theme.slug)

@@ -151,7 +151,10 @@ def protect_columns(mapping: Mapping[str, str], columns: Sequence[str]) -> dict[
 
 
 def find_personal_text(values: Iterable[str], country: str) -> list[str]:
-    """Return the mobile numbers, webmail addresses, names, keys, codes and absences written in these values."""
+    """Return the personal details written in these values.
+
+    These are mobile numbers, personal email addresses, people's names, and anything that could help a burglar.
+    """
     joined = "\n|\n".join(values)
     mobile = BELGIAN_MOBILE if country.upper() == "BE" else FRENCH_MOBILE
     found = [match for pattern in (mobile, NAMED_PERSON) for match in pattern.findall(joined)]

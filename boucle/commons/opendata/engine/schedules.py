@@ -38,7 +38,7 @@ def classify_column(column: str) -> tuple[str, str]:
 
 
 def parse_hours(cells: Mapping[str, str], columns: Sequence[str], *, is_one_day: bool) -> ParsedCell[str]:
-    """Join and parse the cells of these columns. Only a one-day event may have hours without days."""
+    """Parse the opening hours spread over these columns. Hours without days are accepted only with `is_one_day`."""
     remarks = {column: cells[column] for column in columns if _is_day_remark(column, cells.get(column, ""))}
     if remarks:
         others = _parse_columns({key: cells[key] for key in cells if key not in remarks}, columns, is_one_day=False)
@@ -48,13 +48,13 @@ def parse_hours(cells: Mapping[str, str], columns: Sequence[str], *, is_one_day:
 
 
 def _is_day_remark(column: str, cell: str) -> bool:
-    """Return whether a whole day's cell has words instead of hours, such as “sur RDV”."""
+    """Return whether a cell in a column such as “Lundi” has words instead of hours, such as “sur RDV”."""
     is_day = bool(classify_column(column)[1]) and not _is_part_of_day(column)
     return is_day and any(map(str.isalpha, cell)) and _parse_tick(cell) is None and not HOURS_OR_CLOSED.search(cell)
 
 
 def _parse_tick(cell: str) -> bool | None:
-    """Return a bare yes or no. A cell such as “oui (sur RDV)” is kept as text instead."""
+    """Parse a cell that is only a yes or a no. Return None for anything else, even “oui (sur RDV)”."""
     return None if scalars.has_remark(cell) else scalars.parse_boolean(cell)
 
 
@@ -89,7 +89,10 @@ def _parse_columns(cells: Mapping[str, str], columns: Sequence[str], *, is_one_d
 
 
 def find_ambiguous_days(cell: str) -> str:
-    """Return days such as “mardi - jeudi”, which may be a range or a pair, or "". “Lundi-vendredi” is a range."""
+    """Return two days joined by a dash that could mean a range or just those two (“mardi - jeudi”), or "".
+
+    Only days that are two or three days apart are ambiguous: “lundi-vendredi” is clearly a range.
+    """
     for found in DASHED_DAYS.finditer(text.fold(cell)):
         first, last = (opening_hours.DAY_NUMBERS.get(name) for name in found.groups())
         if first is not None and last is not None and 1 < (last - first) % 7 < 4:
@@ -102,7 +105,11 @@ def _is_part_of_day(column: str) -> bool:
 
 
 def _adds_no_hours(column: str, cells: Mapping[str, str], columns: Sequence[str]) -> bool:
-    """Return whether a cell only says "no hours here", with a no, a dash or a “fermé” for part of a day."""
+    """Return whether a cell can be ignored when joining the opening hours.
+
+    That is true of a no or a dash. It is also true of “fermé” in a column such as “Après-midi”, if other cells have
+    hours.
+    """
     cell = cells[column]
     if _parse_tick(cell) is False or DASH.fullmatch(cell):
         return True
@@ -114,7 +121,7 @@ def _adds_no_hours(column: str, cells: Mapping[str, str], columns: Sequence[str]
 
 @lru_cache(maxsize=16)
 def _list_days_without_column(columns: tuple[str, ...]) -> list[str]:
-    """Return the weekdays that have no column in the table. A table from Monday to Friday counts as complete."""
+    """Return the days missing from a table that has one column per day. Return [] if it covers Monday to Friday."""
     headers = [classify_column(column)[1].replace("week end", "sam-dim") for column in columns]
     covered: set[int] = set()
     for days in filter(None, headers):

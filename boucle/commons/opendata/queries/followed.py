@@ -22,7 +22,7 @@ def list_due() -> list[FollowedFile]:
 
 
 def find_for_fiche(fiche: Contribution) -> FollowedFile | None:
-    """Return the followed file that a fiche comes from, annotated with `has_vanished`."""
+    """Return the followed file that a fiche comes from. Its `has_vanished` says whether the fiche's row is gone."""
     if fiche.origin != Origin.IMPORT:
         return None
     files = select_followed().filter(

@@ -144,7 +144,7 @@ def select_missing_fiches(run: ImportRun) -> QuerySet[Contribution]:
 
 
 def list_guessed_themes(run: ImportRun) -> dict[str, str]:
-    """Map the file's categories to the names of their guessed themes. Identical names are left out."""
+    """Map the file's categories to the names of their guessed themes, except categories named like their theme."""
     themes = list_theme_names(run.situation)
     names = {theme.slug: theme.names for theme in themes}
     return {

@@ -11,7 +11,7 @@ def find_api_key(token: str) -> ApiKey | None:
     return key if key and key.revoked_at is None else None
 
 
-def find_by_secret(token: str) -> tuple[Contribution, str] | None:
+def find_contribution_by_secret(token: str) -> tuple[Contribution, str] | None:
     """Return the fiche whose private link has this secret, together with the secret, or None."""
     contribution = lifecycle_queries.find_by_secret(token)
     return (contribution, token) if contribution is not None else None

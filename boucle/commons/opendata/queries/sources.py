@@ -23,7 +23,10 @@ MIN_ADDRESS_SIMILARITY = 85
 
 
 def guess_source(run: ImportRun, name: str, drafts: Collection[Draft]) -> str:
-    """Return the source of an earlier version of this list. Otherwise return `name`, numbered if it is in use."""
+    """Return the source name under which an earlier version of this file was imported.
+
+    If there is none, return `name`, with a suffix such as “(2)” if another source already has that name.
+    """
     if earlier := _find_earlier_source(run, name, [draft for draft in drafts if not draft.source]):
         return earlier
     used = Contribution.objects.exclude(source="")

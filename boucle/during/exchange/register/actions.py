@@ -75,7 +75,7 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
 
 
 def preview_import(*, territory: Territory, user: User, people: Sequence[ListedPerson]) -> list[ImportedRow]:
-    """Return the rows that match or resemble an entry, as the import would report them. No entry is changed."""
+    """Run the import without saving it, and return the rows that match or resemble somebody in the register."""
     with transaction.atomic():
         rows = [row for row in import_people(territory=territory, user=user, people=people) if row.is_known]
         transaction.set_rollback(True)
@@ -92,7 +92,7 @@ def save_person(*, person: RegisteredPerson, listed: ListedPerson, user: User) -
 
 @transaction.atomic
 def remove_person(*, person: RegisteredPerson, user: User) -> None:
-    """Delete an entry. Raise NotAllowedError while a running campaign has not reached the person."""
+    """Delete a register entry. Raise NotAllowedError if a running campaign of welfare calls has yet to reach them."""
     if _select_running_calls().filter(contact=person.contact).exclude(outcome__in=SAFE_OUTCOMES).exists():
         raise NotAllowedError(_("A campaign has still to reach this person: record the outcome there first."))
     log_access(territory=person.territory, user=user, action=Access.REMOVE, contacts=[person.contact])
@@ -148,9 +148,9 @@ def _format_duplicate_warning(name: str, housemates: list[str], *, has_namesake:
 def _update_person(
     person: RegisteredPerson, listed: ListedPerson, country: str, first_source: str | None
 ) -> ImportedRow:
-    """Merge a row into an entry and save it.
+    """Merge an imported row into a register entry and save it.
 
-    If an earlier row of the same file matched this entry, `first_source` is the position of that row.
+    If an earlier row of the same file matched this entry, `first_source` says where that row is in the file.
     """
     stored = to_listed_person(person)
     if first_source is None:

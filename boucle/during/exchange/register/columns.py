@@ -99,7 +99,10 @@ def classify_columns(columns: Sequence[str]) -> dict[str, str]:
 
 
 def find_third_party(column: str, headers: Sequence[str]) -> str:
-    """Return the header that names a column's third party, such as “Médecin”. Return "" for an emergency contact."""
+    """Return the header that says whom a column is about, such as “Médecin” for the “Tél.” column after it.
+
+    Return "" if the column is about the emergency contact, or if no header names anybody.
+    """
     folded = ((each, text.fold(each)) for each in reversed(headers[: headers.index(column) + 1]))
     for header, name in folded:
         if NUMBERED_CONTACT.fullmatch(name):
@@ -143,8 +146,8 @@ def guess_phone_columns(
 ) -> dict[str, str]:
     """Return `roles`, giving the phone role to unknown columns that mostly hold phone numbers.
 
-    Numbers that may belong to somebody else stay in the remarks. This is the case after an emergency contact's column,
-    and usually when the list already has a phone column.
+    A column is left alone if its numbers may be somebody else's: it comes after a column about a third party, or the
+    list already has a phone column and this one's header is not like “Numéro”.
     """
     guessed = dict(roles)
     for column, role in roles.items():

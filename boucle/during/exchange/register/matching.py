@@ -63,10 +63,7 @@ class Profile:
         )
 
     def differs_in_file(self, other: "Profile") -> bool:
-        """Return whether two rows with the same name differ in a remark, title, age or flat.
-
-        Both come from one file.
-        """
+        """Return whether two rows of one file, with the same name, differ in a remark, title, age or flat."""
         return self.is_somebody_else(other) or self.count_differences(other) > 0 or self.home.is_other_flat(other.home)
 
     def find_value(self, label: str, value: str) -> str:

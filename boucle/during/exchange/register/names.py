@@ -18,7 +18,7 @@ PARTICLES = frozenset("le la l de du des d van von der den el al ben da di dos s
 def build_key(name: str) -> tuple[str, ...]:
     """Return a name's words in sorted order, for comparison.
 
-    The title is left out, unless the name is only a surname. In that case the title distinguishes two spouses.
+    A title (M., Mme) is kept only with a bare surname, where it distinguishes two spouses.
     """
     words = sorted(word for word in text.tokenize(name) if word not in TITLES)
     has_given_name = sum(word not in PARTICLES for word in words) > 1
@@ -30,7 +30,7 @@ def find_titles(name: str) -> set[str]:
 
 
 def parse_title(cell: str) -> str:
-    """Return “M.” or “Mme” for a cell that holds one title or sex, else ""."""
+    """Convert a cell that gives a title or a sex to “M.” or “Mme”. Return "" for any other cell."""
     return {"m": "M.", "mme": "Mme"}.get((TITLES | SEXES).get(" ".join(text.tokenize(cell)), ""), "")
 
 

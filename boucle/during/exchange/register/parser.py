@@ -225,7 +225,10 @@ def _guess_roles(
 
 
 def _ignore_hidden_remarks(table: files.Table, roles: dict[str, str], parsed: ParsedRegister) -> dict[str, str]:
-    """Leave out the hidden columns that callers would read as remarks, unless the user chose their role."""
+    """Give the "ignored" role to the workbook's hidden columns that would otherwise become remarks.
+
+    Staff who phone would see those remarks. A column whose role the user chose is left alone.
+    """
     hidden = [note.values["hidden_column"] for note in table.notes if "hidden_column" in note.values]
     ignored = [each for each in hidden if roles.get(each) in ("other", "remarks") and each not in parsed.chosen]
     parsed.warnings += [_("The hidden column “%(column)s” was not imported.") % {"column": each} for each in ignored]
@@ -355,7 +358,10 @@ def _parse_row(raw: dict[str, str], roles: dict[str, str], source: str, country:
 
 
 def _find_title(cells: dict[str, str]) -> str:
-    """Return the person's title or sex, from the first such column. Ignore it if it follows a relative's column."""
+    """Return the cell that gives the person's title (M., Mme) or sex, or "".
+
+    Columns after one about a relative or another third party are ignored, because they may describe that person.
+    """
     own = takewhile(lambda column: not columns.THIRD_PARTY.search(text.fold(column)), cells)
     return next((cells[each] for each in own if columns.TITLE_COLUMN.fullmatch(" ".join(text.tokenize(each)))), "")
 

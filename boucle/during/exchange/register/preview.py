@@ -34,7 +34,7 @@ TARGETS: Mapping[str, Any] = {
 
 
 def get_uploads(request: HttpRequest) -> Any:
-    """Return the uploaded files, or the list that a preview has posted again."""
+    """Return `request.FILES`, or an equivalent holding the file that the preview form sent back in base64."""
     try:
         content = base64.b64decode(request.POST.get("file_content", ""))
     except ValueError:

@@ -23,7 +23,7 @@ REFUSAL = re.compile(
 
 
 def drop_refusals(parsed: ParsedRegister) -> ParsedRegister:
-    """Replace each person who refuses with a warning. Raise NotAllowedError if nobody is left."""
+    """Remove the people who refuse to be registered, with a warning for each. Raise NotAllowedError if none is left."""
     message = _(
         "%(name)s (%(source)s) is not imported: the column “%(column)s” says that they refuse to be registered. If"
         " they are already in the register, remove them."

@@ -12,9 +12,10 @@ EARLIER_MARK = re.compile(r" \[[^\[\]]+ \d\d/\d\d/\d{4}\]$")
 
 
 def merge(stored: str, new: str, stored_on: date) -> str:
-    """Return the new lines followed by the stored lines.
+    """Return the new remarks followed by the stored ones, one per line.
 
-    A stored line is marked as an earlier value, and dated, if a new line has its label or denies one of its words.
+    A stored line is marked as outdated, with the date `stored_on`, if a new line supersedes it. That is, the new line
+    has the same label before its colon, or negates a word of the stored line.
     """
     lines = new.splitlines()
     labels = set(map(_get_label, lines)) - {""}
@@ -32,7 +33,7 @@ def mark_earlier(line: str, stored_on: date) -> str:
 
 
 def list_current_values(remarks: str) -> list[tuple[str, str]]:
-    """Return (folded label, value) for each labelled remark, leaving out superseded values."""
+    """Return (label, value), both normalized, for each “label: value” remark that is not marked as outdated."""
     lines = (line.split(":", 1) for line in remarks.splitlines() if ":" in line and not EARLIER_MARK.search(line))
     return [(" ".join(text.tokenize(label)), " ".join(text.tokenize(value))) for label, value in lines]
 

@@ -108,7 +108,7 @@ class Audience:
         return any(area.includes(recipient) for area in self.areas)
 
     def get_text(self, language: str) -> display.AlertText:
-        """Return the text in this language, or in the main language if the translation lacks an instruction."""
+        """Return the text in this language, or in the main language if the translation is missing or incomplete."""
         found = self.texts.get(language)
         return found if found and not found.untranslated_steps else next(iter(self.texts.values()))
 

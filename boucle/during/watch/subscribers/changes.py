@@ -1,4 +1,4 @@
-"""Warn about subscriptions that an imported list makes doubtful."""
+"""Warn when an imported list suggests that a subscription is out of date, or leaves somebody without SMS."""
 
 import re
 from collections import defaultdict
@@ -43,7 +43,7 @@ def list_warnings(
 
 
 def _find_outdated(listed: Sequence[rows.Row], territory: Territory) -> dict[tuple[str, ...], list[str]]:
-    """Map names to their subscriptions whose number, email address or street address is not in the list."""
+    """Return the stored contact details that the imported list no longer has, keyed by subscriber name."""
     in_file = {(each, *text.tokenize(row.address)) for row in listed for each in (*row.destinations, *row.refused)}
     stored = queries.select_subscribers(territory).exclude(channel=AlertChannel.PUSH).exclude(name="")
     outdated = defaultdict(list)

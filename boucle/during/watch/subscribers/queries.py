@@ -100,7 +100,10 @@ def select_subscribers(territory: Territory, search: str = "") -> QuerySet[Alert
 
 
 def count_reachable(subscribers: QuerySet[AlertSubscriber]) -> tuple[dict[str, int], int]:
-    """Count the distinct numbers, addresses and devices by channel, and the numbers that replied STOP."""
+    """Return ({channel: number of distinct destinations}, number of phones that replied STOP).
+
+    Phones that replied STOP are left out of the SMS count.
+    """
     has_opted_out = Q(channel=AlertChannel.SMS, destination__in=OptOut.objects.values("number"))
     distinct = Count("destination", distinct=True)
     counts = subscribers.exclude(has_opted_out).order_by().values_list("channel").annotate(distinct)

@@ -28,7 +28,7 @@ class Refusals:
                 self.people[key].append(person)
 
     def find_withdrawal(self, person: ListedPerson, row: Row) -> str:
-        """Return the position of a row in which the same person refuses, or ""."""
+        """Return where in the file another row says that this person refuses, or ""."""
         others = (other for key in _list_keys(row) for other in self.people.get(key, ()))
         return next((other.source for other in others if names.is_same(other.name, person.name)), "")
 

@@ -126,7 +126,10 @@ def _apply_consent(row: Row, answers: dict[str, str]) -> None:
 
 
 def describe_column(header: str, reading: str) -> str:
-    """Return the label that says how the subscriber import uses a column. `reading` is the register parser's label."""
+    """Return the preview's label for a column, such as "their email address".
+
+    `reading` is the label that the register's parser gave it. Only the label "a remark" is ever replaced.
+    """
     column = _normalize(header)
     if reading != _("a remark") or columns.THIRD_PARTY.search(column):
         return reading
@@ -140,7 +143,10 @@ def describe_column(header: str, reading: str) -> str:
 
 
 def _is_remark(column: str, value: str, country: str) -> bool:
-    """Return whether a cell is kept for staff who phone, as all are but birth dates and subscription details."""
+    """Return whether to keep a cell as a remark for the staff who phone this person.
+
+    Birth dates are not kept, nor are the language, email address and opt-out answer, which the import uses itself.
+    """
     if columns.THIRD_PARTY.search(column) or phones.to_e164(value, country):
         return True
     is_tick = _normalize(value) in (*YES, *NO)

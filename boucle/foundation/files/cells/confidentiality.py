@@ -49,7 +49,10 @@ HARMLESS = re.compile(
 
 
 def find_hint(cell: str) -> str:
-    """Return words that may ask for secrecy, or "". Unlike `find_request`, it leaves the decision to a person."""
+    """Return a word suggesting that the cell is confidential, such as “interne”, or "".
+
+    It is less certain than `find_request`, so a person should review the row.
+    """
     folded = text.fold(cell)
     found = list(STEMS.finditer(HARMLESS.sub("", folded))) if STEMS.search(folded) else []
     return min(found, key=lambda each: bool(each["weak"]))[0] if found else ""
@@ -61,7 +64,10 @@ def is_weak_hint(words: str) -> bool:
 
 
 def find_request(cell: str) -> str:
-    """Return the words that ask for secrecy, or "". The words between them are left out, as they may be personal."""
+    """Return the phrase that clearly forbids disclosure, such as “adresse confidentielle”, or "".
+
+    Other words inside the phrase are replaced with “…”, because they may be personal data.
+    """
     if not HINT.search(cell):
         return ""
     cell = text.clean_line(cell)

@@ -76,7 +76,7 @@ MAX_ABBREVIATION_LENGTH = 3
 
 
 def find_kind(value: str, names: Mapping[str, str]) -> str:
-    """Return the code of the kind whose alias starts the text, or "".
+    """Return the code of the kind that the text starts with, or "". `names` maps each code to its aliases.
 
     A short alias, such as an abbreviation, counts only if it is the whole text.
     """

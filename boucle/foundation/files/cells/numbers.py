@@ -76,8 +76,9 @@ def parse_number(
     """Parse a number with the column's `decimal_separator`.
 
     If the separator is unknown, `1.200` is read as 1200 when `is_whole` is true and as 1.2 otherwise, with a note.
-    With `units`, these are converted, and any other unit or a bound (`plus de 30`) makes the cell unclear. Without,
-    words after the number are dropped, so the caller must show the note.
+
+    `units` maps each accepted unit to its multiplier. If it is given, any other unit, or a bound such as `plus de 30`,
+    makes the cell unclear. If it is omitted, words after the number are dropped, so the caller must show the note.
     """
     normalized = _normalize_cell(cell)
     if normalized in EMPTY_VALUES:
@@ -108,7 +109,7 @@ def parse_number(
 
 
 def _find_factor(suffix: str, units: Mapping[str, float] | None) -> float | None:
-    """Return the factor of the words after a number, or None if they are not accepted."""
+    """Return the multiplier for the unit written after a number, or None if that unit is not accepted."""
     words = [word.rstrip(".") if len(word) < 2 else word.rstrip(".").removesuffix("s") for word in suffix.split()]
     if not words:
         return 1

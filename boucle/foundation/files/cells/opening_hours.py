@@ -148,9 +148,9 @@ def _parse_rules(folded: str) -> list[Rule]:
 
 
 class RuleBuilder:
-    """Groups tokens into rules.
+    """Groups tokens into rules, each of which gives some days and their hours.
 
-    `first` is the kind of the first day or time token. It shows whether the text gives the hours before their days.
+    `first` is the kind of the first day or time token. It tells “lundi 9h-12h” from “9h-12h le lundi”.
     """
 
     def __init__(self, first: str) -> None:
@@ -281,7 +281,7 @@ def _format_rules(rules: list[Rule]) -> str:
 
 
 def _merge_spans(known: list[weekly_hours.Span], spans: list[weekly_hours.Span]) -> list[weekly_hours.Span]:
-    """Add spans to a day's known spans. If any of them overlap, keep only the new spans."""
+    """Add opening periods to those already known for a day. If they overlap, keep only the new ones."""
     try:
         return weekly_hours.sort_spans([*known, *spans])
     except weekly_hours.HoursError:

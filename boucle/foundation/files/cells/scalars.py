@@ -28,7 +28,7 @@ def parse_boolean(cell: str) -> bool | None:
 
 
 def has_remark(cell: str) -> bool:
-    """Return whether words follow a yes or a no. `parse_boolean` drops them, so its caller keeps or reports them."""
+    """Return whether words follow a yes or a no, as in “oui (sur RDV)”. `parse_boolean` ignores such words."""
     return REMARK.search(text.fold(cell).strip()) is not None
 
 
@@ -45,7 +45,10 @@ def is_yes_no_column(cells: Iterable[str]) -> bool:
 
 
 def find_first_email(cell: str) -> str:
-    """Return the first address of a cell that has several, or else ""."""
+    """Return the first of several email addresses in a cell.
+
+    Return "" if the cell has fewer than two, or says that one is outdated.
+    """
     emails = [word for word in re.split(r"[\s,;/<>()]+", cell) if "@" in word]
     return emails[0] if len(emails) > 1 and not OUTDATED.search(text.fold(cell)) else ""
 

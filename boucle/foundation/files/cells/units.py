@@ -34,13 +34,16 @@ BARE_NUMBER = re.compile(r"(?:env\w*\.? ?|~ ?)?[+-]?\d(?:[\d\s.,'’]*\d)?")
 
 
 def add_unit(cell: str, header: str, *, is_duration: bool = False) -> str:
-    """Return a bare number followed by its header's unit, for the cell's parser to convert or reject."""
+    """Append the header's unit to a cell that holds only a number. Return any other cell unchanged."""
     unit = find_unit(header, is_duration=is_duration)
     return f"{cell} {unit}" if unit and BARE_NUMBER.fullmatch(cell) else cell
 
 
 @lru_cache(maxsize=256)
 def find_unit(header: str, *, is_duration: bool = False) -> str:
-    """Return a header's unit, or "". Units of time count only for a duration: “Effectif (jour)” has none."""
+    """Return the unit that a header states, or "".
+
+    Units of time are recognised only with `is_duration`, so that “Effectif (jour)” is not read as a number of days.
+    """
     folded, patterns = AMOUNT.sub(" ", text.fold(header)), DURATIONS if is_duration else MEASURES
     return next((unit for unit, pattern in patterns.items() if re.search(pattern, folded)), "")

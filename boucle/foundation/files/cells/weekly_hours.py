@@ -30,7 +30,8 @@ class HoursError(ValueError):
 def parse_day(value: str) -> list[Span]:
     """Parse one day's hours: `8:00-12:00, 14:00-19:00`, `8 h à 12 h et 14 h à 19 h`, `fermé`, `24h/24`.
 
-    A span from 17:00 or later that ends by noon runs overnight, as for a night shelter. Raise HoursError.
+    A period that starts at 17:00 or later and ends by noon runs overnight, as for a night shelter. Raise HoursError for
+    invalid hours.
     """
     text = " ".join(value.lower().split())
     if text in CLOSED_WORDS:

@@ -43,7 +43,7 @@ def _resolve_ditto_marks(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row
         for column, cell in row.cells.items():
             if len(cell) >= 16 or cell.lower() not in DITTO_MARKS:
                 continue
-            if previous := _find_previous_day(row, column):
+            if previous := _get_previous_weekday_cell(row, column):
                 row.cells[column] = previous
                 _add_once(notes, Note("weekday ditto", WEEKDAY_DITTO_NOTE, {"line": row.line, "mark": cell}))
             elif column in above:
@@ -53,8 +53,8 @@ def _resolve_ditto_marks(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row
         yield row
 
 
-def _find_previous_day(row: Row, column: str) -> str:
-    """Return the value of a ditto mark in a weekday column, which is the previous day's cell.
+def _get_previous_weekday_cell(row: Row, column: str) -> str:
+    """Return the cell that a ditto mark repeats in a weekday column: under “Mardi”, the row's “Lundi” cell.
 
     Return "" for other columns, and for a mark that refers to the row above, such as “ci-dessus”.
     """
@@ -70,7 +70,10 @@ def _list_dates(row: Row) -> list[tuple[str, re.Match[str]]]:
 
 
 def _put_day_first(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
-    """Rewrite month-first dates as day-first. An ambiguous column is read in the same order as the other columns."""
+    """Rewrite month-first dates (12/31/2026) as day-first.
+
+    A column whose dates fit both orders is rewritten only if another column is month-first and none is day-first.
+    """
     rest = iter(rows)
     sample = list(islice(rest, DATE_SAMPLE_ROWS))
     day_first = set()

@@ -63,9 +63,10 @@ def read_lines(file: BinaryIO, encoding: str, delimiter: str, notes: list[Note])
 
 
 def _resolve_quotes(lines: list[str], delimiter: str, width: int, number: int, notes: list[Note]) -> tuple[str, int]:
-    """Return a record's text, or "" to reject it, and the number of `lines` that it uses.
+    """Decide whether a quote really joins these `lines` into one record, or is a stray character.
 
-    `width` is the table's usual number of cells. A note is added to `notes` if the quotes look wrong.
+    Return the record's text ("" to reject it) and the number of lines that it uses. `width` is the table's usual number
+    of cells. A note is added to `notes` if the quotes look wrong.
     """
     text = "".join(lines)
     spans = list(_iter_quoted_spans(text, delimiter))

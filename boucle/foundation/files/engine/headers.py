@@ -116,7 +116,7 @@ def _is_subheader(header: Sequence[str], below: Line, known: Container[str]) -> 
 
 
 def _is_group_line(above: Sequence[str], header: Sequence[str]) -> bool:
-    """Return whether the line above the header holds names of column groups, and is not the document's title."""
+    """Return whether the line above the header names groups of columns, rather than being the document's title."""
     cells = [cell for cell in above if cell]
     is_short = all(len(cell.split()) <= MAX_GROUP_WORDS and not TITLE.search(text.fold(cell)) for cell in cells)
     is_title = len(cells) == 1 and (bool(above[0]) or not any(header[: above.index(cells[0])]))
@@ -144,7 +144,7 @@ def _join_headers(upper: Sequence[str], lower: Sequence[str], known: Container[s
 
 
 def _check_single_table(header: Sequence[str]) -> None:
-    """Raise UnreadableFileError if the header starts again after an empty column."""
+    """Raise UnreadableFileError for two tables side by side, whose headers repeat after an empty column."""
     for gap in (index for index, cell in enumerate(header) if not cell):
         left, right = ([cell.lower() for cell in side if cell] for side in (header[:gap], header[gap:]))
         if len(left) > 1 and len(right) > 1 and (left[0] == right[0] or left[1:] == right[1:]):

@@ -15,9 +15,9 @@ HEADING_NOTE = _("Line %(line)s is read as a heading, not as a row: â€œ%(said)sâ
 def apply_headings(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
     """Remove the section headings from the rows, and set `heading` on each remaining row.
 
-    A single cell above a fuller row is a heading if it is in capitals or has marks such as `--` or `:`. If the list
-    starts with a single cell and has several, they are all headings. A row whose `heading` is already set is the title
-    of a second table, and also counts as a heading.
+    A row with a single cell, above a fuller row, is a heading if it is in capitals or has marks such as `--` or `:`.
+    Without such styling, these rows are still headings if there are several and the list starts with one. A row whose
+    `heading` is already set is the title of a second table, and also counts as a heading.
     """
     rest = iter(rows)
     sample = list(islice(rest, SAMPLE_ROWS))

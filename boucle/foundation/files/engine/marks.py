@@ -61,7 +61,10 @@ def report_marks(
 
 
 def report_merged_numbers(lines: Iterable[Line], notes: list[Note]) -> Iterator[Line]:
-    """Yield every line, then add a note on those that repeat a merged number, which may be a total."""
+    """Yield every line, then add a note listing the lines whose number comes from a merged cell above.
+
+    That number is repeated on each line, although it may be the total for all of them.
+    """
     found = []
     for line in lines:
         if any(AMOUNT.fullmatch(line.cells[index]) for index in line.repeated):

@@ -49,7 +49,7 @@ def _get_attribute(element: Element, name: str) -> str:
 
 
 def _list_relations(archive: ZipFile, path: str) -> Iterator[tuple[str, str, str]]:
-    """Yield the id, type and path of each part that an xlsx part refers to."""
+    """Yield the id, type and path of each file in an xlsx archive that the file at `path` refers to."""
     folder, name = posixpath.split(path)
     for each in _iter_elements(archive, f"{folder}/_rels/{name}.rels", "Relationship"):
         target = posixpath.normpath(posixpath.join(folder, each.get("Target", ""))).lstrip("/")
@@ -70,7 +70,7 @@ def _find_struck_styles(archive: ZipFile) -> set[str]:
 
 
 def _find_coloured_styles(archive: ZipFile) -> dict[str, str]:
-    """Map each coloured xlsx style to a name for its colours. Both the fill and the text colour count."""
+    """Map the index of each coloured xlsx cell style to a string that identifies its text and fill colours."""
     colours: dict[str, list[str]] = {"fonts": [], "fills": []}
     for group in _iter_elements(archive, "xl/styles.xml", "fonts", "fills", "cellXfs"):
         name = group.tag.rpartition("}")[2]

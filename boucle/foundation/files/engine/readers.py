@@ -52,8 +52,9 @@ def read_table(
 ) -> Table:
     """Return a file's table, or raise UnreadableFileError. The file must stay open while rows are read.
 
-    `sheet` defaults to the most list-like worksheet. `known` holds likely column names, normalized by
-    `normalize_header`, and helps to find the header. Without `has_headings`, a lone cell is always a row.
+    `sheet` defaults to the worksheet that looks most like a list. `known` holds likely column names, normalized by
+    `normalize_header`, and helps to find the header. If `has_headings` is false, a row with a single cell is never
+    taken for a section heading.
     """
     table = _read_any_format(file, name, sheet, known)
     rows = headings.apply_headings(table.rows, table.notes) if has_headings and len(table.columns) > 2 else table.rows
@@ -218,7 +219,7 @@ def _extract_single_file(file: BinaryIO) -> BinaryIO | None:
 
 
 class ExtractedFile(io.BytesIO):
-    """A file extracted from an archive. The reader recognises this class, and does not open nested archives."""
+    """A file extracted from an archive. Its type tells the reader not to extract again if it is itself an archive."""
 
     name = ""
 

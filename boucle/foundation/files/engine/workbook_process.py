@@ -62,7 +62,7 @@ def main() -> None:
 
 
 def read_workbook(content: bytes, wanted: str) -> Iterator[Any]:
-    """Yield a header, which names the worksheet or an error, then a record per non-empty row.
+    """Yield a dict that names the chosen worksheet or an error, then one record per non-empty row.
 
     A record holds the line number, the cells, and the indexes of the cells that repeat a merged cell above.
     """
@@ -101,7 +101,10 @@ def _spell_out_units(content: bytes) -> bytes:
 def _rewrite_cells(
     archive: zipfile.ZipFile, parts: re.Pattern[str], closing_tag: bytes, rewrite: Callable[[bytes], bytes]
 ) -> bytes:
-    """Copy the archive, passing the matching parts through `rewrite` in blocks of whole cells."""
+    """Return a copy of the archive in which `rewrite` has been applied to the files whose name matches `parts`.
+
+    The files are streamed in blocks that end at `closing_tag`, so that no cell is split.
+    """
     result = io.BytesIO()
     with zipfile.ZipFile(result, "w", zipfile.ZIP_DEFLATED, compresslevel=1) as rewritten:
         for name in archive.namelist():
@@ -117,7 +120,10 @@ def _rewrite_cells(
 
 
 def _find_unit_styles(archive: zipfile.ZipFile) -> dict[int, tuple[str, int, int]]:
-    """Map each style that shows a unit to that unit, its number of decimals and its factor (100 for a percentage)."""
+    """Return {style index: (unit, decimals, multiplier)} for the xlsx number formats that display a unit.
+
+    The multiplier is 100 for a percentage, and otherwise 1.
+    """
     try:
         styles = ElementTree.fromstring(archive.read("xl/styles.xml"))
     except (KeyError, ElementTree.ParseError):
@@ -143,7 +149,7 @@ def _spell_out_cell(cell: re.Match[bytes], units: dict[int, tuple[str, int, int]
 
 
 def _spell_out_ods_cell(cell: re.Match[bytes]) -> bytes:
-    """Take the unit from the displayed text, which an ods cell stores beside its value."""
+    """Rewrite a numeric ods cell as text, such as `3 jours`, if its displayed text has a unit."""
     shown = SHOWN_AMOUNT.fullmatch(html.unescape(re.sub(r"<[^>]*>", " ", cell[3].decode())).strip())
     if not shown or not UNIT.fullmatch(unit := shown[2].strip()):
         return cell[0]
@@ -238,7 +244,7 @@ def _sample_rows(sheet: calamine.CalamineSheet) -> Sequence[list[Any]]:
 
 
 def _find_merged_cells(content: bytes, sheet: calamine.CalamineSheet) -> dict[tuple[int, int], int]:
-    """Map the row and column of each cell that is merged downwards to its last row, all counted from 0."""
+    """Return {(row, column): last row} for each cell that spans several rows. Indexes start at 0."""
     if (ranges := sheet.merged_cell_ranges) is not None:
         return {(first[0], first[1]): last[0] for first, last in ranges if last[0] > first[0]}
     # calamine does not read the merged cells of an ods file.

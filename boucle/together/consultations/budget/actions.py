@@ -60,12 +60,12 @@ def import_projects(
     user: User,
     projects: Sequence[Project],
     images: Mapping[str, bytes],
-    is_trial: bool = False,
+    is_dry_run: bool = False,
 ) -> list[ImportedProject]:
-    """Add the projects, and update those with the same title. `images` is keyed by `Project.image_name`.
+    """Add the projects, and update those with the same title. With `is_dry_run`, save nothing.
 
-    An empty cell erases nothing, and `is_trial` saves nothing. Raise NotAllowedError if a title is listed twice, or
-    belongs to a project that is already being voted on.
+    `images` is keyed by `Project.image_name`. An empty cell keeps the stored value. Raise NotAllowedError if a title is
+    listed twice, or belongs to a project that is already being voted on.
     """
     locked = setup_consultation.lock_consultation(consultation)
     rules.check_facilitate(locked, user)
@@ -80,7 +80,7 @@ def import_projects(
             raise NotAllowedError(_("Two projects are called “%(title)s”: rename one.") % {"title": project.title[:60]})
         else:
             rows.append(_save_project(locked, user, project, existing.get(key), images.get(project.image_name)))
-    transaction.set_rollback(is_trial)
+    transaction.set_rollback(is_dry_run)
     return rows
 
 
@@ -101,7 +101,7 @@ def _save_project(
 
 
 def split_totals(consultation: Consultation, totals: Mapping[Item, int], count: int) -> list[PaperBallot]:
-    """Invent `count` valid ballots that add up to `totals`.
+    """Generate `count` valid ballots whose votes add up to `totals`, for a paper vote known only by its totals.
 
     Raise NotAllowedError if that is impossible, or if the rule needs the real ballots (equal shares, rankings).
     """

@@ -41,7 +41,7 @@ def _list_row_warnings(row: ImportedProject, country: str) -> Iterator[str]:
 
 
 def describe_changes(row: ImportedProject) -> str:
-    """Return what a row changes in the project that it updates, and what its empty cells leave as it was."""
+    """Return a note on an updated project: the fields that changed, and those kept because their cell is empty."""
     if row.before is None or row.item is None:
         return ""
     project, old, new = row.project, _label_values(Item(**row.before)), _label_values(row.item)

@@ -58,7 +58,7 @@ class BudgetResults:
 
     @property
     def places_left(self) -> int:
-        """The number of tied options that can still win."""
+        """How many of the tied options win."""
         return sum(1 for line in self.tied if line.reason.reason in allocation.WINNING)
 
     @property

@@ -61,7 +61,7 @@ class PaperBallot:
 
 
 def read_rows(file: BinaryIO, limit: int, known: Sequence[str], notes: list[str]) -> tuple[list[str], list[files.Row]]:
-    """Return the columns and rows, and add what the reader skipped or inferred to `notes`."""
+    """Return a file's columns and rows, or raise ValidationError. Parsing notes are appended to `notes`."""
     try:
         table = files.read_table(file, known=known)
         rows = [row for _index, row in zip(range(limit + 1), table.rows, strict=False)]

@@ -59,7 +59,7 @@ def load_quotes(consultation: Consultation) -> dict[tuple[int, UUID], Quote]:
 
 
 def build_theme_table(consultation: Consultation) -> ThemeTable:
-    """Count each person once per theme, whichever coder applied the code."""
+    """Return each theme with its quotes and how many people raised it. A person counts once, whoever coded them."""
     people: dict[Code, set[UUID]] = defaultdict(set)
     answers: dict[Code, set[UUID]] = defaultdict(set)
     for coding in select_codings(consultation).select_related("code", "answer__sheet"):

@@ -155,7 +155,7 @@ def load_answers(consultation: Consultation) -> DelphiAnswers:
 def _drop_unanswered_rounds(
     rounds_by_item: dict[int, tuple[int, ...]], lines: Sequence[SubmittedAnswer]
 ) -> dict[int, tuple[int, ...]]:
-    """Drop the rounds in which nobody answered an item. An item with no answers in any round keeps all its rounds."""
+    """Keep, for each item, only the rounds in which it was answered. An item never answered keeps all its rounds."""
     answered = {(line.item, line.round) for line in lines}
     return {
         item: tuple(number for number in numbers if (item, number) in answered) or numbers

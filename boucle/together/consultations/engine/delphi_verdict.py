@@ -95,10 +95,7 @@ def _is_low_band_consensus(stats: Summary, bands: SeventyFifteen) -> bool:
 
 
 def at_least(value: float | None, threshold: float | None) -> bool:
-    """Return whether value ≥ threshold, within tolerance.
-
-    The result is True if `threshold` is None. Otherwise it is False if `value` is None.
-    """
+    """Return whether value ≥ threshold, within tolerance. With no threshold, anything passes, even a None value."""
     return threshold is None or (value is not None and value >= threshold - TOLERANCE)
 
 

@@ -35,7 +35,7 @@ class Dropout:
 
 @dataclass(frozen=True)
 class PanelChange:
-    """Change in a round's respondents since the previous round."""
+    """How many respondents stayed, left or joined since the previous round."""
 
     stayed: int
     left: int

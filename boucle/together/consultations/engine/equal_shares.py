@@ -65,7 +65,7 @@ def _compute_initial_share(asked: allocation.Problem) -> float:
 def raise_shares(
     count: payments.SharesProblem, step: int | None = None, first: float | None = None
 ) -> payments.CountState:
-    """Raise each voter's share step by step and return the last count that stays within the budget."""
+    """Rerun the count with a larger and larger share per voter, and return the last result within the budget."""
     first = _compute_initial_share(count.asked) if first is None else first
     step = step or max(1, -int(-first // 100))
     certain = payments.FundedPrefix(count)

@@ -73,7 +73,7 @@ def _compute_shares(counts: dict[str, int], total: int) -> dict[str, float | Non
 
 
 def quorum(cast: int, panel: int, *, share: Fraction = Fraction(0), number: int = 0) -> Quorum:
-    """Return whether the votes cast, abstentions included, reach both `number` and `share` of the panel."""
+    """Check the quorum: at least `number` votes, and at least `share` of the panel. Abstentions count as votes."""
     needed = max(number, math.ceil(share * panel))
     return Quorum(needed, cast, cast >= needed)
 

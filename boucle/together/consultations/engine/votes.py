@@ -91,7 +91,7 @@ def _validate_columns(values: NDArray[Any], timestamps: NDArray[Any]) -> None:
 
 
 def factorize(ids: Ids, more: Sequence[Id] = ()) -> tuple[list[Id], NDArray[np.int64]]:
-    """Return the distinct ids in `ids` and `more`, sorted. Also return the position of each element of `ids`."""
+    """Return the sorted distinct ids of `ids` and `more`, and the index in that list of each element of `ids`."""
     array = np.asarray(ids)
     if len(ids) == 0 or more or array.dtype.kind not in "iu":
         return _factorize_generic(ids, more)

@@ -106,7 +106,7 @@ def _describe_unstable_group(opinion_map: OpinionMap, group: int) -> str:
 
 
 def describe_sample(turnout: public.PublicTurnout) -> str:
-    """Return a warning that the participants volunteered. It ends with a comparison with the population."""
+    """Return a warning that the participants are self-selected, compared with the population if it is known."""
     sentences = [_("This is not a poll: participants are self-selected.")]
     if turnout.population and turnout.respondents:
         share = formatting.format_small_percentage(turnout.respondents / turnout.population)

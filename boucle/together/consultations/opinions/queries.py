@@ -120,7 +120,7 @@ CountsByItem = dict[int, tuple[int, int, int]]  # item id: (agree, disagree, pas
 
 @dataclass(frozen=True)
 class CachedTally:
-    """Cached vote counts that include votes up to id `last`. `at` is the monotonic time of their computation."""
+    """Cached vote counts, up to the vote whose id is `last`. `at` is when they were computed (monotonic clock)."""
 
     at: float = 0.0
     last: int = 0

@@ -59,9 +59,9 @@ def invite_person(
 
 
 def _match_or_set_name(panellist: Panellist, name: str) -> bool:
-    """Return whether `name` is empty or matches the panellist's name.
+    """Return whether `name` may be this panellist's, and save it if they have no name yet.
 
-    A panellist without a name matches, and `name` is saved as their name.
+    An empty name on either side matches. Word order is ignored.
     """
     contact = panellist.contact
     if contact is None or not name:

@@ -40,11 +40,15 @@ class Matcher:
         return next((each for stored, each in self.panel[row.name] if stored == row), None)
 
     def list_unlisted_namesakes(self, row: Identity) -> list[Panellist]:
-        """Return the panellists with this row's name whom no row describes exactly."""
+        """Return the panellists who have this row's name, but whose stored email or group is in no row of that name."""
         return [each for stored, each in self.panel[row.name] if stored not in self.rows[row.name]]
 
     def is_correction(self, row: Identity) -> bool:
-        """Return whether a row can only be the corrected version of one panellist."""
+        """Return whether a row can safely be taken as new details for an existing panellist.
+
+        The name must belong to one panellist and one person in the list. The stored email address must be in no row,
+        and the row must not leave the panellist without one.
+        """
         stored = [identity for identity, _panellist in self.panel[row.name]]
         if len(stored) != 1 or len(self.rows[row.name]) != 1:
             return False
@@ -52,7 +56,7 @@ class Matcher:
 
 
 def find_obstacle(panellist: Panellist) -> str:
-    """Return why a panellist's group and address can no longer change, or ""."""
+    """Return why an import may no longer change a panellist's group or email address, or "" if it may."""
     # The same answer for everybody, because a correction that succeeds would reveal who has not taken part.
     if panellist.consultation.is_anonymous and panellist.consultation.opened_at is not None:
         return _("This anonymous consultation has already opened.")

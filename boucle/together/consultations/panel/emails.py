@@ -140,10 +140,10 @@ def send_new_link(panellist: Panellist) -> None:
 
 
 def send_code(panellist: Panellist, code: str, *, dedupe_key: str) -> None:
-    """Queue an email with an access code. Someone who has already opened an opinion map gets the email without the
-    code.
+    """Queue an email with an access code.
 
-    The email uses the reminder template, so that it is purged with the reminders when an anonymous round closes.
+    The code is left out for someone who has already opened an opinion map, because a second code would count them
+    twice. The email uses the reminder template, so that it is purged with the reminders when an anonymous round closes.
     """
     is_map = panellist.consultation.method == Method.OPINIONS and panellist.has_said
     round_ = lookups.find_open_round(panellist.consultation)

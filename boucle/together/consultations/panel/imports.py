@@ -74,7 +74,7 @@ class ListedPerson:
 
 
 def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedPerson]:
-    """Parse the rows in order, and add the reader's notes to `notes`.
+    """Parse a list of people, in file order. Parsing notes are appended to `notes`.
 
     Raise InvalidListError if the file is unreadable, empty, too long or has no header.
     """
@@ -108,7 +108,7 @@ def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedP
 
 
 def _list_column_notes(others: list[str], yes_no_columns: list[str]) -> Iterator[str]:
-    """Say which of the remaining columns decide who is invited, and which are left out."""
+    """Yield notes on the `others` columns: which are read as consent or refusal, and which are not imported."""
     consent = [
         column
         for column in others
@@ -123,7 +123,7 @@ def _list_column_notes(others: list[str], yes_no_columns: list[str]) -> Iterator
 
 
 def _find_person_columns(columns: list[str]) -> dict[str, str]:
-    """Map our column names to the file's. Raise InvalidListError without a name or email column."""
+    """Map fields such as "email" to the file's headers. Raise InvalidListError without a name or email column."""
     person_columns = match_columns(columns)
     if not {"name", "email"} & set(person_columns):
         raise InvalidListError(_("The first line names the columns: name, email, group. A name or an email is needed."))
@@ -222,7 +222,7 @@ class InvitedRow:
 def invite_many(
     *, consultation: Consultation, user: User, people: Sequence[ListedPerson], corrects: bool = False
 ) -> list[InvitedRow]:
-    """Invite the listed people. A row replaces the details of a panellist of the same name only with `corrects`."""
+    """Invite the listed people. With `corrects`, a row may update the details of a panellist with the same name."""
     rules.check_facilitate(consultation, user)
     rules.check_not_closed(consultation)
     groups = {group.name.lower(): group for group in consultation.groups.all()}
@@ -245,7 +245,10 @@ def invite_many(
 def _withdraw_or_warn(
     person: ListedPerson, identity: corrections.Identity, matcher: corrections.Matcher, user: User
 ) -> tuple[str, ...]:
-    """Remove the panellist whose rejected row is a refusal, or say that they stay invited."""
+    """Handle a rejected row that names somebody already on the panel, and return notes for the report.
+
+    The panellist is removed if the row says that they refuse and is certainly about them. Otherwise they stay invited.
+    """
     same = matcher.find_same(identity)
     found = [each for each in ([same] if same else matcher.list_unlisted_namesakes(identity)) if not each.is_struck]
     if not found:

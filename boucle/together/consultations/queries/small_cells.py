@@ -23,7 +23,11 @@ def select_visible_groups(sizes: Mapping[Key, int], minimum: int) -> frozenset[K
 
 
 def mask_high_counts(counts: Mapping[Key, int], invited: Mapping[Key, int], minimum: int) -> dict[Key, int | str]:
-    """Mask a group's count if it shows that nearly everybody in the group took part."""
+    """Return the counts, masking any that would identify a group's few absentees.
+
+    Such a count becomes a text such as "12 or more". Another may become "hidden", to prevent subtraction from the
+    total.
+    """
     absent = {key: invited[key] - count for key, count in counts.items() if 0 < count <= invited.get(key, 0)}
     shown: dict[Key, int | str] = dict(counts)
     for key in absent.keys() - select_visible_groups(absent, minimum):

@@ -39,7 +39,7 @@ def renumber_ranks(entry: Entry) -> None:
 
 
 def set_ranks(ranks: Mapping[int, int]) -> None:
-    """Give people, by id, exactly these ranks. The caller holds the section's lock."""
+    """Save each person's place in the call order, given as {id: rank}. The caller must lock the section."""
     Person.objects.bulk_update([Person(pk=pk, rank=rank) for pk, rank in ranks.items()], ["rank"])
 
 

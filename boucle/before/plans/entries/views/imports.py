@@ -123,7 +123,7 @@ class EntryImport(ImportWizard[str]):
         return ColumnMappingForm(data, mapping=dict.fromkeys(header, ""), targets=self.targets)
 
     def build_preview_context(self, upload: str, form: ColumnMappingForm) -> dict[str, Any]:
-        report = self.run_import(upload, form, is_trial=True)
+        report = self.run_import(upload, form, is_dry_run=True)
         report.notes[:0] = [_(note.message) % note.values for note in self.workbook_notes]
         report.notes += self.list_cancelled_ticks(report)
         rows = [row for row in report.rows if row.sentence and not row.is_outside_plan]
@@ -142,7 +142,7 @@ class EntryImport(ImportWizard[str]):
         }
 
     def save(self, upload: str, form: ColumnMappingForm) -> HttpResponse:
-        report = self.run_import(upload, form, is_trial=False)
+        report = self.run_import(upload, form, is_dry_run=False)
         count = report.saved_count
         message = ngettext("%(count)s row imported.", "%(count)s rows imported.", count)
         messages.success(self.request, message % {"count": count})
@@ -158,16 +158,22 @@ class EntryImport(ImportWizard[str]):
         )
         return [warning % {"count": count}] if count else []
 
-    def run_import(self, text: str, form: ColumnMappingForm, *, is_trial: bool) -> ImportReport:
+    def run_import(self, text: str, form: ColumnMappingForm, *, is_dry_run: bool) -> ImportReport:
         section, user, file = self.section, self.user, io.BytesIO(text.encode())
         if self.is_national:
-            return risk_import.import_risks(section=section, user=user, file=file, is_trial=is_trial)
+            return risk_import.import_risks(section=section, user=user, file=file, is_dry_run=is_dry_run)
         columns = form.get_mapping() if form.is_valid() else None
         variety = self.request.POST.get("variety", "")
         variety = variety if variety in dict(self.varieties) else ""
         public = set(self.request.POST.getlist("public"))
         return importer.import_entries(
-            section=section, user=user, file=file, columns=columns, variety=variety, public=public, is_trial=is_trial
+            section=section,
+            user=user,
+            file=file,
+            columns=columns,
+            variety=variety,
+            public=public,
+            is_dry_run=is_dry_run,
         )
 
     def render_error(self, upload: str, form: ColumnMappingForm) -> HttpResponse:

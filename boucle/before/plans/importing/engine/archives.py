@@ -31,7 +31,7 @@ class Archive:
         return data
 
     def parse(self, name: str) -> ElementTree.Element:
-        """Return a part's root, or an empty element if there is no such part."""
+        """Return the root element of an XML file in the archive, or an empty element if that file is missing."""
         data = self.read(name)
         if b"<!ENTITY" in data.replace(b"\x00", b""):  # entities can expand far beyond the size of the file
             raise TranslatableError(TOO_LARGE)

@@ -32,7 +32,7 @@ class CardDraft:
 
 
 def find_cards(chapters: Sequence[Chapter]) -> dict[Chapter, CardDraft | None]:
-    """Return a draft for each chapter that looks like an action card. The draft is None if the card is unclear."""
+    """Map each chapter that looks like an action card to its draft, or to None if its role or content is unclear."""
     found: dict[Chapter, CardDraft | None] = {}
     above: list[str] = []
     for chapter in chapters:

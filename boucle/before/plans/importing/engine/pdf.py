@@ -41,7 +41,7 @@ def read_pdf(data: bytes) -> Document:
     pages = [_read_page(page, deadline) for page in reader.pages]
     if sum(len(line.text.strip()) for page in pages for line in page) < MIN_PAGE_CHARACTERS * len(pages):
         raise TranslatableError(SCANNED)
-    repeated = _find_margins(pages)
+    repeated = _find_headers_and_footers(pages)
     document = Document([], list(repeated.values()))
     for number, (page, lines) in enumerate(zip(reader.pages, pages, strict=True), start=1):
         margins = [line for line in _list_edges(lines) if _mask_page_number(line) in repeated]
@@ -95,8 +95,11 @@ def _remove_whitespace(text: str) -> str:
     return "".join(text.split())
 
 
-def _find_margins(pages: Sequence[Sequence[Run]]) -> dict[str, str]:
-    """Find the page headers and footers: lines at the edge of most pages."""
+def _find_headers_and_footers(pages: Sequence[Sequence[Run]]) -> dict[str, str]:
+    """Find the page headers and footers, which repeat at the top or bottom of most pages.
+
+    Each key is such a line with its page number masked, and each value is its text.
+    """
     edges = [{_mask_page_number(line): " ".join(line.text.split()) for line in _list_edges(page)} for page in pages]
     counts = Counter(key for edge in edges for key in edge)
     return {key: text for edge in edges for key, text in edge.items() if counts[key] > max(2, len(pages) / 2)}
@@ -160,7 +163,7 @@ def _read_table(lines: Sequence[Run], start: int) -> tuple[list[list[str]], int]
 
 
 def _find_column(cell: re.Match[str], columns: Sequence[re.Match[str]]) -> int:
-    """Return the column that a cell lines up with, on the left or on the right."""
+    """Return the index of the column whose left or right edge is closest to the cell's."""
     offsets = [min(abs(cell.start() - column.start()), abs(cell.end() - column.end())) for column in columns]
     return offsets.index(min(offsets))
 

@@ -44,7 +44,11 @@ def guess_content(table: Table, heading: str) -> str:
 
 
 def map_columns(columns: list[str], content: str) -> dict[str, str]:
-    """Map columns to entry fields. If no header matches the required field, a column is assigned to it anyway."""
+    """Map columns to entry fields.
+
+    If no header matches the required field, it gets the first column that is unmapped or holds an organisation or a
+    place, or else the first column.
+    """
     mapping = entries_engine.guess_column_mapping(columns, content)
     for field, pattern in (("contact_phone", PHONE_HEADER), ("contact_name", NAME_HEADER)):
         free = [column for column in columns if not mapping[column] and pattern.search(normalize_header(column))]

@@ -66,10 +66,10 @@ def _get_section(slug: str, reference: str) -> Section:
     return section
 
 
-def _import_file(path: Path, section: Section, is_trial: bool) -> ImportReport:
+def _import_file(path: Path, section: Section, is_dry_run: bool) -> ImportReport:
     try:
         with path.open("rb") as file:
-            return risk_import.import_risks(section=section, user=None, file=file, is_trial=is_trial)
+            return risk_import.import_risks(section=section, user=None, file=file, is_dry_run=is_dry_run)
     except OSError as error:
         raise CommandError(
             _("%(file)s cannot be read: %(why)s.") % {"file": error.filename, "why": error.strerror}

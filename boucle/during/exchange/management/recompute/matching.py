@@ -126,7 +126,7 @@ def _load_rows(path: str, defaults: dict[str, int], notes: list[str]) -> list[di
 
 
 def _rename_cells(row: files.Row, names: dict[str, str]) -> dict[str, str]:
-    """Key a row's cells by column name, and give each quantity its header's unit."""
+    """Return a row's cells under their standard column names, adding the header's unit to bare numbers."""
     return {
         name: units.add_unit(cell, column, is_duration=name == "waited") if name in UNITS else cell
         for column, cell in row.cells.items()

@@ -62,7 +62,10 @@ class RowResult:
 def import_entries(
     *, room: Room, file: BinaryIO, name: str, user: User, role: str, notes: list[str] | None = None
 ) -> list[RowResult]:
-    """Import each row once, and add the reader's remarks to `notes`. Raises NotAllowedError for an unusable file."""
+    """Import a file's rows into the log, skipping those already there. Parsing notes are appended to `notes`.
+
+    Raises NotAllowedError for an unusable file.
+    """
     try:
         rows = list(islice(_parse_rows(file, name, [] if notes is None else notes), MAX_ROWS + 1))
     except errors.TranslatableError as error:
@@ -147,7 +150,7 @@ def _parse_cell(field: str, raw: str) -> Any:
 
 
 def _compute_uid(room: Room, data: Mapping[str, Any]) -> UUID:
-    """Return the device's uid, or a deterministic one for a row entered in a spreadsheet."""
+    """Return the row's `uid`. A row typed in a spreadsheet has none, so derive one from its content."""
     try:
         return UUID(data.get("uid", ""))
     except ValueError:

@@ -51,7 +51,7 @@ def preview_import(parsed: parser.ParsedRegister, territory: Territory) -> parse
 
 
 def _describe_row(person: parser.ListedPerson, row: rows.Row, country: str) -> parser.ListedPerson:
-    """Return the person with only what `_enrol_person` saves."""
+    """Return a copy of the person for the preview, with only the details that the import would save."""
     numbers = (each for each in person.phones if phones.to_e164(each, country) in row.numbers)
     return replace(person, address=row.address, phones=(*numbers, *row.emails), remarks="\n".join(row.remarks))
 
@@ -69,18 +69,18 @@ def _select_rows_to_enrol(
     )
     for person, row in former:
         _report_skipped(report, person, _("on a sheet of former entries"))
-        _report_still_subscribed(report, person, row.destinations, territory)
+        _report_existing_subscriptions(report, person, row.destinations, territory)
     in_file = refusals.Refusals(listed, former)
     for person, row in listed:
         if row.refusal:
             _report_skipped(report, person, _("the row says “%(words)s”") % {"words": row.refusal})
-            _report_still_subscribed(report, person, row.refused, territory, row.withdrawn)
+            _report_existing_subscriptions(report, person, row.refused, territory, row.withdrawn)
             continue
         if source := in_file.find_withdrawal(person, row):
             _report_skipped(report, person, _("the refusal on %(source)s prevails") % {"source": source})
-            _report_still_subscribed(report, person, row.destinations, territory)
+            _report_existing_subscriptions(report, person, row.destinations, territory)
             continue
-        _report_still_subscribed(report, person, row.refused, territory, row.withdrawn)
+        _report_existing_subscriptions(report, person, row.refused, territory, row.withdrawn)
         in_file.remove_refused(row)
         template = _("%(name)s (%(source)s): %(problem)s.")
         report.warnings += [template % {**vars(person), "problem": problem} for problem in row.problems]
@@ -100,7 +100,10 @@ def _select_rows_to_enrol(
 def _number_namesakes(
     accepted: list[tuple[parser.ListedPerson, rows.Row]], country: str
 ) -> list[tuple[parser.ListedPerson, rows.Row]]:
-    """Add a number to people who share both a name and a destination, so that the call list shows each of them."""
+    """Add a suffix such as “(2)” to different people who have the same name and the same phone number or email.
+
+    The call list then shows each of them.
+    """
     seen: dict[tuple[str, ...], list[matching.Profile]] = defaultdict(list)
     numbered = []
     for person, row in accepted:
@@ -123,16 +126,17 @@ def _report_skipped(report: ImportReport, person: parser.ListedPerson, reason: s
     report.skipped.append(_("%(name)s (%(source)s) was not enrolled: %(reason)s.") % {**vars(person), "reason": reason})
 
 
-def _report_still_subscribed(
+def _report_existing_subscriptions(
     report: ImportReport,
     person: parser.ListedPerson,
     destinations: list[str],
     territory: Territory,
     withdrawn: Container[str] = (),
 ) -> None:
-    """Report the subscriptions to `destinations`, and mark for removal those that the person has withdrawn.
+    """Add warnings about the existing subscriptions of the phone numbers and emails in `destinations`.
 
-    A subscription stays if it is shared with somebody else, or if the resident signed up by themselves.
+    Those also in `withdrawn` are marked for removal, if staff enrolled them under this person's name. A subscription
+    stays if it is shared with somebody else, or if the resident signed up by themselves.
     """
     removed, kept = set(), set()
     for each in queries.select_subscribers(territory).filter(destination__in=destinations):

@@ -89,8 +89,8 @@ def join_consultation(
 ) -> tuple[Participant, str]:
     """Create a participant for a person who was not invited. Return the participant and their access code.
 
-    `code` comes from the form, which makes a double submission idempotent. Raise NotAllowedError if an invitation is
-    required.
+    The join form carries a pre-generated `code`, so submitting it twice creates one participant. Raise NotAllowedError
+    if an invitation is required.
     """
     rules.check_not_closed(consultation)
     if consultation.access != Access.PUBLIC and not (on_paper and consultation.access == Access.MAIL):

@@ -114,9 +114,10 @@ def render_overview(
 
 
 def is_late_newcomer(participant: Participant, round_: Round) -> bool:
-    """Return whether an invitee is answering for the first time, in a later round of a Delphi.
+    """Return whether an invitee seems to be answering for the first time, after a Delphi's first round.
 
-    Without a link key, such a person may have answered earlier with another access code.
+    They may in fact have answered with an earlier access code. Always False if the consultation has a `link_key`, which
+    links a person's emailed codes automatically.
     """
     consultation = participant.consultation
     if consultation.method != Method.DELPHI or consultation.access == Access.PUBLIC or round_.number == 1:

@@ -108,7 +108,10 @@ class PaperImportForm(forms.Form):
 
 @dataclass
 class ProjectImport(ImportWizard[bytes]):
-    """The steps of importing projects. The file may name their authors, so each step posts it again, unstored."""
+    """The import wizard for projects.
+
+    The file may name the projects' authors, so the server does not store it. Each step's form posts it again.
+    """
 
     consultation: Consultation
     user: User
@@ -139,7 +142,7 @@ class ProjectImport(ImportWizard[bytes]):
         return ReviewForm(guessed if data is None else data, self.request.FILES, mapping=mapping, targets=TARGETS)
 
     def build_preview_context(self, upload: bytes, form: ReviewForm) -> dict[str, Any]:
-        rows = [] if form.errors else self.run_import(form, is_trial=True)
+        rows = [] if form.errors else self.run_import(form, is_dry_run=True)
         warnings = import_report.list_warnings(self.consultation, rows, form.get_mapping()) if rows else []
         return {
             "content": base64.b64encode(upload).decode(),
@@ -149,7 +152,7 @@ class ProjectImport(ImportWizard[bytes]):
         }
 
     def save(self, upload: bytes, form: ReviewForm) -> HttpResponse:
-        rows = self.run_import(form, is_trial=False)
+        rows = self.run_import(form, is_dry_run=False)
         saved = [row.project for row in rows if not row.project.rejection]
         message = ngettext("%(count)d project is saved.", "%(count)d projects are saved.", len(saved))
         messages.success(self.request, message % {"count": len(saved)})
@@ -166,7 +169,7 @@ class ProjectImport(ImportWizard[bytes]):
             messages.warning(self.request, warning)
         return layout.redirect_to_route("items", self.consultation)
 
-    def run_import(self, form: ReviewForm, *, is_trial: bool) -> list[actions.ImportedProject]:
+    def run_import(self, form: ReviewForm, *, is_dry_run: bool) -> list[actions.ImportedProject]:
         try:
             needs_cost = queries.needs_cost(self.consultation)
             projects = spreadsheets.parse_projects(self.rows, form.get_mapping(), needs_cost=needs_cost)
@@ -175,7 +178,7 @@ class ProjectImport(ImportWizard[bytes]):
         uploaded, names = form.cleaned_data["images"], {project.image_name for project in projects} - {""}
         images = {name: uploaded[_get_stem(name)] for name in names if _get_stem(name) in uploaded}
         return actions.import_projects(
-            consultation=self.consultation, user=self.user, projects=projects, images=images, is_trial=is_trial
+            consultation=self.consultation, user=self.user, projects=projects, images=images, is_dry_run=is_dry_run
         )
 
     def render_page(self, template: str, context: dict[str, Any], status: int) -> HttpResponse:

@@ -84,10 +84,10 @@ def _clean_code_fields(
 
 @transaction.atomic
 def save_codings(*, consultation: Consultation, user: User, ticks: Mapping[UUID, Collection[int]]) -> int:
-    """Replace the user's codes on the answers in `ticks`, and return the number of answers.
+    """Replace the codes that the user gave to some answers, and return the number of answers.
 
-    An empty list of codes marks an answer as read. Raise NotAllowedError for an answer that cannot be coded, or for a
-    code from another codebook.
+    `ticks` maps answer ids to code ids. An empty list of codes marks an answer as read. Raise NotAllowedError for an
+    answer that cannot be coded, or for a code from another codebook.
     """
     locked = setup_consultation.lock_consultation(consultation)
     rules.check_code_answers(locked, user)

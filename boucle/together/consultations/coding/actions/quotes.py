@@ -21,7 +21,7 @@ def clean_quote(text: str) -> str:
 
 
 def select_copies(answer_id: UUID, codes: Iterable[Code]) -> QuerySet[Quote]:
-    """Select the copies of an answer's quote. They appear under these themes and next to the themes' items."""
+    """Select the quotes of one answer that appear under these themes (`codes`) or beside items derived from them."""
     applied = Coding.objects.filter(answer=answer_id, code__in=codes)
     items = Item.objects.filter(origins__in=applied.values("code"))
     return Quote.objects.filter(Q(coding__in=applied) | Q(item__in=items), answer=answer_id)

@@ -81,7 +81,7 @@ def merge_codes(*, consultation: Consultation, user: User, codes: Sequence[Code]
 
 @transaction.atomic
 def group_codes(*, user: User, codes: Sequence[Code], facet: str) -> None:
-    """File the codes under one facet. An empty facet ungroups them."""
+    """Put the codes under one heading (`facet`) of the codebook. An empty `facet` ungroups them."""
     if not codes:
         raise NotAllowedError(_("Tick the codes to group."))
     for code in codes:

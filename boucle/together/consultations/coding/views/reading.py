@@ -81,7 +81,7 @@ def _parse_ids(data: QueryDict, name: str) -> list[int]:
 
 @transaction.atomic
 def _save_page(consultation: Consultation, user: User, texts: Sequence[CodedText], data: QueryDict) -> int:
-    """Save the ticked codes, the typed codes, and then any merge or grouping. Return how many answers were read."""
+    """Save the ticked and typed codes, then any merge or grouping. Return how many answers the coder has read."""
     ticks: dict[UUID, list[int]] = {}
     for text in texts:
         name = f"codes-{text.answer.pk.hex}"

@@ -16,7 +16,7 @@ DELIMITERS = ",;\t"
 
 
 def read_text(path: Path) -> str:
-    """Return a file as text. What the reader noticed in a workbook, such as hidden rows, goes to standard error."""
+    """Return a text file's content, or a workbook as CSV. Notes such as "hidden rows" go to standard error."""
     notes: list[files.Note] = []
     try:
         with path.open("rb") as file:
