@@ -92,7 +92,7 @@ def seed_fiches(progress: Callable[[str], object] = lambda sentence: None, *, li
     return context.situation
 
 
-def seed_together(progress: Callable[[str], object] = lambda sentence: None) -> None:
+def seed_participation(progress: Callable[[str], object] = lambda sentence: None) -> None:
     """Seed the consultations, parents' notebook, mutual aid and workshops, skipping those that already exist."""
     situation = Situation.objects.filter(territory__name=BASIN_NAME).earliest("pk")
     coordinator, second = (User.objects.get(email=email) for email in (MEMBERS[0].email, MEMBERS[2].email))
@@ -143,7 +143,7 @@ def create_member(member: Member, basin: Territory, communes: dict[str, Territor
 
 
 def _pick_submission_time(rng: random.Random, start: datetime, number: int) -> datetime:
-    """Pick when a fiche is submitted. Pending fiches are recent, except two that the dashboard shows as stuck."""
+    """Pick when a fiche is submitted. Most pending fiches are recent; the first few are old, to look overdue."""
     if number % CYCLE_LENGTH in PENDING_STEPS and number > CYCLE_LENGTH:
         return clock.now() - timedelta(hours=rng.uniform(0.5, 40))
     days = min(DAYS - 0.2, rng.triangular(0, DAYS, DAYS * 0.45))

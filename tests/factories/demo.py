@@ -72,7 +72,7 @@ def seed_full_demo() -> None:
     load_reference_data()
     load_belgian_reference_data()
     seed.seed_fiches(limit=ENOUGH)
-    seed.seed_together()
+    seed.seed_participation()
     villeurbanne.seed_cycle()
     liege_basin.seed_all()
     seed_flood()

@@ -36,7 +36,7 @@ def plan(request: pytest.FixtureRequest, transactional_db: None) -> Plan:
         return demo_factories.get_demo_plan()
     translations.compile_all()
     demo_factories.seed_fiches(None)
-    seed.seed_together()
+    seed.seed_participation()
     villeurbanne.seed_cycle()
     made = demo_factories.seed_plan_demo()
     while jobs.process_outbox():

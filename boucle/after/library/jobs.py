@@ -29,7 +29,7 @@ def _publish_or_return_to_review(draft_id: int) -> int:
     try:
         return publish.publish_next_session(draft_id=draft_id)
     except Exception as error:  # one failing report must not block the queue
-        logger.warning("report given back", extra={"draft": draft_id, "error": type(error).__name__})
+        logger.warning("report import failed", extra={"draft": draft_id, "error": type(error).__name__})
         problem = _(
             "An error occurred on the next session, which was not published. Publish again; if the error persists, "
             "contact the site administrator."

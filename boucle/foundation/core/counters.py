@@ -41,7 +41,7 @@ def flush() -> None:
         try:
             writers[name](counter)
         except Exception as error:  # a failed count must never break a page
-            logger.warning("counts wait", extra={"counter": name, "error": type(error).__name__})
+            logger.warning("counter flush failed", extra={"counter": name, "error": type(error).__name__})
             for key, number in counter.items():
                 increment(name, key, number)
 

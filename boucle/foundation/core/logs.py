@@ -17,9 +17,8 @@ EXTRA_FIELDS = (
     "job",
     "transition",
     "attempts",
-    "round",
+    "task",
     "error",
-    "letter",
 )
 
 

@@ -57,7 +57,7 @@ def _gzip_chunks(chunks: Iterable[bytes]) -> Iterator[bytes]:
         for chunk in chunks:
             yield compressor.compress(chunk) + compressor.flush(zlib.Z_SYNC_FLUSH)
     except Exception:
-        logger.exception("answer broken off")
+        logger.exception("streaming response failed")
         yield compressor.flush(zlib.Z_SYNC_FLUSH) + INVALID_DEFLATE_BLOCK
         raise
     yield compressor.flush()
@@ -67,7 +67,7 @@ def _append_trailer_on_error(chunks: Iterable[bytes], trailer: bytes) -> Iterato
     try:
         yield from chunks
     except Exception:
-        logger.exception("answer broken off")
+        logger.exception("streaming response failed")
         yield trailer
         raise
 

@@ -133,7 +133,7 @@ def check_visitors() -> None:
 def test_the_consultations_are_seeded_once_and_each_opens_for_a_visitor() -> None:
     there = Consultation.objects.filter(contribution__territory__name=seed.BASIN_NAME)
     count = there.count()
-    seed.seed_together()
+    seed.seed_participation()
     maps.refresh_maps(maps.list_consultations_to_refresh())
     assert there.count() == count > 0
     for check in (check_delphi, check_opinions, check_dots, check_consent, check_reports):

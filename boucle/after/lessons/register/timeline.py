@@ -47,7 +47,7 @@ class LessonTimeline:
     changes: list[ChangeDisplay]
     checks: list[Check]
     moves: list[Move]
-    corrections: list[versions.Change]  # changes to the public text, newest first
+    corrections: list[versions.VersionDiff]  # changes to the public text, newest first
 
     @property
     def days(self) -> int | None:
@@ -84,10 +84,10 @@ def build_timeline(lesson: Lesson, user: accounts_queries.AnyUser) -> LessonTime
     )
 
 
-def _list_corrections(lesson: Lesson) -> list[versions.Change]:
+def _list_corrections(lesson: Lesson) -> list[versions.VersionDiff]:
     """Return the diffs between a lesson's published versions, so that readers can see every correction."""
-    published = versions.list_versions(lesson.contribution) if lesson.contribution.is_public else []
-    changes = [versions.build_change(before, after) for after, before in pairwise(published)]
+    published = versions.list_published_versions(lesson.contribution) if lesson.contribution.is_public else []
+    changes = [versions.diff_versions(before, after) for after, before in pairwise(published)]
     return [change for change in changes if change.changed]
 
 

@@ -1,4 +1,4 @@
-"""A parsed report awaiting review."""
+"""An uploaded conference report that is being imported into the library."""
 
 from django.conf import settings
 from django.db import models
@@ -12,7 +12,7 @@ from boucle.foundation.territories.models import Territory
 
 
 class Draft(models.Model):
-    """A parsed report awaiting review.
+    """An uploaded conference report, from the coordinator's check until its articles are published.
 
     It holds personal names, so only coordinators see it, and it is deleted after `keep_until`.
     """
@@ -55,7 +55,7 @@ class Draft(models.Model):
         indexes = [models.Index(fields=["keep_until"], name="library_draft_until")]
 
     @property
-    def is_waiting(self) -> bool:
+    def is_publishing(self) -> bool:
         return self.stage == DraftStage.WAITING
 
     @property

@@ -162,8 +162,8 @@ def _get_draft_or_404(request: HttpRequest, key: str) -> Draft:
 def review_draft(request: HttpRequest, key: str) -> HttpResponseBase:
     """Review and correct a parsed report, then publish it as a whole."""
     draft = _get_draft_or_404(request, key)
-    if draft.is_waiting or draft.is_done:
-        name = "library/imports/draft_progress.html" if draft.is_waiting else "library/imports/draft_done.html"
+    if draft.is_publishing or draft.is_done:
+        name = "library/imports/draft_progress.html" if draft.is_publishing else "library/imports/draft_done.html"
         return layout.render_page(request, name, _build_draft_context(draft))
     form = DraftForm(form_actions.get_post_data(request), draft=draft)
 
@@ -197,7 +197,7 @@ def draft_progress(request: HttpRequest, key: str) -> HttpResponseBase:
     """Return a draft's progress bar, with an htmx redirect once publication ends or fails."""
     draft = _get_draft_or_404(request, key)
     response = render(request, "library/imports/draft_bar.html", _build_draft_context(draft))
-    if not draft.is_waiting:
+    if not draft.is_publishing:
         response["HX-Redirect"] = reverse("library:draft", args=[draft.key])
     return response
 

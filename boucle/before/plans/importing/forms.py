@@ -68,5 +68,5 @@ class ConfirmForm(forms.Form):
                 "unused": [column for column, name in columns.items() if column and not name],
             }
 
-    def get_contents(self) -> list[str]:
+    def get_table_types(self) -> list[str]:
         return [self.cleaned_data[f"table_{index}"] for index in range(len(self.preview.tables))]

@@ -60,7 +60,7 @@ def confirm_import(request: HttpRequest, slug: str, number: int) -> HttpResponse
 
     def save() -> None:
         options = {name: form.cleaned_data[name] for name in ("name", "prepares_public_text")}
-        options |= {"original": original, "preview": found, "contents": form.get_contents()}
+        options |= {"original": original, "preview": found, "contents": form.get_table_types()}
         results.append(actions.import_plan(territory=place, user=user, **options))
 
     if form_actions.run_form_action(form, save):

@@ -170,8 +170,8 @@ def _list_resource_sections(
 ) -> list[NumberedSection]:
     """Return the sections whose lists belong in a role's pack.
 
-    These are the shelters, the lists of the role's own sections and discipline, and the resources mentioned in `text`.
-    A role without a discipline gets all the resources.
+    Every pack gets the shelters, the lists in the role's own `sections` and those of its `disciplines`. It also gets
+    any list with a piece of equipment that `text` names. A role with no discipline gets every equipment list.
     """
     own = {content for discipline in disciplines for content in CONTENTS_BY_DISCIPLINE.get(discipline, ())}
     own |= {Content.REFUGES} if disciplines else {Content.REFUGES, Content.MEANS}

@@ -9,7 +9,7 @@ from boucle.before.plans import queries
 from boucle.before.plans.enums import Mark
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.sections import engine
-from boucle.commons.moderation.queries.versions import Change, Version, build_change
+from boucle.commons.moderation.queries.versions import Version, VersionDiff, diff_versions
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Transition
@@ -140,5 +140,5 @@ def list_versions(section: Section) -> list[Version]:
     return list(reversed(section_versions.values()))
 
 
-def find_last_change(section_versions: Sequence[Version]) -> Change | None:
-    return build_change(section_versions[1], section_versions[0]) if len(section_versions) > 1 else None
+def find_last_change(section_versions: Sequence[Version]) -> VersionDiff | None:
+    return diff_versions(section_versions[1], section_versions[0]) if len(section_versions) > 1 else None

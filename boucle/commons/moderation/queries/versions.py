@@ -28,7 +28,7 @@ class Version:
 
 
 @dataclass(frozen=True)
-class Change:
+class VersionDiff:
     before: Version
     after: Version
     fields: Sequence[changes.FieldDiff]
@@ -38,7 +38,7 @@ class Change:
         return [field for field in self.fields if field.pieces]
 
 
-def list_versions(contribution: Contribution) -> list[Version]:
+def list_published_versions(contribution: Contribution) -> list[Version]:
     """Return published versions, newest first, in two queries. Pending and rejected revisions are excluded."""
     transitions = Transition.objects.filter(contribution=contribution.pk).order_by("number")
     contents = dict(contribution.revisions.values_list("number", "content"))
@@ -51,13 +51,13 @@ def list_versions(contribution: Contribution) -> list[Version]:
     return found[::-1]
 
 
-def compare_versions(versions: Sequence[Version], before: str, after: str) -> Change | None:
+def diff_chosen_versions(versions: Sequence[Version], before: str, after: str) -> VersionDiff | None:
     """Compare the versions numbered `before` and `after`, or else the two latest. Return None without two versions."""
     numbers = {str(version.number): version for version in versions}
     if before in numbers and after in numbers and before != after:
-        return build_change(numbers[before], numbers[after])
-    return build_change(versions[1], versions[0]) if len(versions) > 1 else None
+        return diff_versions(numbers[before], numbers[after])
+    return diff_versions(versions[1], versions[0]) if len(versions) > 1 else None
 
 
-def build_change(before: Version, after: Version) -> Change:
-    return Change(before, after, changes.diff_contents(after.kind, before.content, after.content))
+def diff_versions(before: Version, after: Version) -> VersionDiff:
+    return VersionDiff(before, after, changes.diff_contents(after.kind, before.content, after.content))

@@ -34,7 +34,7 @@ class Command(BaseCommand):
             self.seed()
         if tilefile.get_basemap() is None:
             loader.load_basemap(seed.DATA_DIR / "streets.geojson.gz", lambda step, done, whole: None)
-        seed.seed_together(progress=self.stdout.write)
+        seed.seed_participation(progress=self.stdout.write)
         villeurbanne.seed_cycle(progress=self.stdout.write)
         liege_basin.seed_all(progress=self.stdout.write)
         while jobs.process_outbox():

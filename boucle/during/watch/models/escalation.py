@@ -26,7 +26,7 @@ class Escalation(models.Model):
     def __str__(self) -> str:
         return self.key
 
-    def covers(self, item: OpenItem) -> bool:
+    def still_applies_to(self, item: OpenItem) -> bool:
         """Return whether this escalation still applies.
 
         The escalation stops applying when the item becomes urgent, or gets a later `unattended_since`.

@@ -72,7 +72,7 @@ class ItemGroup:
     def _list_rows(self, *, is_urgent: bool) -> list[tuple[OpenItem, Escalation | None]]:
         """Pair each item with its escalation, or with None if no escalation still applies to the item."""
         pairs = [(item, self.escalations.get(item.key)) for item in self.items if item.is_urgent == is_urgent]
-        return [(item, found if found and found.covers(item) else None) for item, found in pairs]
+        return [(item, found if found and found.still_applies_to(item) else None) for item, found in pairs]
 
     @property
     def hidden_count(self) -> int:

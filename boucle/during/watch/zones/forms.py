@@ -110,7 +110,7 @@ class OutageForm(KeyedForm):
         return ZoneDraft(key, ZoneKind.OUTAGE, follow_up.get_loggable_name(service), service=service)
 
 
-class AssigneeForm(forms.Form):
+class TaskRoleForm(forms.Form):
     role = LineField(
         label=gettext_lazy("Team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "task-roles"})
     )

@@ -18,7 +18,7 @@ from boucle.during.watch.views import RoomContext, get_room_context, render_room
 from boucle.during.watch.workspace import queries as workspace_queries
 from boucle.during.watch.zones import actions, address_base, cascade, follow_up
 from boucle.during.watch.zones import queries as zones_queries
-from boucle.during.watch.zones.forms import AssigneeForm, OutageForm, ZoneForm
+from boucle.during.watch.zones.forms import OutageForm, TaskRoleForm, ZoneForm
 from boucle.during.watch.zones.impact import Impact
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import tiles
@@ -89,7 +89,7 @@ def zone_detail(request: HttpRequest, number: int, zone_id: int) -> HttpResponse
     """Show who and what a zone affects, or create the suggested tasks."""
     ctx = get_room_context(request, number)
     impact = Impact(get_object_or_404(ctx.room.zones, pk=zone_id), ctx.user)
-    form = AssigneeForm(form_actions.get_post_data(request), initial={"role": ctx.role or _("Crisis team")})
+    form = TaskRoleForm(form_actions.get_post_data(request), initial={"role": ctx.role or _("Crisis team")})
     if form_actions.run_form_action(
         form, lambda: actions.create_tasks(impact=impact, assignee=form.cleaned_data["role"], role=ctx.role)
     ):

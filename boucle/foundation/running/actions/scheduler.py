@@ -107,7 +107,7 @@ def run_task(periodic: registry.PeriodicTask) -> int:
     except (OperationalError, InterfaceError):
         raise  # no task can write: wait for the database
     except Exception as error:
-        logger.warning("round failed", extra={"round": periodic.name, "error": type(error).__name__})
+        logger.warning("periodic task failed", extra={"task": periodic.name, "error": type(error).__name__})
     if periodic.seconds > RETRY_DELAY_SECONDS:
         soon = clock.now() - timedelta(seconds=periodic.seconds - RETRY_DELAY_SECONDS)
         Heartbeat.objects.filter(name=periodic.name).update(at=soon)

@@ -123,7 +123,7 @@ def serve(
         failures = 1 if time.monotonic() - started > STABLE_UPTIME_SECONDS else failures + 1
         if event.wait(SIGNAL_WINDOW_SECONDS) or failures > MAX_FAILURES:
             return
-        logger.warning("web processes ended", extra={"failures": failures})
+        logger.warning("web processes exited", extra={"failures": failures})
         restart_at = time.monotonic() + _compute_restart_delay(failures)
         while time.monotonic() < restart_at and not server.interrupt_signal:
             time.sleep(0.1)
@@ -215,7 +215,7 @@ class SupervisedWorker:
             if self.is_stopping.wait(SIGNAL_WINDOW_SECONDS):
                 return
             failures = 1 if time.monotonic() - started > STABLE_UPTIME_SECONDS else failures + 1
-            logger.warning("worker ended", extra={"code": self.process.exitcode, "failures": failures})
+            logger.warning("worker exited", extra={"code": self.process.exitcode, "failures": failures})
             if not self.is_stopping.wait(_compute_restart_delay(failures)):
                 self.process = self.start()
 

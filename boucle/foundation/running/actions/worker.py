@@ -41,7 +41,7 @@ class WorkerThread:
                 failures = 0
             except Exception as error:
                 failures += 1
-                logger.warning("worker waits", extra={"line": self.thread.name, "error": type(error).__name__})
+                logger.warning("worker thread failed", extra={"job": self.thread.name, "error": type(error).__name__})
                 connection.close()
                 self.is_stopping.wait(min(MAX_BACKOFF_SECONDS, 2.0 ** min(failures, 8) / 2))
         connection.close()

@@ -88,7 +88,7 @@ def create_nightly_backup() -> Path | None:
         dump.create_backup(target=path)
         _prune_backups()
     except Exception as error:
-        logger.warning("no copy was made", extra={"error": type(error).__name__})
+        logger.warning("nightly backup failed", extra={"error": type(error).__name__})
         return None
     return path
 
@@ -102,7 +102,7 @@ def create_pre_restore_backup() -> Path | None:
             return None
         dump.create_backup(target=path)
     except (BackupError, DatabaseError) as error:
-        logger.warning("what was there before cannot be copied", extra={"error": type(error).__name__})
+        logger.warning("pre-restore backup failed", extra={"error": type(error).__name__})
         return None
     return path
 

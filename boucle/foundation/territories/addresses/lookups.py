@@ -44,7 +44,8 @@ def _build_placeholders(values: Collection[Any]) -> str:
 def _build_within_condition(column: str, inside: Territory | None) -> tuple[str, list[Any]]:
     """Return SQL that keeps the rows inside a territory.
 
-    The SQL tests each row separately, because a region has too many rows for an index to help.
+    It uses a correlated EXISTS on the few rows that the rest of the query finds. With `IN (subquery)`, the database
+    would first list every commune of a region.
     """
     if inside is None:
         return "", []

@@ -238,4 +238,4 @@ def refresh_maps(consultations: list[Consultation]) -> None:
         try:
             refresh_map(consultation)
         except Exception as error:  # retried at the next run; other maps continue
-            logger.warning("map failed", extra={"error": type(error).__name__})
+            logger.warning("opinion map failed", extra={"error": type(error).__name__})

@@ -47,7 +47,7 @@ def _build_article_context(article: Article) -> dict[str, Any]:
         "article": article,
         "row": article.contribution,
         "shown": detail.build_article_detail(article),
-        "history": versions.list_versions(article.contribution),
+        "history": versions.list_published_versions(article.contribution),
         "cite_formats": [(file_format.name, file_format.label) for file_format in formats.FORMATS.values()],
         "session_formats": documents.FORMATS,
     }
@@ -57,8 +57,8 @@ def _build_article_context(article: Article) -> dict[str, Any]:
 def article_history(request: HttpRequest, reference: str) -> HttpResponseBase:
     """List an article's published versions and diff two of them."""
     article = base.get_readable_article(request, reference)
-    published = versions.list_versions(article.contribution)
-    change = versions.compare_versions(published, request.GET.get("from", ""), request.GET.get("to", ""))
+    published = versions.list_published_versions(article.contribution)
+    change = versions.diff_chosen_versions(published, request.GET.get("from", ""), request.GET.get("to", ""))
     context = {"article": article, "row": article.contribution, "versions": published, "change": change}
     return layout.cache_if_anonymous(request, layout.render_page(request, "library/versions.html", context))
 

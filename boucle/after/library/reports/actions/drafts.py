@@ -79,7 +79,7 @@ def discard_draft(*, draft: Draft, user: User) -> None:
     """Delete a draft. Raise NotAllowedError if it is being published, so that no report is left half published."""
     accounts_rules.check_coordinate(user, draft.territory_id)
     locked = select_drafts().select_for_update(of=("self",)).filter(pk=draft.pk).first()
-    if locked is not None and locked.is_waiting:
+    if locked is not None and locked.is_publishing:
         raise NotAllowedError(_("It is being published: delete it once it is in the library."))
     if locked is not None:
         locked.delete()
@@ -88,7 +88,7 @@ def discard_draft(*, draft: Draft, user: User) -> None:
 def lock_draft(draft: Draft, user: User) -> Draft:
     accounts_rules.check_coordinate(user, draft.territory_id)
     locked = select_drafts().select_for_update(of=("self",)).get(pk=draft.pk)
-    if locked.is_waiting:
+    if locked.is_publishing:
         raise NotAllowedError(_("This report is being published: wait until it is in the library."))
     if locked.is_done:
         raise NotAllowedError(_("This report is in the library already: correct its articles one by one."))

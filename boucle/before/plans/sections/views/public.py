@@ -14,7 +14,7 @@ from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.notes import queries as notes_queries
 from boucle.before.plans.sections import summary, tree
 from boucle.commons.moderation import engine as moderation_engine
-from boucle.commons.moderation.queries.versions import build_change
+from boucle.commons.moderation.queries.versions import diff_versions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import page_cache
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -129,7 +129,7 @@ def version_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     newest, before, *_older = [*section_versions, None, None]
     after = by_number.get(request.GET.get("to", ""), newest)
     earlier = by_number.get(request.GET.get("from", ""), before)
-    change = build_change(earlier, after) if earlier and after and earlier is not after else None
+    change = diff_versions(earlier, after) if earlier and after and earlier is not after else None
     context = {
         **_build_plan_context(request, section.plan),
         "section": section,

@@ -71,7 +71,7 @@ def _list_due(*, urgent_only: bool) -> list[DueItem]:
     due = []
     for source, item in unattended:
         previous = known.get(item.key)
-        rounds = previous.rounds if previous and previous.covers(item) else 0
+        rounds = previous.rounds if previous and previous.still_applies_to(item) else 0
         delays = URGENT_DELAYS if item.is_urgent else DELAYS
         # Ignore a notification time in the future. It came from a wrong clock, and must not stop the reminders.
         if previous and rounds and now - delays[min(rounds, len(delays)) - 1] < previous.notified_at <= now:

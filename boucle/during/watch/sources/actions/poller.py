@@ -75,7 +75,7 @@ def _poll_sources(sources: Sequence[Source]) -> None:
     except FetchError as failure:
         _record_failure(sources, failure)
     except Exception as error:
-        logger.warning("source not read", extra={"source": sources[0].pk, "error": type(error).__name__})
+        logger.warning("source poll failed", extra={"source": sources[0].pk, "error": type(error).__name__})
         _record_failure(sources, FetchError("unexpected"))
 
 
