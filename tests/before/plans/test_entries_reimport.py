@@ -1,11 +1,15 @@
 """A second list erases nothing silently, and rows that differ stay apart."""
 
-from boucle.before.plans.entries import engine
+import io
+
+from boucle.before.plans.entries import engine, importer
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Means, Refuge
+from boucle.foundation.files.engine import csv_text
 from boucle.foundation.lifecycle.models import ContactReading
 from tests.before.plans.test_entries_import import outcomes, run_import
 from tests.factories import plan_entries
+from tests.foundation.files.workbooks import write_xlsx
 
 
 def test_a_second_list_keeps_the_numbers_that_it_does_not_replace(db):
@@ -94,3 +98,26 @@ def test_a_corrected_directory_keeps_the_files_ranks_and_names_who_moves_down(db
     assert "(Luc Noir) 2 → 5" in note and outcomes(report) == ["known", "taken", "revised"]
     run_import(section, f"{header}5;Eau;Léa Vert")
     assert list(section.persons.values_list("rank", flat=True)) == [1, 2, 4, 5, 6, 7]
+
+
+def test_none_left_is_zero_and_a_new_person_inherits_no_phone(db):
+    section, header = plan_entries.section(Content.MEANS), "Désignation;Quantité;Responsable;Téléphone\n"
+    run_import(section, f"{header}Pelles;12;Jean Cam;06 39 98 00 02")
+    run_import(section, f"{header}Pelles;néant;Luc Morvan;")
+    stored = Means.objects.values_list("name", "quantity", "contact__name", "contact__phone").get()
+    assert stored == ("Pelles · 0 en stock", None, "Luc Morvan", "")
+
+
+def test_a_corrected_mobile_reaches_the_same_person_as_a_deputy(db):
+    section = plan_entries.section(Content.DIRECTORY)
+    text = "Fonction;Nom;Portable;Suppléant\nMaire;Ida Roux;06 39 98 00 01;Luc Noir\nDGS;Luc Noir;06 39 98 00 02;"
+    run_import(section, text)
+    run_import(section, text.replace("00 02", "00 03"))
+    assert section.persons.exclude(stands_in_for=None).get().contact.phone == "06 39 98 00 03"
+
+
+def test_a_workbook_keeps_its_line_numbers_once_converted():
+    workbook = write_xlsx({"Liste": [["Annuaire"], [], ["Fonction", "Nom"], ["Maire", "Ida\nRoux"], ["DGS", "Luc"]]})
+    text = csv_text.read_as_csv(io.BytesIO(workbook), with_origin=True)
+    rows, columns, _notes = importer.parse_file(io.BytesIO(text.encode()), Content.DIRECTORY)
+    assert ([row.line for row in rows], columns) == ([4, 5], ["Fonction", "Nom"])

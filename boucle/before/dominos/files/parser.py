@@ -56,6 +56,8 @@ NO_ADDRESS_BASE = errors.gettext_noop(
     "the map."
 )
 POINT_KEPT = errors.gettext_noop("The address “%(value)s” is not used: the service keeps its point on the map.")
+EMPTY_POINT = errors.gettext_noop("“%(id)s” has no latitude and longitude in the file: it keeps its point on the map.")
+EMPTY_OPEN = errors.gettext_noop("The file does not say whether “%(id)s” may be published: it stays public.")
 TRUNCATED = errors.gettext_noop("“%(value)s” is too long: only its first %(limit)s characters are kept.")
 MAX_LENGTHS = {"id": 40, "name": 120, "network": 40, "tranche": 40}
 FORCED_PRIVATE = errors.gettext_noop(
@@ -157,6 +159,7 @@ def _parse_service_row(
         service = Service(inventory=inventory, code=code, **{"name": code, "kind": Kind.OTHER, **fields})
         services_by_code[code] = service
     else:
+        file_contents.problems += [("services", problem) for problem in _list_kept(service, fields, cell, line)]
         for name, value in fields.items():
             setattr(service, name, value)
     if cell.get("address") and not cell.get("lat") and (warning := _locate_service(service, inventory.territory, cell)):
@@ -171,6 +174,14 @@ def _parse_service_row(
     service.by_rule = ""
     file_contents.sources[code] = source
     file_contents.services.append(service)
+
+
+def _list_kept(service: Service, fields: dict[str, Any], cell: dict[str, str], line: int) -> list[Problem]:
+    is_kept = {
+        EMPTY_POINT: "lat" in cell and "lat" not in fields and service.lat is not None and not cell.get("address"),
+        EMPTY_OPEN: "open" in cell and "is_open" not in fields and service.is_open,
+    }
+    return [Problem(line, message, {"id": service.code}, is_kept=True) for message in is_kept if is_kept[message]]
 
 
 def _make_private_if_required(service: Service, line: int, file_contents: ParsedFiles) -> None:

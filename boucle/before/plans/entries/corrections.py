@@ -1,12 +1,13 @@
-"""Compare an imported row with the existing entry that it matches. Empty cells are ignored."""
+"""Compare an imported row with the existing entry that it matches. An empty cell keeps the stored value."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.models import Entry
+from boucle.before.plans.entries.row_parser import PHONE_FIELDS, ParsedRow
+from boucle.before.plans.models import Entry, Means
 from boucle.foundation.core import phones, text
 from boucle.foundation.files.cells import scalars
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -45,6 +46,34 @@ def find_correction(entry: Entry, form: Any, given: Mapping[str, str], *, is_sta
     return Correction(entry, fields, ContactDetails(**(old | new)) if new else None, note, is_staff and bool(new))
 
 
+def list_kept_notes(
+    entry: Entry, form: Any, correction: Correction | None, mapped: Collection[str], parsed: ParsedRow
+) -> list[str]:
+    """Return a note naming the file's fields whose stored value stays, although a first import would give another."""
+    given = form.get_entry_values()
+    stored = {name: getattr(entry, name) for name in given} | (correction.fields if correction else {})
+    contact = correction.contact if correction and correction.contact is not None else getattr(entry, "contact", None)
+    for part in CONTACT_PARTS:
+        given[f"contact_{part}"] = getattr(form.get_contact_details(), part, "")
+        stored[f"contact_{part}"] = getattr(contact, part, "")
+    compared = set(mapped) - KEPT_FIELDS - ({"stands_in_for"} if parsed.deputy_of else set())
+    if isinstance(entry, Means):  # its name may end with an amount or a condition
+        given["name"] = parsed.data["name"]
+    kept = [
+        str(form.fields[_get_form_name(name)].label)
+        for name, value in stored.items()
+        if _get_form_name(name) in compared and _list_parts(name, value, form) - _list_parts(name, given[name], form)
+    ]
+    note = _("Kept from the plan, because this row does not replace it: %(fields)s.")
+    return [note % {"fields": ", ".join(dict.fromkeys(kept))}] if kept else []
+
+
+def _list_parts(name: str, value: Any, form: Any) -> set[str]:
+    if name in PHONE_FIELDS:
+        return {phones.normalize(each, form.phone_country) for each in phones.split(value)}
+    return set() if value is None else set(text.tokenize(str(value)))
+
+
 def _get_form_name(name: str) -> str:
     return "point" if name in ("lat", "lon") else name
 
@@ -53,7 +82,9 @@ def _find_contact_changes(old: Mapping[str, str], form: Any) -> dict[str, str]:
     details = form.get_contact_details()
     new = {part: value for part in CONTACT_PARTS if (value := getattr(details, part, ""))}
     fewer, more = sorted((set(text.tokenize(each)) for each in (old["name"], new.get("name", ""))), key=len)
-    if "phone" in new and fewer <= more:  # merge only if the name is still that of the same person
+    if not fewer <= more:  # another person never inherits the phone number or email address
+        new = dict.fromkeys(CONTACT_PARTS, "") | new
+    elif "phone" in new:
         new["phone"] = _merge_phones(old["phone"], form, "contact_phone")
     return {part: value for part, value in new.items() if value != old[part]}
 

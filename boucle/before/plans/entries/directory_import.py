@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Sequence
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries.actions.editing import EntryDraft
+from boucle.before.plans.entries.corrections import CONTACT_PARTS, Correction
 from boucle.before.plans.entries.row_parser import ParsedRow
 from boucle.before.plans.models import Entry, Person
 from boucle.foundation.core.text import tokenize
@@ -50,7 +51,33 @@ def list_unapplied_changes(person: Person, parsed: ParsedRow, people: Sequence[P
     deputies = (each for each in people if each.stands_in_for_id == person.pk)
     if tokenize(parsed.deputy) and not any(_is_same_deputy(each, parsed.deputy, people) for each in deputies):
         notes.append(_("The deputy differs from the plan’s, and is not updated: change it by hand."))
+    principal = next((each for each in people if each.pk == person.stands_in_for_id), None)
+    labels = (principal.function, getattr(principal.contact, "name", "")) if principal else ()
+    if (words := set(tokenize(parsed.deputy_of))) and all(words != set(tokenize(each)) for each in labels):
+        notes.append(_("The person whom they replace differs from the plan’s, and is not updated: change it by hand."))
     return notes
+
+
+def correct_deputies(corrections: list[Correction], entries: Iterable[Entry]) -> list[str]:
+    """Extend `corrections` to the deputy entries that copy a corrected person's details, and return a note on each."""
+    corrected = {
+        _get_details(each.entry): each.contact
+        for each in corrections
+        if each.contact and each.contact.name and each.contact.name == _get_details(each.entry).name
+    }
+    listed = {each.entry.pk for each in corrections}
+    copies = [
+        Correction(each, {}, corrected[_get_details(each)], "")
+        for each in entries
+        if getattr(each, "stands_in_for_id", None) and each.pk not in listed and _get_details(each) in corrected
+    ]
+    corrections += copies
+    note = _("“%(entry)s” is the same person as a corrected row, and gets the same contact details.")
+    return [note % {"entry": each.entry} for each in copies]
+
+
+def _get_details(entry: Entry) -> ContactDetails:
+    return ContactDetails(**{part: getattr(getattr(entry, "contact", None), part, "") for part in CONTACT_PARTS})
 
 
 def _is_same_deputy(deputy: Person, cell: str, people: Sequence[Person]) -> bool:

@@ -53,7 +53,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "organisation": "organisation|organisme|service|structure|entite|organization",
         "discipline": "discipline",
         "rank": "ordre|rang|ordre d'alerte|ordre d'appel|priorite|rank|numero d'ordre|n°",
-        "public_phone": "telephone du service|standard|telephone fixe|fixe|tel fixe|tel mairie|tel bureau"
+        "public_phone": "telephone du service|standard|telephone fixe|fixe|tel fixe|tel mairie|tel bureau|fixe bureau"
         f"|telephone bureau|tel pro|telephone professionnel|{PHONE_HEADERS}",
         "stands_in_for": "suppleant de|remplace|adjoint de|deputy of|stands in for",
         "deputy_name": "suppleant|suppleante|suppleant(e)|suppleants|nom du suppleant|remplacant|deputy",

@@ -23,6 +23,7 @@ from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.files import queries as files_queries
+from boucle.foundation.files.engine import csv_text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
@@ -100,6 +101,7 @@ def import_entries(
     row_importer.is_staff = bool(row_importer.existing) and rules.is_staff(section.plan, user)
     report.variety, report.offers = row_importer.cells.variety, row_importer.offers
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
+    report.notes += directory_import.correct_deputies(row_importer.corrections, row_importer.existing.values())
     report.notes += row_importer.move_unlisted(drafts)
     report.notes += row_importer.list_missing_entry_notes()
     if type_.model is Person and "rank" not in mapping.values() and not section.persons.exclude(rank=None).exists():
@@ -139,14 +141,15 @@ def _link_deputies(section: Section, principals: Mapping[int, str]) -> list[str]
 def parse_file(file: BinaryIO, content: str) -> tuple[list[files.Row], list[str], list[str]]:
     try:
         table = files.read_table(file, known=engine.list_headers(content))
-        rows = list(table.rows)
+        rows = list(map(csv_text.restore_origin, table.rows))
     except files.UnreadableFileError as error:
         raise NotAllowedError(_(error.message) % error.values) from error
     if len(rows) > MAX_ROWS:
         raise NotAllowedError(_("This list has more than %(most)s rows: split it.") % {"most": MAX_ROWS})
     if not rows:
         raise NotAllowedError(_("The list contains only the header row."))
-    return rows, table.columns, [_(note.message) % note.values for note in table.notes]
+    columns = [each for each in table.columns if each != csv_text.ORIGIN_COLUMN]
+    return rows, columns, [_(note.message) % note.values for note in table.notes]
 
 
 def _format_missing_column(type_: EntryType, mapping: Mapping[str, str]) -> str:
@@ -257,24 +260,27 @@ class RowImporter:
 
         A type that the parser only guessed does not replace the stored type.
         """
-        mapped = set(self.cells.columns.values()) - set(self.type.key) - ({"variety"} if parsed.notes else set())
+        mapped = set(self.cells.columns.values()) - set(self.type.key) - ({"variety"} if parsed.is_guess else set())
         given = {name: parsed.data.get(name, "") for name in mapped}
         if isinstance(entry, Means) and (revised := revise_name(entry.name, parsed)) != entry.name:
             form = self.build_form({**parsed.data, "name": revised}, [])
             given |= {"name": revised, "quantity": parsed.amount or given.get("quantity", "")}
         if isinstance(entry, Person):
-            people = [each for each in self.existing.values() if isinstance(each, Person)] if parsed.deputy else []
+            people = [each for each in self.existing.values() if isinstance(each, Person)]
             parsed.notes += directory_import.list_unapplied_changes(entry, parsed, people)
             self.with_deputy |= {entry.pk} if parsed.deputy else set()
             self.ranks |= {entry.pk: form.cleaned_data["rank"]} if given.get("rank") else {}
         correction = corrections.find_correction(entry, form, given, is_staff=self.is_staff)
+        kept = corrections.list_kept_notes(entry, form, correction, self.cells.columns.values(), parsed)
+        parsed.notes += kept
         is_public = entry.is_open and self.type.is_public_by_default
         if is_public and (refusal := self.check.find_file_refusal(row)):
             correction = correction or corrections.Correction(entry, {}, None, "")
             correction.fields["is_open"] = False
             parsed.notes.append(refusal)
         elif correction is None:
-            return Outcome.KNOWN, _format_ignored_remark(parsed.remark or parsed.closure) or " ".join(parsed.notes)
+            remark = _format_ignored_remark(parsed.remark or parsed.closure)
+            return Outcome.KNOWN, " ".join([remark, *kept] if remark else parsed.notes)
         elif is_public and (parsed.closure or any(isinstance(each, str) for each in correction.fields.values())):
             correction.fields["is_open"] = self.offer_publication(form, row, parsed)
             if self.offers and self.offers[-1].line == row.line:
@@ -330,9 +336,8 @@ class RowImporter:
 
     def list_missing_entry_notes(self) -> list[str]:
         """Return a note that lists the existing entries missing from the file. The import does not delete them."""
-        missing = (
-            entry for key, entry in self.existing.items() if key not in self.first_lines and entry not in self.moved
-        )
+        changed = {*self.moved, *(each.entry for each in self.corrections)}
+        missing = (each for key, each in self.existing.items() if key not in self.first_lines and each not in changed)
         names = [
             _format_entry(each) for each in missing if getattr(each, "stands_in_for_id", 0) not in self.with_deputy
         ]

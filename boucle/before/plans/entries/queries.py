@@ -161,9 +161,14 @@ def _sum_by_type(rows: Iterable[EntryRow]) -> list[tuple[Any, int]]:
     """Sum quantities per type, since adding buses to pumps would be meaningless."""
     ordered = sorted(rows, key=lambda row: format_value(row.entry, "variety"))
     return [
-        (kind, sum(getattr(row.entry, "quantity", None) or 1 for row in members))  # an unknown quantity counts as one
+        (kind, sum(_count_items(row.entry) for row in members))
         for kind, members in groupby(ordered, lambda row: format_value(row.entry, "variety"))
     ]
+
+
+def _count_items(entry: Entry) -> int:
+    """Return an entry's quantity. An unknown one counts as one, unless the name says that none is in stock."""
+    return getattr(entry, "quantity", None) or int(" · 0 " not in getattr(entry, "name", ""))
 
 
 def _build_call_chain(rows: Sequence[EntryRow]) -> dict[str, Any]:

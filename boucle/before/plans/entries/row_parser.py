@@ -29,6 +29,7 @@ AMOUNT_WITH_UNIT = re.compile(
     re.IGNORECASE,
 )
 COUNT_UNITS = frozenset("u unite unites piece pieces pce pces pc pcs nb nombre ex".split())
+NONE_LEFT = re.compile(r"(neant|aucune?|epuisee?s?|stock epuise|rupture( de stock)?|zero|rien|non|none)\.?")
 PARTIAL_STATE = re.compile(r"\b(\d+) (?:sont |est )?(\D+)")
 WORKING_STATE = re.compile(r"(en )?(tres )?bon(ne)?( etat)?|ok|neu(f|ve)|reparee?|en service|operationnel(le)?")
 AREA = re.compile(r"(?<![^\W\d])(m[2²]|ha\b)")
@@ -51,6 +52,7 @@ class ParsedRow:
     data: dict[str, str]
     notes: list[str] = field(default_factory=list)
     has_inferred_type: bool = False  # True if one of the notes merely reports a guessed type
+    is_guess: bool = False  # the row states no known type
     deputy_of: str = ""
     deputy: str = ""  # the name and phone number of this person's deputy
     remark: str = ""
@@ -117,6 +119,7 @@ class RowParser:
         for column, cell in row.cells.items():
             if files.normalize_header(column) in AVAILABILITY_HEADERS and scalars.parse_boolean(cell) is False:
                 parsed.closure = f"{column} : {cell}"[:80]
+        parsed.closure = parsed.closure or (_("hidden or struck through") if row.is_withdrawn else "")
         if any(map(statuses.mentions_death, row.cells.values())):
             parsed.notes.append(_("The row mentions a death: check it."))
         parsed.deputy_of = parsed.data.pop("stands_in_for", "")
@@ -147,7 +150,8 @@ class RowParser:
         if name == "contact_email" and (first := scalars.find_first_email(cell)):
             notes.append(_("Only the first email address is kept."))
             return first
-        cell = units.add_unit(cell, column) if name in COUNT_FIELDS else cell
+        if name in COUNT_FIELDS:
+            cell = "0" if name != "rank" and NONE_LEFT.fullmatch(text.fold(cell)) else units.add_unit(cell, column)
         if name == "quantity" and AMOUNT_WITH_UNIT.fullmatch(cell):
             return cell
         if name in COUNT_FIELDS:
@@ -196,6 +200,7 @@ class RowParser:
         cell, name = parsed.data.get("variety", ""), parsed.data.get("name", "")
         found = engine.find_choice(cell, self.choices["variety"]) or kinds.find_kind(cell, self.names)
         if not found:
+            parsed.is_guess = True
             guessed = kinds.guess_kind(cell, self.names) or kinds.guess_kind(name, self.names)
             guessed = guessed or ("vulnerable" if "vulnerable" in self.names and privacy.is_person_name(name) else "")
             if found := guessed or self.variety:
@@ -213,7 +218,11 @@ def _format_access(column: str, cell: str) -> str:
     """Prefix a yes or a no with its column's header, as in “Accès PMR : oui”. Return other cells unchanged."""
     if (answer := scalars.parse_boolean(cell)) is not None and not scalars.has_remark(cell):
         return f"{column} : {_('yes') if answer else _('no')}"
-    return f"{column} : {cell}" if re.match(r"(oui|non|yes|no)\b", cell, re.IGNORECASE) else cell
+    return (
+        f"{column} : {cell}"
+        if re.match(r"(oui|non|yes|no|pas|en cours|en partie|partiel\w*|prévu)\b", cell, re.IGNORECASE)
+        else cell
+    )
 
 
 def _has_own_unit(cells: Sequence[str]) -> bool:

@@ -6,8 +6,9 @@ from collections.abc import Iterator, Sequence
 
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.register import names, parser
+from boucle.during.exchange.register import names, parser, remarks
 from boucle.during.watch.enums import AlertChannel
+from boucle.during.watch.models import AlertSubscriber
 from boucle.during.watch.subscribers import queries, rows
 from boucle.foundation.core import phones, text
 from boucle.foundation.territories.models import Territory
@@ -40,6 +41,45 @@ def list_warnings(
             )
             warnings.append((warning, line[:120]))
         yield from (warning % {**vars(person), "details": value} for warning, value in warnings)
+
+
+def compare_with_stored(
+    accepted: Sequence[tuple[parser.ListedPerson, rows.Row]], territory: Territory
+) -> tuple[dict[int, str], list[str]]:
+    """Return the corrected languages by subscription id, and warnings about them and about the values that stay."""
+    listed = defaultdict(list)
+    for person, row in accepted:
+        for destination in row.destinations:
+            listed[(destination, *text.tokenize(row.address))].append((person, row))
+    languages, warnings = {}, []
+    for stored in queries.select_subscribers(territory).exclude(channel=AlertChannel.PUSH):
+        if not (household := listed.get((stored.destination, *text.tokenize(stored.address)))):
+            continue
+        person, row = next((each for each in household if each[1].has_language), household[0])
+        notes = {}
+        if kept := _list_kept(stored, [each for _person, each in household], territory.country):
+            notes[_("%(name)s (%(source)s): not in this row, and kept on the call list: %(details)s.")] = kept
+        if row.language != stored.language:
+            if row.has_language and stored.enrolled_by_id:
+                languages[stored.pk] = row.language
+                note = _("%(name)s (%(source)s): the language of their alerts changes (%(details)s).")
+                notes[note] = [f"{stored.language} → {row.language}"]
+            elif row.has_language:
+                note = _("%(name)s (%(source)s): the language that they chose when signing up is kept (%(details)s).")
+                notes[note] = [stored.language]
+            else:
+                note = _("%(name)s (%(source)s): the row gives no language, so theirs is kept (%(details)s).")
+                notes[note] = [stored.language]
+        warnings += [note % {**vars(person), "details": " ; ".join(values)} for note, values in notes.items()]
+    return languages, list(dict.fromkeys(warnings))
+
+
+def _list_kept(stored: AlertSubscriber, household: Sequence[rows.Row], country: str) -> list[str]:
+    given = {each for row in household for each in (*row.numbers, *row.remarks)}
+    return [
+        *(phones.format_for_display(each, country) for each in stored.other_numbers if each not in given),
+        *(line for line in stored.remarks.splitlines() if remarks.EARLIER_MARK.sub("", line) not in given),
+    ]
 
 
 def _find_outdated(listed: Sequence[rows.Row], territory: Territory) -> dict[tuple[str, ...], list[str]]:

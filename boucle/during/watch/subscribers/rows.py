@@ -44,6 +44,7 @@ class Row:
     language: str
     numbers: list[str]  # in E.164
     emails: list[str] = field(default_factory=list)
+    has_language: bool = False  # False if `language` is only the default
     refusal: str = ""  # the cell that says that this person wants no alerts
     refused: list[str] = field(default_factory=list)  # the numbers and emails that this row declines
     withdrawn: list[str] = field(default_factory=list)  # those of them that it declines by a clear no
@@ -181,7 +182,7 @@ def _parse_cell(row: Row, column: str, value: str, country: str) -> None:
             row.problems.append(_("“%(value)s” is not a valid email address") % {"value": value})
     elif LANGUAGE_COLUMN.search(column):
         if language := _find_language(value, country):
-            row.language = language
+            row.language, row.has_language = language, True
         else:
             row.problems.append(_("“%(value)s” is not a language of the alerts") % {"value": value})
     elif _is_broken_number(column, value, country):

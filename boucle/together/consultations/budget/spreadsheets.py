@@ -105,7 +105,9 @@ def read_project_rows(file: BinaryIO, notes: list[str]) -> tuple[list[str], list
 
 def guess_project_mapping(columns: Sequence[str]) -> dict[str, str]:
     """Map each column to a field, or to "" if it is left out."""
-    final_first = sorted(columns, key=lambda column: not FINAL_COST.search(text.fold(column)))
+    final_first = sorted(
+        columns, key=lambda each: (not FINAL_COST.search(text.fold(each)), "ht" in text.tokenize(each))
+    )
     matched = match_columns(columns, PROJECT_WORDS) | match_columns(final_first, {"cost": PROJECT_WORDS["cost"]})
     fields = {column: name for name, column in matched.items() if name not in ("number", "private")}
     return {column: fields.get(column, "") for column in columns}

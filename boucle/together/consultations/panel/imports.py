@@ -26,7 +26,7 @@ CONSENT_COLUMN = re.compile(r"\b(particip|accord|accept|consent|reponse|statut|s
 REFUSAL = re.compile(r"(non?|a refuse|refus\w*|declin\w*)\b(?! (recu|repondu|renseigne))")
 WITHDRAWAL = re.compile(
     r"\bne (veut|souhaite|peut) (plus|pas) (participer|etre)|\bne (plus|pas) (inviter|contacter|solliciter)"
-    r"|\b(desiste|demissionn)|^(a )?refuse?$"
+    r"|\b(desiste|demissionn)|^(a )?refuse?$|\bne participera (plus|pas)( au panel| a la consultation)?\W*$"
 )
 # A yes/no column with one of these headers says who may be invited.
 OPT_IN_COLUMN = re.compile(r"^(e ?)?mail$|^courriel$|\b(accord|accept|consent|autoris|rgpd|par (e ?)?(mail|courriel))")
@@ -293,6 +293,8 @@ def _import_row(
 
 def _correct_group(panellist: Panellist, user: User, name: str, groups: dict[str, Group]) -> tuple[str, ...]:
     former = panellist.group.name if panellist.group else "–"
+    if not name and panellist.group:
+        return (_("The row gives no group, so “%(group)s” is kept.") % {"group": former},)
     if not name or name.lower() == former.lower():
         return ()
     if obstacle := corrections.find_obstacle(panellist):

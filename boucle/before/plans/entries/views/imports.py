@@ -70,7 +70,7 @@ class UploadForm(forms.Form):
         if not file:
             return str(self.cleaned_data["pasted"])
         try:
-            return csv_text.read_as_csv(file.file, notes, withdrawn_label=_("hidden or struck through"))
+            return csv_text.read_as_csv(file.file, notes, with_origin=not isinstance(self, NationalUploadForm))
         except files.UnreadableFileError as error:
             raise NotAllowedError(_(error.message) % error.values) from error
 

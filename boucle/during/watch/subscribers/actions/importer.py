@@ -28,6 +28,7 @@ class ImportReport:
     warnings: list[str] = field(default_factory=list)
     columns: dict[str, str] = field(default_factory=dict)  # header → how it was read
     withdrawn: list[int] = field(default_factory=list)  # the ids of the subscriptions that a refusal ends
+    languages: dict[int, str] = field(default_factory=dict)  # subscription id → corrected language
 
 
 def import_subscribers(
@@ -36,6 +37,8 @@ def import_subscribers(
     """Enrol the people in a file, and remove those who now refuse. Raise NotAllowedError if the file cannot be read."""
     report, accepted = _select_rows_to_enrol(parser.parse_register(file, name, territory.country, chosen), territory)
     subscriptions.remove_subscribers(queries.select_subscribers(territory).filter(pk__in=report.withdrawn))
+    for pk, language in report.languages.items():
+        queries.select_subscribers(territory).filter(pk=pk).update(language=language)
     for person, row in accepted:
         _enrol_person(report, person, row, territory, user)
     return report
@@ -92,8 +95,9 @@ def _select_rows_to_enrol(
                 report.warnings.append(_("%(name)s (%(source)s) replied STOP, and gets no SMS.") % vars(person))
         else:
             _report_skipped(report, person, _("no usable phone number or email address"))
-    report.warnings += changes.list_warnings(accepted, [row for _person, row in listed], territory)
-    report.warnings[:0] = report.skipped
+    report.languages, differences = changes.compare_with_stored(accepted, territory)
+    outdated = changes.list_warnings(accepted, [row for _person, row in listed], territory)
+    report.warnings = [*report.skipped, *report.warnings, *outdated, *differences]
     return report, _number_namesakes(accepted, territory.country)
 
 
