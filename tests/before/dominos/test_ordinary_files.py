@@ -191,3 +191,9 @@ def test_a_corrected_row_warns_about_the_one_that_stays(made: Inventory) -> None
     assert [words in text and is_kept for words, (_line, text, is_kept) in zip(expected, problems, strict=True)] == [
         True
     ] * 6
+
+
+def test_decimal_hours_that_look_like_minutes_are_reported(made: Inventory) -> None:
+    contents = read(made, "identifiant;redémarrage\na;2.30\nb;2.5\n")
+    [(line, message, is_kept)] = list_problems(contents)
+    assert (line, "2 h 18" in message, is_kept) == (2, True, True)

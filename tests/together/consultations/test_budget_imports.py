@@ -6,7 +6,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from PIL import Image
 
-from boucle.together.consultations.budget import results
+from boucle.together.consultations.budget import results, spreadsheets
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Ballot
 from tests import scenes
@@ -105,3 +105,7 @@ def test_totals_are_exact_and_the_results_say_that_they_were_totals(opened):
     assert count(opened) == {"Verger": 31, "Fontaine": 22, "Abri à vélos": 17}
     consultations.close(opened)
     assert "entered as totals: 45" in client_for().get(consultation_url(opened, "results")).text
+
+
+def test_the_cost_with_tax_is_preferred() -> None:
+    assert spreadsheets.guess_project_mapping(["Titre", "Coût HT", "Coût TTC"])["Coût TTC"] == "cost"

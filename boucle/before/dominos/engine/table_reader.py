@@ -31,8 +31,9 @@ NUMBER_COLUMNS = frozenset({"people", "failure", "price", "k"})
 HEADER_UNIT = re.compile(r"(?:\((?:en )?|\ben )(min|mn|minutes?|j|jours?|days?|h|heures?)\)?$", re.IGNORECASE)
 BOUND = re.compile(r"\((min|max)i?\.?\)", re.IGNORECASE)
 MINIMUM = re.compile(r"(?<![a-z])(?<!en )min(?![a-z])", re.IGNORECASE)
-NO_AUTONOMY = ("aucune", "aucun", "nulle", "sans", "none")
-PLAIN_DURATION = re.compile(r"[\d.,:]*")
+NO_AUTONOMY = ("aucune", "aucun", "nulle", "sans", "néant", "neant", "none")
+LIKE_MINUTES = re.compile(r"\d+[.,][1-4]0")  # “2.30” may have been meant as 2 h 30
+PLAIN_DURATION = re.compile(rf"(?!{LIKE_MINUTES.pattern}$)[\d.,:]*")
 PRUDENT_BOUND = _("“%(cell)s” is a range: its prudent end, %(value)s, is used.")
 
 
@@ -128,6 +129,9 @@ def _resolve_durations(block: Block, column: str, header: str, problems: list[Pr
         elif column.startswith("autonomy") and cell.lower() in NO_AUTONOMY:
             bounds[cell] = "0"
             notes[cell] = numbers.APPROXIMATION_NOTE, {"cell": cell, "value": "0 h"}
+        elif unit in ("", "h") and LIKE_MINUTES.fullmatch(cell):
+            hours, minutes = divmod(round(60 * float(cell.replace(",", "."))), 60)
+            notes[cell] = numbers.APPROXIMATION_NOTE, {"cell": cell, "value": f"{hours} h {minutes:02}"}
         elif (parsed := numbers.parse_hours(cell)).note:
             notes[cell] = parsed.note, parsed.values
     if notes:
