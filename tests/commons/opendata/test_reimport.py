@@ -165,3 +165,11 @@ def test_a_corrected_list_updates_the_private_contact_unless_the_fiche_was_claim
     run = read(bron, corrected, user=user)
     assert run_import(run) == {"known": 1} and "pas mis à jour" in run.rows.get().sentence
     assert fiche.contacts.get().email == owner.email
+
+
+def test_a_new_contact_in_a_list_without_phones_is_reported_with_the_number_that_stays(bron: Territory) -> None:
+    user, header = accounts.coordinator(bron), "Nom de la structure;Thème;Président"
+    run_import(read(bron, f"{header};Portable\nSoupe;manger;Jean Roux;06 39 98 00 01", user=user))
+    run = read(bron, f"{header}\nSoupe;manger;Paul Blanc", user=user)
+    assert run_import(run) == {"revised": 1}
+    assert "ancien contact" in run.rows.get().sentence

@@ -62,6 +62,9 @@ def update_contact(
     message = _("Private contact changed: %(fields)s.") % {"fields": ", ".join(labels[part] for part in changes)}
     if old["email"] and "email" in changes:
         message += " " + _("Private links sent to the former address stop working.")
+    if old["name"] and "name" in changes and (kept := [part for part in old if old[part] and part not in stated]):
+        fields = ", ".join(labels[part] for part in kept)
+        message += " " + _("Kept, though it may belong to the former contact: %(fields)s.") % {"fields": fields}
     return True, message
 
 
