@@ -2,7 +2,7 @@
 
 python -m benchmarks.datasette [number of fiches]
 
-Datasette is installed in its own virtual environment. Every URL is distinct, so neither side answers from a cache.
+Datasette is installed in its own virtual environment. Boucle's page cache is off.
 """
 
 import contextlib
@@ -26,7 +26,10 @@ def main() -> None:
     ground.setup_with_fiches(int(sys.argv[1]) if sys.argv[1:] else 100_000)
     rng = random.Random(4)
     ours, theirs = lists.build_theme_urls(rng), _list_datasette_pages(rng)
-    with web.run_server("config.wsgi:application", web.PORT) as boucle, _serve_datasette(web.PORT + 1) as datasette:
+    with (
+        web.run_server("config.wsgi:application", web.PORT, **web.NO_PAGE_CACHE) as boucle,
+        _serve_datasette(web.PORT + 1) as datasette,
+    ):
         pages = [url.replace("format=json&", "") for url in ours]
         is_list_fast = _compare_lists("a page", (boucle, datasette), pages, theirs, MIN_LIST_SPEEDUP)
         as_json = [url.replace("?", ".json?", 1) for url in theirs]
@@ -44,7 +47,7 @@ def _compare_lists(name: str, ports: tuple[int, int], ours: list[str], theirs: l
     is_fast = True
     for connections in (1, 16):
         for port, requests in zip(ports, all_requests, strict=True):
-            web.run_load(port, requests[-50:], connections, web.SECONDS / 4)  # warm up imports
+            web.run_load(port, requests[-500:], connections, web.SECONDS * 2)  # warm up imports and map backgrounds
         boucle, datasette = (
             web.run_load(port, requests, connections) for port, requests in zip(ports, all_requests, strict=True)
         )

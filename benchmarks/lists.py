@@ -25,9 +25,10 @@ def main() -> None:
 
 def measure(name: str, urls: list[str]) -> bool:
     statements = {url: _record_list_statements(url) for url in urls}
-    with web.run_both_servers({"statements": statements}) as ports:
-        requests = [web.build_request(url) for url in urls]
+    requests = [web.build_request(url) for url in urls]
+    with web.run_both_servers({"statements": statements}, **web.NO_PAGE_CACHE) as ports:
         distinct = web.compare_servers(f"{name}, distinct", ports, requests, MIN_DISTINCT_RATIO)
+    with web.run_both_servers({"statements": statements}) as ports:
         return web.compare_servers(f"{name}, repeated", ports, requests[:20], MIN_REPEATED_RATIO) and distinct
 
 

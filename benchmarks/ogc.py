@@ -31,7 +31,10 @@ def main() -> None:
         "a town's box": lambda number: f"limit=100&bbox={_draw_box(rng)}",
     }
     is_fast = True
-    with web.run_server("config.wsgi:application", web.PORT) as boucle, _serve_pygeoapi(boucle) as peer:
+    with (
+        web.run_server("config.wsgi:application", web.PORT, **web.NO_PAGE_CACHE) as boucle,
+        _serve_pygeoapi(boucle) as peer,
+    ):
         for name, build in cases.items():
             for connections in (1, 16):
                 queries = [build(number + connections * URLS_PER_CASE) for number in range(URLS_PER_CASE)]

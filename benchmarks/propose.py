@@ -101,7 +101,8 @@ def _clear_worker_queues() -> None:
 def _count_rows() -> list[int]:
     from boucle.foundation.lifecycle.models import Contact, Contribution, Revision, Transition
 
-    return [table.objects.count() for table in (Contribution, Revision, Transition, Contact)]
+    proposals = Transition.objects.filter(verb="propose")  # the worker adds other transitions meanwhile
+    return [proposals.count(), *(table.objects.count() for table in (Contribution, Revision, Contact))]
 
 
 def _report_results(ours: float, baseline: float, failures: int, requests: Iterator[bytes]) -> None:

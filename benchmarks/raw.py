@@ -32,7 +32,8 @@ def capture_inserts() -> Iterator[list[Statement]]:
     before = {model: set(model._default_manager.values_list("pk", flat=True)) for model in models}
     statements: list[Statement] = []
     yield statements
-    new = [row for model in models for row in model._default_manager.exclude(pk__in=before[model]).order_by("pk")]
+    added = {model: set(model._default_manager.values_list("pk", flat=True)) - before[model] for model in models}
+    new = [row for model in models for row in model._default_manager.filter(pk__in=added[model]).order_by("pk")]
     statements += list(_build_inserts(new))
 
 

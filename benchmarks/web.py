@@ -16,6 +16,8 @@ from benchmarks import ground
 
 SECONDS = float(os.environ.get("BENCH_SECONDS", "3"))
 THREADS = "4"  # request threads in each server's single process
+# Each run starts again from its first URL, so with a page cache it would partly measure the cache.
+NO_PAGE_CACHE = {"BOUCLE_READY_MEGABYTES": "0"}
 PORT = int(os.environ.get("BENCH_PORT", "8180"))
 
 
@@ -51,12 +53,12 @@ def wait_for_port(port: int) -> None:
 
 
 @contextlib.contextmanager
-def run_both_servers(baseline_data: dict[str, Any]) -> Iterator[tuple[int, int]]:
+def run_both_servers(baseline_data: dict[str, Any], **environment: str) -> Iterator[tuple[int, int]]:
     """Yield the ports of Boucle and of the baseline application, which gets these statements or responses."""
     file = ground.DATA_DIR / "bare.json"
     file.write_text(json.dumps({"database": get_database_path(), **baseline_data}, default=str), encoding="utf-8")
     with (
-        run_server("config.wsgi:application", PORT) as boucle,
+        run_server("config.wsgi:application", PORT, **environment) as boucle,
         run_server("benchmarks.bare:application", PORT + 1, BENCH_FILE=str(file)) as baseline,
     ):
         yield boucle, baseline
