@@ -236,7 +236,7 @@ def test_refuges_add_up_and_means_are_counted_by_kind(db: None) -> None:
     plan_entries.entry(means, name="Tonne à eau", variety="water", ownership="private", quantity=1)
     listed = access.access_entries(section=means, reader=plans.manager(means.plan))
     assert listed is not None
-    assert [[count for _kind, count in group.totals] for group in listed.groups] == [[3], [1]]
+    assert [[count for _kind, count in group.totals] for group in listed.groups] == [["3"], ["1"]]
 
 
 def test_the_alert_order_is_a_chain_with_deputies(db: None) -> None:

@@ -21,6 +21,7 @@ TYPE_HEADERS = "type|variete|categorie|nature|kind|famille"
 PHONE_HEADERS = "telephone|tel|phone|numero"  # generic headers, which do not say whose number it is
 PHONE_WORDS = frozenset("tel telephone portable gsm mobile".split())
 OTHER_PHONE_WORDS = frozenset("suppleant suppleante remplacant conjoint fax".split())
+DEPUTY_WORDS = frozenset("suppleant suppleante suppleants remplacant remplacante adjoint adjointe deputy".split())
 FULL_PHONE_NUMBER = re.compile(r"(\+3[23]\s?|0)?[1-9]([\s./-]?\d){8}|0[1-9]([\s./-]?\d){7}")
 POSITION_WORDS = (frozenset({"lat", "latitude", "y"}), frozenset({"lon", "long", "lng", "longitude", "x"}))
 SYSTEM_WORDS = frozenset("coord coordonnee coordonnees gps wgs wgs84 84 lambert lambert93 l93 93 72 2008".split())
@@ -56,9 +57,10 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "public_phone": "telephone du service|standard|telephone fixe|fixe|tel fixe|tel mairie|tel bureau|fixe bureau"
         f"|telephone bureau|tel pro|telephone professionnel|{PHONE_HEADERS}",
         "stands_in_for": "suppleant de|remplace|adjoint de|deputy of|stands in for",
-        "deputy_name": "suppleant|suppleante|suppleant(e)|suppleants|nom du suppleant|remplacant|deputy",
+        "deputy_name": "suppleant|suppleante|suppleant(e)|suppleants|nom du suppleant|remplacant|deputy"
+        "|suppleant 1|remplacante",
         "deputy_phone": "telephone du suppleant|telephone suppleant|tel suppleant|tel du suppleant|portable suppleant"
-        "|portable du suppleant|gsm suppleant|deputy phone",
+        "|portable du suppleant|gsm suppleant|deputy phone|tel suppleant 1|telephone suppleant 1",
         "on_call": "periodes d'astreinte|dates d'astreinte|periodes de garde|on call|on_call"
         "|periode d'astreinte|jours d'astreinte|astreinte|astreintes|garde|permanence",
         **CONTACT_HEADERS,
@@ -137,10 +139,29 @@ def is_longitude(column: str) -> bool:
 
 
 def add_phone_columns(mapping: Mapping[str, str], samples: Mapping[str, Sequence[str]]) -> dict[str, str]:
-    """Return the mapping, with unrecognised columns that hold only phone numbers mapped to `contact_phone`."""
+    """Return the mapping, with unrecognised columns that hold only phone numbers mapped to a phone field."""
     unused = [each for each, field in mapping.items() if not field and not _list_words(each) & OTHER_PHONE_WORDS]
     found = [each for each in unused if _holds_phones(each, samples.get(each, ()))]
-    return {**mapping, **dict.fromkeys(found, "contact_phone")}
+    return _reassign_deputy_phones({**mapping, **dict.fromkeys(found, "contact_phone")})
+
+
+def _reassign_deputy_phones(mapping: Mapping[str, str]) -> dict[str, str]:
+    """Keep a deputy's number from the holder, in layouts such as `Titulaire;Tél;Suppléant;Tél`.
+
+    It goes to the deputy's phone field, or is left unmapped if there is no such field or it is taken.
+    """
+    result, deputy_column, has_holder_phone = dict(mapping), "", False
+    for column, field in mapping.items():
+        names_deputy = bool(_list_words(column) & DEPUTY_WORDS)
+        if field not in ("contact_phone", "public_phone"):
+            if field != "deputy_phone":
+                deputy_column = column if names_deputy and field != "stands_in_for" else ""
+        elif names_deputy or (deputy_column and has_holder_phone):
+            is_free = mapping.get(deputy_column) == "deputy_name" and "deputy_phone" not in result.values()
+            result[column] = "deputy_phone" if is_free else ""
+        else:
+            has_holder_phone = True
+    return result
 
 
 def _holds_phones(column: str, cells: Sequence[str]) -> bool:

@@ -55,7 +55,7 @@ class EntryGroup:
 
     label: Any
     rows: list[EntryRow]
-    totals: list[tuple[Any, int]]
+    totals: list[tuple[Any, str]]
 
 
 @dataclass(frozen=True)
@@ -157,18 +157,25 @@ def _group_rows(rows: Sequence[EntryRow], type_: EntryType) -> Iterator[EntryGro
             yield EntryGroup(label, members, _sum_by_type(members))
 
 
-def _sum_by_type(rows: Iterable[EntryRow]) -> list[tuple[Any, int]]:
+def _sum_by_type(rows: Iterable[EntryRow]) -> list[tuple[Any, str]]:
     """Sum quantities per type, since adding buses to pumps would be meaningless."""
     ordered = sorted(rows, key=lambda row: format_value(row.entry, "variety"))
     return [
-        (kind, sum(_count_items(row.entry) for row in members))
+        (kind, _format_total([_count_items(row.entry) for row in members]))
         for kind, members in groupby(ordered, lambda row: format_value(row.entry, "variety"))
     ]
 
 
-def _count_items(entry: Entry) -> int:
-    """Return an entry's quantity. An unknown one counts as one, unless the name says that none is in stock."""
-    return getattr(entry, "quantity", None) or int(" · 0 " not in getattr(entry, "name", ""))
+def _count_items(entry: Entry) -> int | None:
+    """Return an entry's quantity, or None if it is unknown. Imports write a stock of zero in the entry's name."""
+    return getattr(entry, "quantity", None) or (0 if " · 0 " in getattr(entry, "name", "") else None)
+
+
+def _format_total(counts: Sequence[int | None]) -> str:
+    total = sum(filter(None, counts))
+    if None not in counts:
+        return str(total)
+    return f"{total} + {_('unknown quantity')}" if total else f"({_('unknown quantity')})"
 
 
 def _build_call_chain(rows: Sequence[EntryRow]) -> dict[str, Any]:

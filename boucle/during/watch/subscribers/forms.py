@@ -109,6 +109,6 @@ class EnrolForm(SubscriberForm):
 class ImportForm(forms.Form):
     list = RegisterFileField(
         label=gettext_lazy("File to import"),
-        help_text=gettext_lazy("Your own spreadsheet, one person per row. Every sheet is read, and nobody is removed."),
+        help_text=gettext_lazy("One person per row. Every sheet is read. Only people who now refuse are removed."),
     )
     have_agreed = forms.BooleanField(label=gettext_lazy("These people have agreed to get alerts"))
