@@ -40,6 +40,7 @@ STEMS = re.compile(
     r"|(?:pas|jamais|non)[ -](?:a |etre |rendre )?(?:diffus|publi[ceq]|communi[qc]|divulg)\w*"
     r"|not (?:for )?publi\w+|(?P<weak>internes?|internal|privee?s?|private))\b"
 )
+MAX_REMARK_WORDS = 20  # in a longer text, a weak stem is part of a description: “ouvrages publics ou privés”
 HARMLESS = re.compile(
     r"\b(?:ecole|college|lycee|clinique|creche|hopital|enseignement|secteur|parking|medecine|vie)s?"
     r" (?:prive|interne)\w*"
@@ -51,10 +52,14 @@ HARMLESS = re.compile(
 def find_hint(cell: str) -> str:
     """Return a word suggesting that the cell is confidential, such as “interne”, or "".
 
-    It is less certain than `find_request`, so a person should review the row.
+    It is less certain than `find_request`, so a person should review the row. Several cells may be joined by " | ".
     """
-    folded = text.fold(cell)
-    found = list(STEMS.finditer(HARMLESS.sub("", folded))) if STEMS.search(folded) else []
+    found = [
+        match
+        for part in (map(text.fold, cell.split(" | ")) if STEMS.search(text.fold(cell)) else ())
+        for match in STEMS.finditer(HARMLESS.sub("", part))
+        if not match["weak"] or len(part.split()) <= MAX_REMARK_WORDS
+    ]
     return min(found, key=lambda each: bool(each["weak"]))[0] if found else ""
 
 
