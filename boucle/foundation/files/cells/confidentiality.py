@@ -56,7 +56,7 @@ def find_hint(cell: str) -> str:
     """
     found = [
         match
-        for part in (map(text.fold, cell.split(" | ")) if STEMS.search(text.fold(cell)) else ())
+        for part in filter(STEMS.search, map(text.fold, cell.split(" | ")))
         for match in STEMS.finditer(HARMLESS.sub("", part))
         if not match["weak"] or len(part.split()) <= MAX_REMARK_WORDS
     ]
