@@ -8,7 +8,7 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.before.plans.entries import engine, importer, publication
-from boucle.before.plans.entries.importer import ImportReport
+from boucle.before.plans.entries.import_report import ImportReport
 from boucle.before.plans.entries.row_parser import ParsedRow, RowParser
 from boucle.before.plans.enums import Content, Ownership
 from boucle.before.plans.models import EntryChange, Means, Person, Refuge, Section, Stake

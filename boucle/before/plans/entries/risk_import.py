@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import queries
 from boucle.before.plans.entries.actions import editing, locking
-from boucle.before.plans.entries.importer import ImportedRow, ImportReport
+from boucle.before.plans.entries.import_report import ImportedRow, ImportReport
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Plan, Risk, Section
 from boucle.commons.opendata.actions import rows as opendata_rows

@@ -13,7 +13,7 @@ from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods
 
 from boucle.before.plans.entries import engine, importer, risk_import
-from boucle.before.plans.entries.importer import ImportReport
+from boucle.before.plans.entries.import_report import ImportReport
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.entries.views import detail
 from boucle.before.plans.enums import Content

@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.entries import risk_import
-from boucle.before.plans.entries.importer import ImportReport
+from boucle.before.plans.entries.import_report import ImportReport
 from boucle.before.plans.models import Section
 from boucle.commons.opendata.enums import Outcome
 from boucle.foundation.lifecycle.rules import NotAllowedError

@@ -1,0 +1,253 @@
+"""Turn each imported row into a new entry, a correction of an existing entry, or a rejection."""
+
+from collections import defaultdict
+from collections.abc import Container, Iterable, Mapping, Sequence
+from typing import Any
+
+from django.forms import ChoiceField
+from django.utils.module_loading import import_string
+from django.utils.translation import gettext as _
+from django.utils.translation import override
+
+from boucle.before.plans.entries import corrections, directory_import, namesakes, publication
+from boucle.before.plans.entries.actions import editing
+from boucle.before.plans.entries.import_report import ImportedRow, ImportReport
+from boucle.before.plans.entries.row_parser import PHONE_FIELDS, REMARK_SEPARATOR, ParsedRow, RowParser, revise_name
+from boucle.before.plans.entries.types import EntryType
+from boucle.before.plans.models import Entry, Means, Person, Section
+from boucle.commons.opendata.actions import rows as opendata_rows
+from boucle.commons.opendata.enums import Outcome
+from boucle.foundation import files
+from boucle.foundation.core import text
+
+MAX_MISSING = 20
+CHOICE_LANGUAGES = ("fr", "en")  # files may label choices in either language
+
+
+class RowImporter:
+    def __init__(
+        self,
+        section: Section,
+        type_: EntryType,
+        columns: Mapping[str, str],
+        rows: Sequence[files.Row],
+        variety: str,
+        public: Container[str],
+    ) -> None:
+        self.section, self.type, self.public = section, type_, public
+        self.check = publication.PublicationCheck(columns, rows, section.plan.territory.country)
+        self.offers: list[publication.Offer] = []
+        self.form_class: Any = import_string(type_.form_class)
+        choices = {
+            name: _get_choice_labels(base_field)
+            for name, base_field in self.form_class.base_fields.items()
+            if _has_choices(base_field)
+        }
+        self.cells = RowParser(section.content, columns, rows, choices, variety, section.plan.territory.name)
+        self.deputies: list[str] = []  # for each imported row, the person whose deputy it is
+        self.deputy_cells: list[str] = []  # for each imported row, its deputy
+        entries = type_.model._default_manager.filter(section=section)
+        related = ("contact",) if type_.has_contact else ()
+        self.existing = {self.get_key(entry): entry for entry in entries.select_related(*related)}
+        self.first_lines: dict[tuple[str, ...], int] = {}
+        self.with_deputy: set[int] = set()  # the existing entries whose row names a deputy
+        self.ranks: dict[int, int] = {}  # the call order of the existing people after the import, by id
+        self.moved: list[Person] = []  # those whose rank changes though the file gives them none
+        self.corrections: list[corrections.Correction] = []
+        self.is_staff = False  # whether the report may quote stored values
+        self.suffixes = self.find_suffixes(rows) if type_.model is Means else {}
+
+    def find_suffixes(self, rows: Sequence[files.Row]) -> dict[int, str]:
+        """Map line numbers to the suffixes that distinguish resources with the same name."""
+        groups: dict[tuple[str, ...], list[files.Row]] = defaultdict(list)
+        suffixes = {}
+        for row in (row for row in rows if not row.problem):
+            data = self.cells.parse(row).data
+            name, *others = (data.get(each, "") for each in self.type.key)
+            groups[self.build_key([name, *others])].append(row)
+            for identifier in namesakes.list_identifiers(row, self.cells.columns):
+                if self.build_key([namesakes.add_suffix(name, identifier), *others]) in self.existing:
+                    suffixes[row.line] = identifier
+        for group in groups.values():
+            suffixes = namesakes.find_suffixes(group, self.cells.columns) | suffixes
+        return suffixes
+
+    def get_key(self, entry: Entry) -> tuple[str, ...]:
+        contact = getattr(entry, "contact", None)
+        return self.build_key(
+            (getattr(contact, "name", "") if name == "contact_name" else getattr(entry, name)) for name in self.type.key
+        )
+
+    def build_key(self, values: Iterable[Any]) -> tuple[str, ...]:
+        """Return the key used to detect duplicates. A remark appended to a resource's name is ignored."""
+        first, *others = values
+        return _fold_values([first.partition(REMARK_SEPARATOR)[0] if self.type.model is Means else first, *others])
+
+    def build_draft(self, row: files.Row, report: ImportReport) -> editing.EntryDraft | None:
+        if row.problem:
+            report.rows.append(
+                ImportedRow(row.line, "", Outcome.SKIPPED, opendata_rows.format_parse_error(row.problem))
+            )
+            return None
+        parsed = self.cells.parse(row)
+        if (suffix := self.suffixes.get(row.line)) and parsed.data.get("name"):
+            parsed.data["name"] = namesakes.add_suffix(parsed.data["name"], suffix)
+            parsed.notes.append(_("“%(words)s” is added to the name.") % {"words": suffix})
+        form = self.build_form(parsed.data, parsed.notes)
+        title = parsed.data.get(self.type.key[0], "")[:120]
+        if form.errors:
+            sentence = _format_form_errors(form)
+            if self.build_key(parsed.data.get(name, "") for name in self.type.key) in self.existing:
+                sentence += " " + _("The earlier entry stays in the plan.")
+            report.rows.append(ImportedRow(row.line, title, Outcome.SKIPPED, sentence))
+            return None
+        key = self.build_key(form.cleaned_data[name] for name in self.type.key)
+        first = self.first_lines.setdefault(key, row.line)
+        if first != row.line:
+            sentence = _("Same entry as line %(line)s, whose values are kept.") % {"line": first}
+            sentence = f"{sentence} {_format_ignored_remark(parsed.remark)}".strip()
+            report.rows.append(ImportedRow(row.line, title, Outcome.KNOWN, sentence, has_altered_cell=True))
+            return None
+        if key in self.existing:
+            report.rows.append(
+                ImportedRow(row.line, title, *self.queue_correction(self.existing[key], form, row, parsed))
+            )
+            return None
+        is_altered = len(parsed.notes) > parsed.has_inferred_type
+        is_open = self.type.is_public_by_default and self.offer_publication(form, row, parsed)
+        report.rows.append(
+            ImportedRow(row.line, title, Outcome.IMPORTED, " ".join(parsed.notes), has_altered_cell=is_altered)
+        )
+        self.deputies.append(parsed.deputy_of)
+        self.deputy_cells.append(parsed.deputy)
+        return editing.EntryDraft({**form.get_entry_values(), "is_open": is_open}, form.get_contact_details())
+
+    def queue_correction(self, entry: Entry, form: Any, row: files.Row, parsed: ParsedRow) -> tuple[Outcome, str]:
+        """Queue the changes that a row makes to an existing entry, and return (outcome, note for the report).
+
+        A type that the parser only guessed does not replace the stored type.
+        """
+        mapped = set(self.cells.columns.values()) - set(self.type.key) - ({"variety"} if parsed.is_guess else set())
+        given = {name: parsed.data.get(name, "") for name in mapped}
+        if isinstance(entry, Means) and (revised := revise_name(entry.name, parsed)) != entry.name:
+            form = self.build_form({**parsed.data, "name": revised}, [])
+            given |= {"name": revised, "quantity": parsed.amount or given.get("quantity", "")}
+        if isinstance(entry, Person):
+            people = [each for each in self.existing.values() if isinstance(each, Person)]
+            parsed.notes += directory_import.list_unapplied_changes(entry, parsed, people)
+            self.with_deputy |= {entry.pk} if parsed.deputy else set()
+            self.ranks |= {entry.pk: form.cleaned_data["rank"]} if given.get("rank") else {}
+        correction = corrections.find_correction(entry, form, given, is_staff=self.is_staff)
+        kept = corrections.list_kept_notes(entry, form, correction, self.cells.columns.values(), parsed)
+        parsed.notes += kept
+        is_public = entry.is_open and self.type.is_public_by_default
+        if is_public and (refusal := self.check.find_file_refusal(row)):
+            correction = correction or corrections.Correction(entry, {}, None, "")
+            correction.fields["is_open"] = False
+            parsed.notes.append(refusal)
+        elif correction is None:
+            remark = _format_ignored_remark(parsed.remark or parsed.closure)
+            return Outcome.KNOWN, " ".join([remark, *kept] if remark else parsed.notes)
+        elif is_public and (parsed.closure or any(isinstance(each, str) for each in correction.fields.values())):
+            correction.fields["is_open"] = self.offer_publication(form, row, parsed)
+            if self.offers and self.offers[-1].line == row.line:
+                parsed.notes.append(_("This public entry becomes private, unless you tick it below."))
+        self.corrections.append(correction)
+        return Outcome.REVISED, " ".join([correction.note, *parsed.notes]).strip()
+
+    def build_form(self, data: dict[str, str], notes: list[str]) -> Any:
+        """Return the entry form, bound to a row's data.
+
+        An invalid phone number is kept, and invalid coordinates are dropped. Both add a warning to `notes`.
+        """
+        form = self.form_class(data, section=self.section)
+        if "point" in form.errors:
+            notes.append(f"{form.fields['point'].label} : {form.errors['point'][0]}")
+            data = {**data, "point": ""}
+            form = self.form_class(data, section=self.section)
+        kept = {}
+        for name in sorted(PHONE_FIELDS & set(form.errors)):
+            note = _("Check the phone number “%(number)s”: it is incomplete or too long.")
+            notes.append(note % {"number": data[name][:200]})
+            limit = form.fields[name].max_length
+            kept[name] = data[name] if len(data[name]) <= limit else data[name][: limit + 1].rsplit(",", 1)[0][:limit]
+        return self.form_class({**data, **kept}, section=self.section, initial=kept) if kept else form
+
+    def offer_publication(self, form: Any, row: files.Row, parsed: ParsedRow) -> bool:
+        """Give the row a "publish" checkbox in the preview, and return whether the user ticked it.
+
+        If the row must stay private, add the reason to its notes instead.
+        """
+        if obstacle := self.check.find_privacy_reason(row, parsed):
+            parsed.notes.append(obstacle)
+            return False
+        values = {name: parsed.data.get(name, "") for name in (*self.type.labels, "point")}
+        if "variety" in values:
+            values["variety"] = self.cells.choices["variety"][values["variety"]][0]
+        shown = tuple((str(form.fields[name].label), value) for name, value in values.items() if value)
+        self.offers.append(publication.Offer(row.line, shown))
+        return self.offers[-1].token in self.public
+
+    def move_unlisted(self, drafts: Sequence[editing.EntryDraft]) -> list[str]:
+        """Make room in the call order for the file's ranks, and return a note naming the people who move down."""
+        taken = {*self.ranks.values(), *filter(None, (each.fields.get("rank") for each in drafts))}
+        if not taken or not (drafts or self.corrections):
+            return []
+        others = self.section.persons.exclude(pk__in=self.ranks).select_related("contact")
+        ranks = directory_import.rank_unlisted(others, taken)
+        self.ranks |= {person.pk: rank for person, rank in ranks.items()}
+        self.moved = [person for person, rank in ranks.items() if rank != person.rank]
+        names = " ; ".join(f"{_format_entry(each)} {each.rank} → {ranks[each]}" for each in self.moved)
+        note = _("The call order follows the file. These people have no rank in it, and move down: %(names)s.")
+        return [note % {"names": names}] if names else []
+
+    def list_missing_entry_notes(self) -> list[str]:
+        """Return a note that lists the existing entries missing from the file. The import does not delete them."""
+        changed = {*self.moved, *(each.entry for each in self.corrections)}
+        missing = (each for key, each in self.existing.items() if key not in self.first_lines and each not in changed)
+        names = [
+            _format_entry(each) for each in missing if getattr(each, "stands_in_for_id", 0) not in self.with_deputy
+        ]
+        known = {key[0] for key in self.existing}
+        shared = sum(key[0] in known for key in self.first_lines)
+        # The file is a different list, not a new version of this one.
+        if not names or 2 * shared < max(len(self.first_lines), 1):
+            return []
+        note = _("In the plan but not in this file, and left unchanged: %(names)s. They may come from another list.")
+        return [note % {"names": " ; ".join(names[:MAX_MISSING] + ["…"] * (len(names) > MAX_MISSING))}]
+
+
+def _format_entry(entry: Entry) -> str:
+    return f"{entry} ({entry.contact.name})" if isinstance(entry, Person) and entry.contact else str(entry)
+
+
+def _format_ignored_remark(remark: str) -> str:
+    message = _("The entry is left as it is. Check that it reflects the remark “%(remark)s”.")
+    return message % {"remark": remark[:300]} if remark else ""
+
+
+def _fold_values(values: Iterable[Any]) -> tuple[str, ...]:
+    return tuple(" ".join(text.tokenize(str(value or ""))) for value in values)
+
+
+def _has_choices(form_field: Any) -> bool:
+    return isinstance(form_field, ChoiceField) and not hasattr(form_field, "queryset")
+
+
+def _get_choice_labels(form_field: Any) -> dict[str, list[str]]:
+    choices: dict[str, list[str]] = {}
+    for language in CHOICE_LANGUAGES:
+        with override(language):
+            for value, label in form_field.choices:
+                if value:
+                    choices.setdefault(str(value), []).append(str(label))
+    return choices
+
+
+def _format_form_errors(form: Any) -> str:
+    parts = []
+    for name, errors in form.errors.items():
+        label = f"{form.fields[name].label} : " if name in form.fields else ""
+        cell = _("The cell says “%(cell)s”.") % {"cell": form.data[name][:120]} if form.data.get(name) else ""
+        parts.append(label + " ".join([*map(str, errors), cell]).strip())
+    return " ".join(parts)
