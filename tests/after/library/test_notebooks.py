@@ -105,6 +105,7 @@ def test_nobody_else_writes_a_notebook(place: Territory, coordinator: User) -> N
     client.force_login(stranger)
     assert client.get(f"/notebooks/{made.slug}/edit/").status_code == 403
     assert client.post(f"/notebooks/{made.slug}/add/", {"reference": "X"}).status_code == 403
+    assert client.post(f"/notebooks/{made.slug}/add/", {"reference": ""}).status_code == 403
 
 
 def test_a_reference_to_nothing_public_is_rejected_with_a_message(place: Territory, coordinator: User) -> None:

@@ -169,6 +169,7 @@ def _render_edit_page(request: HttpRequest, notebook: Notebook, form: NotebookFo
 def add_entry(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Add a contribution to a notebook by its reference."""
     notebook = _get_readable_notebook(request, slug)
+    accounts_rules.check_coordinate(request.user, notebook.territory_id)
     form = EntryForm(request.POST)
     if form_actions.run_form_action(
         form, lambda: actions.add_entry(notebook=notebook, user=current_user.get_member(request), **form.cleaned_data)
