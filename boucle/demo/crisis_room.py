@@ -1,6 +1,7 @@
-"""Seed the demo's flood exercise: a crisis room with four players and timed injects.
+"""Seed the demo's flood exercise: a crisis room with four players, alert subscribers, a shelter and injects.
 
-Visitors can restart the exercise from its scenario, and its injects then arrive on schedule.
+Injects are scripted events. Visitors can restart the exercise from its scenario, and the injects then arrive on
+schedule.
 """
 
 import json
@@ -41,7 +42,7 @@ SUBSCRIBERS = (  # French numbers, because ARCEP reserves these ranges for ficti
 
 
 @transaction.atomic
-def seed_exercise(plan: Plan, progress: Callable[[str], object] = lambda sentence: None) -> Activation:
+def seed_exercise(plan: Plan, progress: Callable[[str], object] = lambda message: None) -> Activation:
     content = json.loads((seed.DATA_DIR / "evening.json").read_text(encoding="utf-8"))
     existing = Activation.objects.filter(scenario__plan=plan, scenario__name=content["scenario"]["name"]).first()
     if existing is not None:

@@ -1,6 +1,6 @@
-"""Seed the demo's directory: fictional actors, their ties and one accepted meeting.
+"""Seed the demo's directory: fictional people and organisations (actors), ties between them and one accepted meeting.
 
-The water research team and the water utility are left unconnected, so that their private pages suggest a meeting.
+The water research team and the water utility have no tie, so that the site suggests that they meet.
 """
 
 import json
@@ -38,10 +38,10 @@ SeededActor = tuple[Actor, rules.Principal]
 
 
 @transaction.atomic
-def seed_actors(*, territory: Territory, user: User, progress: Callable[[str], object] = lambda sentence: None) -> None:
-    """Seed the actors, unless the territory already has some.
+def seed_actors(*, territory: Territory, user: User, progress: Callable[[str], object] = lambda message: None) -> None:
+    """Seed the directory, unless the territory already has profiles.
 
-    The territory must contain the actors' communes, and `user` must be its coordinator.
+    The territory must contain the communes named in the data file, and `user` must be its coordinator.
     """
     if Actor.objects.filter(contribution__territory__in=territories_queries.list_descendant_ids(territory)).exists():
         return

@@ -41,7 +41,7 @@ INTRODUCTION = (
 
 
 def seed_basin() -> Territory:
-    """Create and open the six-commune basin; needs the Belgian communes to be loaded."""
+    """Create the basin (a group of six communes) and open its public pages. The Belgian communes must be loaded."""
     found = [
         territory
         for territory in (territories_queries.find_by_code(code) for code in COMMUNES)
@@ -53,7 +53,7 @@ def seed_basin() -> Territory:
 
 @transaction.atomic
 def seed_dominos(
-    *, territory: Territory, user: User, progress: Callable[[str], object] = lambda sentence: None
+    *, territory: Territory, user: User, progress: Callable[[str], object] = lambda message: None
 ) -> Inventory:
     """Seed the inventory. `territory` must contain the six communes, and `user` must coordinate it."""
     existing = Inventory.objects.filter(territory=territory, name=INVENTORY_NAME).first()

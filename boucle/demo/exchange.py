@@ -1,4 +1,4 @@
-"""Seed fictional needs, offers and a call campaign during a power cut."""
+"""Seed fictional needs and offers of help during a power cut, and a campaign of welfare calls."""
 
 import json
 from collections.abc import Callable
@@ -30,7 +30,7 @@ CALLS_MADE = 14  # out of the campaign's thirty people
 
 @transaction.atomic
 def seed_exchange(
-    *, territory: Territory, user: User, progress: Callable[[str], object] = lambda sentence: None
+    *, territory: Territory, user: User, progress: Callable[[str], object] = lambda message: None
 ) -> None:
     if Need.objects.filter(contribution__territory__outward__outside=territory).exists():
         return
@@ -48,7 +48,7 @@ def seed_exchange(
 
 
 def _build_point(commune: Territory, row: dict[str, Any]) -> dict[str, Any]:
-    assert commune.lat is not None and commune.lon is not None, "communes have a middle"
+    assert commune.lat is not None and commune.lon is not None, "every commune has coordinates"
     return {"lat": round(commune.lat + row["north"], 3), "lon": round(commune.lon + row["east"], 3)}
 
 
@@ -119,7 +119,7 @@ def _seed_campaign(territory: Territory, user: User, data: dict[str, Any]) -> Ca
         )
         for number in range(CALLS_MADE):
             callee = calls_actions.claim_next_callee(campaign=campaign, user=user)
-            assert callee is not None, "thirty people wait"
+            assert callee is not None, "the campaign has more than CALLS_MADE people"
             outcome, heard = data["heard"].get(str(number), [Outcome.FINE, ""])
             calls_actions.record_call(callee=callee, outcome=Outcome(outcome), heard=heard, user=user)
     return campaign

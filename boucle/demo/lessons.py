@@ -1,4 +1,4 @@
-"""Seed the demo's testimonies and lessons.
+"""Seed the demo's testimonies, review meetings and lessons.
 
 Each lesson is at a different stage. One is verified and changes a plan section. Another is refused with a reason. A
 third is an error that a service chose to publish.
@@ -57,7 +57,10 @@ def _is_seeded(plan: Plan) -> bool:
 
 @transaction.atomic
 def seed_lessons(*, plan: Plan, users: tuple[User, User], path: Path = DATA_FILE) -> None:
-    """Seed the lessons once, if the plan has a finished exercise. `users` is (coordinator, task owner)."""
+    """Seed the lessons, unless they exist or the plan has no finished exercise.
+
+    `users` is (coordinator, task owner).
+    """
     past = Activation.objects.filter(scenario__plan=plan, ended_at__isnull=False).select_related("situation").first()
     if past is None or _is_seeded(plan):
         return
@@ -69,7 +72,7 @@ def seed_lessons(*, plan: Plan, users: tuple[User, User], path: Path = DATA_FILE
             *_iter_testimony_steps(context, content["testimonies"]),
             *_iter_lesson_steps(context, content["lessons"]),
         ]
-        for at, act in sorted(steps, key=lambda moment: moment[0]):
+        for at, act in sorted(steps, key=lambda step: step[0]):
             with clock.freeze(at):
                 act()
 
@@ -85,7 +88,7 @@ def _seed_review(context: SeedContext, content: dict[str, Any]) -> None:
     created = reviews_actions.create_review(
         territory=context.plan.territory,
         user=context.user,
-        form=ReviewFormat(content["format"]),
+        review_format=ReviewFormat(content["format"]),
         held_on=clock.today(),
         event=None if is_intra_action else context.event,
         **{name: content[name] for name in ("people", "kept", "changed", "answers")},

@@ -1,4 +1,4 @@
-"""Seed the demo library: a day of sessions imported from a report, three articles and one reuse."""
+"""Seed the demo library: an imported conference report, three articles, a reuse of one article, and a notebook."""
 
 import json
 import uuid
@@ -32,7 +32,7 @@ NOTEBOOK_ENTRIES = (
 SESSIONS_AGO, ARTICLES_AGO = timedelta(days=6), timedelta(days=20)
 
 
-def seed_demo(*, territory: Territory, user: User, progress: Callable[[str], object] = lambda sentence: None) -> None:
+def seed_demo(*, territory: Territory, user: User, progress: Callable[[str], object] = lambda message: None) -> None:
     """Seed the library, unless the territory already has articles. `user` must coordinate the territory."""
     if Article.objects.filter(contribution__territory=territory).exists():
         return

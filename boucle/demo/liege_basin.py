@@ -1,7 +1,7 @@
-"""Seed the demo's Liège basin: its plan, dominoes, consultation, lessons, directory, library and exercise.
+"""Seed everything in the demo's Liège basin (a group of communes) by calling the other seed modules.
 
-This module also attaches a dominoes run and a consultation to plan sections. Seeding is atomic, and adds only the parts
-that are missing.
+This covers its plan, cascading failures ("dominoes"), lessons, directory, library and exercise. A dominoes simulation
+and a consultation are attached to plan sections. Seeding is atomic, and adds only the missing parts.
 """
 
 from collections.abc import Callable
@@ -42,7 +42,7 @@ OPENED_AGO, ROUND_DURATION = timedelta(days=3), timedelta(days=21)
 
 
 @transaction.atomic
-def seed_all(progress: Callable[[str], object] = lambda sentence: None) -> Plan:
+def seed_all(progress: Callable[[str], object] = lambda message: None) -> Plan:
     """Seed everything in the basin and return its plan. The Belgian communes and the templates must be loaded."""
     trooz = territories_queries.find_by_code(TROOZ)
     if trooz is None:

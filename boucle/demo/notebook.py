@@ -1,4 +1,4 @@
-"""Seed the demo's notebook for parents: existing fiches, grouped by question."""
+"""Seed the demo's notebook for parents: a selection of existing help initiatives, with one chapter per question."""
 
 from django.db import transaction
 
@@ -25,7 +25,7 @@ FICHES_PER_CHAPTER = 3
 
 @transaction.atomic
 def seed_parents_notebook(*, territory: Territory, user: User) -> None:
-    """Seed the notebook once per territory, leaving out the questions that no fiche matches."""
+    """Seed the notebook, unless the territory already has one. Questions that no initiative matches are left out."""
     if Notebook.objects.filter(territory=territory).exists():
         return
     notebook = notebooks_actions.create_notebook(territory=territory, user=user, title=TITLE, introduction=INTRODUCTION)

@@ -1,4 +1,4 @@
-"""The roles that a visitor can try in the demo, and the pages to which they lead."""
+"""The roles that a visitor can try in the demo, and the page on which each role starts."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -41,7 +41,10 @@ ROLES = {
 
 
 def find_account(member: seed.Member) -> User | None:
-    """Return the member's account, or None if it was disabled or made staff, since any visitor can sign in to it."""
+    """Return the demo account, or None if it was disabled or made staff.
+
+    Any visitor can sign in to this account, so it must never have staff rights.
+    """
     return User.objects.filter(email=member.email, is_active=True, is_staff=False).first()
 
 
@@ -63,7 +66,7 @@ def build_landing_url(role: str, flood: Situation) -> str:
 
 
 def list_cycle_links(flood: Situation) -> list[tuple[str, str]]:
-    """Return the label and URL of the town's plan and of the lesson that changed it."""
+    """Return (label, URL) for the town's plan and for the lesson that changed it, or [] if no lesson did."""
     changes = Change.objects.filter(section__territory=flood.territory).order_by("pk")
     change = changes.values_list(
         "section__section__plan__name", "section__section__plan__slug", "lesson__contribution__reference"

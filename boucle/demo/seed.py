@@ -1,6 +1,7 @@
-"""Seed the demo's Lyon basin: accounts, a fictional winter of rotating power cuts, and its fiches.
+"""Seed the demo's Lyon basin (a group of communes) during a fictional winter of rotating power cuts.
 
-The data is created through the ordinary actions with the clock set back, so it has a realistic history.
+This covers its accounts and its fiches (the pages of help initiatives), then its consultations and workshops. The data
+is created through the ordinary actions with the clock set back, so it has a realistic history.
 """
 
 import csv
@@ -74,8 +75,8 @@ def is_seeded() -> bool:
 
 
 @transaction.atomic
-def seed_fiches(progress: Callable[[str], object] = lambda sentence: None, *, limit: int | None = None) -> Situation:
-    """Seed the basin and its fiches, once and atomically. Communes, themes and templates must be loaded.
+def seed_fiches(progress: Callable[[str], object] = lambda message: None, *, limit: int | None = None) -> Situation:
+    """Seed the basin and its fiches, unless they exist. Communes, themes and situation templates must be loaded.
 
     With `limit`, seed only that many fiches, spread over all themes.
     """
@@ -92,7 +93,7 @@ def seed_fiches(progress: Callable[[str], object] = lambda sentence: None, *, li
     return context.situation
 
 
-def seed_participation(progress: Callable[[str], object] = lambda sentence: None) -> None:
+def seed_participation(progress: Callable[[str], object] = lambda message: None) -> None:
     """Seed the consultations, parents' notebook, mutual aid and workshops, skipping those that already exist."""
     situation = Situation.objects.filter(territory__name=BASIN_NAME).earliest("pk")
     coordinator, second = (User.objects.get(email=email) for email in (MEMBERS[0].email, MEMBERS[2].email))
@@ -143,7 +144,10 @@ def create_member(member: Member, basin: Territory, communes: dict[str, Territor
 
 
 def _pick_submission_time(rng: random.Random, start: datetime, number: int) -> datetime:
-    """Pick when a fiche is submitted. Most pending fiches are recent; the first few are old, to look overdue."""
+    """Pick when a fiche is submitted.
+
+    Fiches left unmoderated are recent, except the first few, which must look overdue.
+    """
     if number % CYCLE_LENGTH in PENDING_STEPS and number > CYCLE_LENGTH:
         return clock.now() - timedelta(hours=rng.uniform(0.5, 40))
     days = min(DAYS - 0.2, rng.triangular(0, DAYS, DAYS * 0.45))

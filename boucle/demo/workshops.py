@@ -1,6 +1,7 @@
-"""Seed two demo workshops: from questions to three projects, and four models on two axes.
+"""Seed two finished demo workshops.
 
-They are created through the regular actions, with fictional participants and the clock set back.
+The first turns participants' questions into three projects. The second compares four models on two axes. Both use the
+regular actions, with fictional participants and the clock set back.
 """
 
 import json
@@ -42,7 +43,10 @@ class DemoWorkshop:
         return step
 
     def add_cards(self, step: Step, lines: list[list[Any]], subjects: Sequence[Card] = ()) -> None:
-        """Create a card from each line. A line is [column, text]. In a grid, it also has an index into `subjects`."""
+        """Create a card from each line, given as [column, text].
+
+        In a grid step, a third value is the index in `subjects` of the card being discussed.
+        """
         for lane, text, *subject in lines:
             cards.create_card(step=step, text=text, place=cards.Place(lane, subjects[subject[0]] if subject else None))
 
@@ -57,7 +61,7 @@ def seed_workshops(
     territory: Territory,
     situation: Situation | None,
     user: User,
-    log: Callable[[str], object] = lambda sentence: None,
+    log: Callable[[str], object] = lambda message: None,
 ) -> None:
     if _is_seeded(territory):
         return
@@ -70,60 +74,60 @@ def seed_workshops(
 
 def _load_data(chain: str) -> dict[str, Any]:
     name = {"innovation": "questions", "models": "models"}[chain]
-    text: dict[str, Any] = json.loads((DATA_DIR / f"{name}.json").read_text(encoding="utf-8"))
-    return text
+    content: dict[str, Any] = json.loads((DATA_DIR / f"{name}.json").read_text(encoding="utf-8"))
+    return content
 
 
 def _create_demo_workshop(territory: Territory, situation: Situation | None, user: User, chain: str) -> DemoWorkshop:
-    text = _load_data(chain)
+    content = _load_data(chain)
     workshop = steps_workshop.create_workshop(
         territory=territory,
         user=user,
-        title=text["title"],
-        text=text["text"],
+        title=content["title"],
+        text=content["text"],
         chain=chain,
         situation=situation,
         held_at=clock.now(),
-        where=text["where"],
+        where=content["where"],
     )
     people = {
         name: people_actions.join_workshop(workshop=workshop, nickname=name, role=role, is_remote=is_remote)[0]
-        for name, role, is_remote in text["people"]
+        for name, role, is_remote in content["people"]
     }
     return DemoWorkshop(workshop, user, people)
 
 
 def _seed_questions_workshop(demo: DemoWorkshop) -> None:
-    text = _load_data("innovation")
+    content = _load_data("innovation")
     collect = demo.go_to(1)
     groups: list[list[Card]] = [
         [
             cards.create_card(step=collect, text=card_text, author=demo.people[name])
             for name, card_text in group["cards"]
         ]
-        for group in text["groups"]
+        for group in content["groups"]
     ]
-    for name, card_text in text["alone"]:
+    for name, card_text in content["alone"]:
         cards.create_card(step=collect, text=card_text, author=demo.people[name])
     grouping = demo.go_to(2)
     named = [
         cards.group_cards(step=grouping, user=demo.user, cards=members, name=group["name"])
-        for members, group in zip(groups, text["groups"], strict=True)
+        for members, group in zip(groups, content["groups"], strict=True)
     ]
-    _seed_dot_vote(demo, demo.go_to(3), named, [group["weight"] for group in text["groups"]])
+    _seed_dot_vote(demo, demo.go_to(3), named, [group["weight"] for group in content["groups"]])
     rewriting = demo.go_to(4)
-    burning = sorted(zip(named, text["groups"], strict=True), key=lambda pair: -pair[1]["weight"])
+    burning = sorted(zip(named, content["groups"], strict=True), key=lambda pair: -pair[1]["weight"])
     powerful = [
         cards.create_card(step=rewriting, text=card_text, place=cards.Place(about=card))
-        for card_text, (card, _group) in zip(text["powerful"], burning, strict=False)
+        for card_text, (card, _group) in zip(content["powerful"], burning, strict=False)
     ]
-    demo.add_cards(demo.go_to(5), text["forces"], powerful)
+    demo.add_cards(demo.go_to(5), content["forces"], powerful)
     project_step = demo.go_to(6)
-    for origin, entry in zip(powerful, text["projects"], strict=True):
+    for origin, entry in zip(powerful, content["projects"], strict=True):
         due_on = clock.today() + timedelta(days=DAYS_AGO + entry["days"])
         fields = {"title": entry["title"], "carrier": entry["carrier"], "due_on": due_on.isoformat(), **entry["lines"]}
         projects.confirm_project(step=project_step, user=demo.user, edit=projects.SheetEdit(fields, card=origin))
-    demo.add_cards(demo.go_to(7), text["debrief"])
+    demo.add_cards(demo.go_to(7), content["debrief"])
     steps_workshop.end_workshop(workshop=demo.workshop, user=demo.user)
     steps_workshop.set_report_public(workshop=demo.workshop, user=demo.user, is_public=True)
 
@@ -138,18 +142,18 @@ def _seed_dot_vote(demo: DemoWorkshop, step: Step, options: list[Card], weights:
 
 
 def _seed_models_workshop(demo: DemoWorkshop) -> None:
-    text = _load_data("models")
+    content = _load_data("models")
     rng = Random(SEED)
     demo.go_to(1)
     naming = demo.go_to(2)
-    names = "\n".join(model["name"] for model in text["models"])
+    names = "\n".join(model["name"] for model in content["models"])
     models = cards.create_cards_from_paper(step=naming, user=demo.user, text=names)
-    demo.add_cards(demo.go_to(3), text["grid"], models)
+    demo.add_cards(demo.go_to(3), content["grid"], models)
     plane = demo.go_to(4)
     for participant in demo.people.values():
-        for card, model in zip(models, text["models"], strict=True):
+        for card, model in zip(models, content["models"], strict=True):
             x, y = (min(100, max(0, round(rng.gauss(model[axis], PLACEMENT_SD)))) for axis in ("x", "y"))
             marks.place_on_plane(step=plane, participant=participant, card_id=card.pk, x=x, y=y)
-    demo.add_cards(demo.go_to(5), text["debrief"])
+    demo.add_cards(demo.go_to(5), content["debrief"])
     steps_workshop.end_workshop(workshop=demo.workshop, user=demo.user)
     steps_workshop.set_report_public(workshop=demo.workshop, user=demo.user, is_public=True)

@@ -6,6 +6,8 @@ from django.utils.translation import pgettext_lazy
 
 
 class Speaker(models.TextChoices):
+    """The role of a testimony's author."""
+
     RESIDENT = "resident", _("resident")
     FIELD = "field", _("field staff")
     VOLUNTEER = "volunteer", _("volunteer")
@@ -33,7 +35,7 @@ FINAL_STAGES = (Stage.VERIFIED, Stage.REFUSED)
 
 
 class Loop(models.TextChoices):
-    """The depth of a lesson: single-loop, double-loop or learning to learn (Argyris and Schön, 1978)."""
+    """How deep a lesson goes, after the theory of single-loop and double-loop learning (Argyris and Schön, 1978)."""
 
     SINGLE = "single", _("single loop: a procedure changes")
     DOUBLE = "double", _("double loop: an assumption, a goal or a rule is questioned")
@@ -64,6 +66,8 @@ class Target(models.TextChoices):
 
 
 class Method(models.TextChoices):
+    """How a change was verified."""
+
     EXERCISE = "exercise", _("exercise")
     RETEST = "retest", _("repeat test")
     EVENT = "event", _("real event")

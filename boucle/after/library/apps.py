@@ -53,7 +53,7 @@ def _register_periodic_tasks() -> None:
     from boucle.after.library.reports.actions import drafts
     from boucle.foundation.lifecycle import registry
 
-    registry.register_periodic(registry.PeriodicTask("library reports", 1, jobs.publish_drafts))
+    registry.register_periodic(registry.PeriodicTask("library reports", 1, jobs.publish_next_queued_session))
     registry.register_periodic(
         registry.PeriodicTask("library drafts", PURGE_INTERVAL_SECONDS, drafts.purge_drafts, is_irreversible=True)
     )

@@ -1,4 +1,4 @@
-"""Periodic tasks: publish reviewed reports one session at a time, and check article links with throttling."""
+"""Periodic tasks: publish reviewed conference reports one session at a time, and check articles' links."""
 
 import logging
 
@@ -13,10 +13,11 @@ logger = logging.getLogger("boucle.work")
 LINK_BATCH_SIZE = 20
 
 
-def publish_drafts() -> int:
+def publish_next_queued_session() -> int:
     """Publish one session of the oldest queued report, and return the number of articles processed.
 
-    A report that fails is skipped. Each run is one transaction, so publishing more at once would block other writers.
+    A report that fails goes back to review, and the next one is tried. Only one session is published per call, because
+    a longer transaction would block other writers.
     """
     for draft_id in reports_queries.list_queued_draft_ids():
         count = _publish_or_return_to_review(draft_id)
@@ -39,7 +40,7 @@ def _publish_or_return_to_review(draft_id: int) -> int:
 
 
 def check_links() -> int:
-    """Check the links not visited for a month and return how many. Makes no request if CHECK_LINKS is off."""
+    """Check a batch of the links that are due, and return how many. Make no request if CHECK_LINKS is off."""
     if not settings.BOUCLE["CHECK_LINKS"]:
         return 0
     return references_actions.check_links(limit=LINK_BATCH_SIZE)

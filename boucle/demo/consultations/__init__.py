@@ -1,6 +1,7 @@
 """Seed the demo consultations from fictional texts, by calling the real actions under a simulated clock.
 
-Scores, votes and dots use a fixed random seed. Access codes are random, except the two that visitors can try.
+Answers are drawn with a fixed random seed. Participants' access codes are random, except two fixed codes that demo
+visitors can try.
 """
 
 from collections.abc import Callable
@@ -34,9 +35,9 @@ def seed_demo(
     territory: Territory,
     situation: Situation | None,
     users: tuple[User, User],
-    progress: Callable[[str], object] = lambda sentence: None,
+    progress: Callable[[str], object] = lambda message: None,
 ) -> None:
-    """Seed the consultations. `users` are the territory's coordinator and a second coder."""
+    """Seed the consultations, unless the territory has some. `users` is (coordinator, facilitator)."""
     if _is_seeded(territory):
         return
     context = SeedContext(territory, situation, *users)

@@ -1,4 +1,7 @@
-"""Seed two consent processes. One was adopted after two objections, and the other awaits the visitor's answer."""
+"""Seed two decisions by consent (a proposal passes unless someone objects).
+
+One was adopted after two objections. The other is open, so that a demo visitor can take part.
+"""
 
 from typing import Any
 

@@ -1,4 +1,7 @@
-"""Seed a two-round Delphi with 37 fictional professionals: open answers become items, and three drop out."""
+"""Seed a closed, two-round Delphi survey of 37 fictional professionals.
+
+The first round's free-text answers are coded by theme and become second-round questions. Three people drop out.
+"""
 
 from collections import defaultdict
 from dataclasses import dataclass, field
@@ -74,7 +77,7 @@ def seed(context: SeedContext) -> None:
 
 def _seed_panel(context: SeedContext, content: dict[str, Any], consultation: Consultation) -> list[Person]:
     people: list[Person] = []
-    for at, family in enumerate(content["families"]):
+    for family_index, family in enumerate(content["families"]):
         group = setup_consultation.add_group(consultation=consultation, user=context.coordinator, name=family["name"])
         for _ in range(family["count"]):
             number = len(people) + 1
@@ -85,7 +88,7 @@ def _seed_panel(context: SeedContext, content: dict[str, Any], consultation: Con
             )
             people.append(
                 Person(
-                    at,
+                    family_index,
                     invitation.panellist,
                     invitation.code,
                     ballots_answers.get_or_create_participant(code=invitation.code),
@@ -236,7 +239,7 @@ def _seed_second_round(state: DelphiState) -> Round:
 
 
 def _seed_second_scores(state: DelphiState, round_: Round, item: Item, pull: float) -> None:
-    middle = median([person.scores[item.pk] for person in state.people if item.pk in person.scores])
+    group_median = median([person.scores[item.pk] for person in state.people if item.pk in person.scores])
     for person in state.people:
         feedback = delphi_feedback.find_feedback(round_, item, person.participant)
         if feedback is not None:
@@ -244,7 +247,7 @@ def _seed_second_scores(state: DelphiState, round_: Round, item: Item, pull: flo
                 participant=person.participant, round=round_, item=item, feedback=feedback.as_json()
             )
         former = person.scores.get(item.pk)
-        value = None if former is None else sample_next_score(state.rng, former, middle, pull)
+        value = None if former is None else sample_next_score(state.rng, former, group_median, pull)
         ballots_answers.save_answer(participant=person.participant, item=item, value=value, round=round_)
 
 

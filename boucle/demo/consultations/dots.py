@@ -1,4 +1,8 @@
-"""Seed two dot votes, one open and one closed. In the closed one, each of the four winners is reworded twice."""
+"""Seed two dot votes (each voter places dots on options), one open and one closed.
+
+In the closed vote, each of the four winning questions is then reworded in two steps: as a "burning question", then as a
+"powerful question".
+"""
 
 from collections.abc import Sequence
 from datetime import timedelta

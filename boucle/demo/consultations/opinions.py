@@ -1,4 +1,7 @@
-"""Seed an open opinion map, with three opinion groups and statements awaiting moderation."""
+"""Seed an open consultation in which people vote on statements and are clustered into three opinion groups.
+
+Some statements still await moderation.
+"""
 
 from random import Random
 from typing import Any
@@ -58,10 +61,10 @@ def _seed_votes(consultation: Consultation, items: list[Item], content: dict[str
     for tendency, people in enumerate(tendency["people"] for tendency in content["tendencies"]):
         for _ in range(people):
             participant, _code = answers.join_consultation(consultation=consultation)
-            seen = sorted(rng.sample(range(len(items)), rng.randint(MIN_VOTES_PER_PARTICIPANT, len(items))))
+            voted_indexes = sorted(rng.sample(range(len(items)), rng.randint(MIN_VOTES_PER_PARTICIPANT, len(items))))
             votes += [
-                (participant, items[at], _sample_vote(rng, content["statements"][at]["leaning"][tendency]))
-                for at in seen
+                (participant, items[index], _sample_vote(rng, content["statements"][index]["leaning"][tendency]))
+                for index in voted_indexes
             ]
     _bulk_create_votes(consultation=consultation, votes=votes)
 

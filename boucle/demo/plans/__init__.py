@@ -34,11 +34,12 @@ def seed_demo(
     territory: Territory,
     basin: Territory,
     users: tuple[User, User],
-    report: Callable[[str], object] = lambda sentence: None,
+    report: Callable[[str], object] = lambda message: None,
 ) -> Plan:
     """Create the demo plan, or return it if it exists.
 
-    `territory` is a commune of `basin`, which shares the plan. `users` are the coordinator of both and a section owner.
+    The plan belongs to the commune `territory` and is shared with `basin`, the group of communes around it. `users` is
+    (coordinator, section owner). `report` receives progress messages.
     """
     existing = find_demo_plan(territory)
     if existing is not None:

@@ -1,4 +1,4 @@
-"""Seed the plan's chosen planning approach, and eleven fictional people's ratings of each approach on two axes."""
+"""Seed the planning method that the plan follows, and eleven fictional people's ratings of each method on two axes."""
 
 from collections.abc import Iterator
 from functools import partial

@@ -29,11 +29,14 @@ class SeedStep:
 
 @dataclass(frozen=True)
 class SeedContext:
-    """The demo plan and its users; `sections` maps the numbers in the data files to created sections."""
+    """The demo plan and its users.
+
+    `sections` maps a section number of the data files, such as "2.1", to its Section.
+    """
 
     plan: Plan
     coordinator: User
-    keeper: User
+    section_owner: User
     sections: dict[str, Section] = field(default_factory=dict)
 
     @property
@@ -59,5 +62,5 @@ def insert_exercise_date(text: str) -> str:
     return text.replace("{exercise}", date_format(get_exercise_start().date(), "j F"))
 
 
-def build_contact(given: tuple[str, str] | None) -> ContactDetails | None:
-    return ContactDetails(name=given[0], phone=given[1]) if given else None
+def build_contact(name_and_phone: tuple[str, str] | None) -> ContactDetails | None:
+    return ContactDetails(name=name_and_phone[0], phone=name_and_phone[1]) if name_and_phone else None

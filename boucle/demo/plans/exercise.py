@@ -57,7 +57,10 @@ def _seed_scenario(context: SeedContext, content: dict[str, Any]) -> None:
 def _iter_activation_steps(
     context: SeedContext, content: dict[str, Any], start: datetime, activations: list[Activation]
 ) -> Iterator[SeedStep]:
-    """Yield the steps that seed one plan activation. The first step appends the Activation to `activations`."""
+    """Yield the steps that seed one run of the exercise.
+
+    `activations` starts empty. The first step appends the new Activation to it, so that the later steps can find it.
+    """
     yield SeedStep(start, partial(_start_activation, context, content["name"], activations))
     for tick in content["ticks"]:
         yield SeedStep(_add_minutes(start, tick["minutes"]), partial(_finish_task, context, tick, activations))
@@ -94,12 +97,12 @@ def _find_task(activations: list[Activation], title: str) -> Task:
 
 def _finish_task(context: SeedContext, tick: dict[str, Any], started: list[Activation]) -> None:
     tasks_actions.finish_task(
-        task=_find_task(started, tick["title"]), by=context.keeper, evidence=tick.get("evidence", "")
+        task=_find_task(started, tick["title"]), by=context.section_owner, evidence=tick.get("evidence", "")
     )
 
 
 def _start_task(context: SeedContext, title: str, started: list[Activation]) -> None:
-    tasks_actions.start_task(task=_find_task(started, title), by=context.keeper)
+    tasks_actions.start_task(task=_find_task(started, title), by=context.section_owner)
 
 
 def _play_inject(context: SeedContext, number: int, seen: str, started: list[Activation]) -> None:

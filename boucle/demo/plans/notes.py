@@ -1,4 +1,4 @@
-"""Seed the notes of residents and field staff on sections, and the answers to them."""
+"""Seed the comments (notes) that residents and field staff left on plan sections, and the coordinator's answers."""
 
 from collections.abc import Iterator
 from functools import partial

@@ -17,7 +17,7 @@ def get_plan_name() -> str:
     return str(load_data("sections")["name"])
 
 
-def seed_plan(territory: Territory, basin: Territory, coordinator: User, keeper: User) -> SeedContext:
+def seed_plan(territory: Territory, basin: Territory, coordinator: User, section_owner: User) -> SeedContext:
     content = load_data("sections")
     with clock.freeze(days_ago(CREATED_DAYS_AGO)):
         plan = actions.create_plan(
@@ -30,4 +30,4 @@ def seed_plan(territory: Territory, basin: Territory, coordinator: User, keeper:
         adoption.adopt_checklist(plan=plan, user=coordinator, code=CHECKLIST_CODE, version=CHECKLIST_VERSION)
     with clock.freeze(days_ago(OPENED_DAYS_AGO)):
         plan = actions.open_to_public(plan=plan, user=coordinator)
-    return SeedContext(plan, coordinator, keeper)
+    return SeedContext(plan, coordinator, section_owner)

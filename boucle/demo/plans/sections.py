@@ -1,4 +1,4 @@
-"""Seed sections with their entries and measures, then publish, revise and verify them."""
+"""Seed the demo plan's milestones, and its sections with their lists, measures and history of revisions."""
 
 from collections.abc import Callable, Iterator
 from functools import partial
@@ -59,7 +59,7 @@ def _create_section(context: SeedContext, number: str, content: dict[str, Any]) 
         title=content["title"],
         text=content.get("first") or content["text"],
         parent=context.sections.get(number.rpartition(".")[0]),
-        keeper=context.keeper if content.get("keeper") else None,
+        keeper=context.section_owner if content.get("keeper") else None,
         **{name: content[name] for name in SECTION_FIELDS if name in content},
     )
     points = {**dict.fromkeys(content.get("points", ()), False), **dict.fromkeys(content.get("part", ()), True)}

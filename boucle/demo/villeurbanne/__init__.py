@@ -13,8 +13,8 @@ from boucle.foundation.territories.models import Territory
 
 
 @transaction.atomic
-def seed_cycle(progress: Callable[[str], object] = lambda sentence: None) -> None:
-    """Seed the cycle once. The Lyon basin must be seeded."""
+def seed_cycle(progress: Callable[[str], object] = lambda message: None) -> None:
+    """Seed Villeurbanne, unless it is already seeded. The Lyon basin must be seeded first."""
     if User.objects.filter(email=context.MAYOR.email).exists():
         return
     progress("Villeurbanne…")

@@ -1,4 +1,4 @@
-"""Seed Villeurbanne's plan from an interview, and the exercise that tested it."""
+"""Seed Villeurbanne's plan from answers to the plan questionnaire, and the exercise that tested the plan."""
 
 from datetime import datetime, timedelta
 
@@ -25,7 +25,7 @@ EXERCISE_DURATION = timedelta(hours=3)
 
 
 def seed_plan(town: Territory, mayor: User) -> Scenario:
-    """Create, publish and adopt the plan and its DICRIM, and return the flood scenario."""
+    """Create and publish the plan and its DICRIM (the risk leaflet for residents). Return the flood scenario."""
     with clock.freeze(days_ago(ADOPTED_DAYS_AGO)):
         for step, data in load_data("interview").items():
             interview_actions.save_step(territory=town, user=mayor, step=step, data=data)

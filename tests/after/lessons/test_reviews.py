@@ -29,7 +29,12 @@ def place() -> Territory:
 
 
 def create_review(place: Territory, **fields: Any) -> Review:
-    known = {"form": ReviewFormat.INTRA, "held_on": clock.today(), "changed": "Deux personnes au standard.", **fields}
+    known = {
+        "review_format": ReviewFormat.INTRA,
+        "held_on": clock.today(),
+        "changed": "Deux personnes au standard.",
+        **fields,
+    }
     return reviews_actions.create_review(territory=place, **{"user": accounts.coordinator(place), **known})
 
 

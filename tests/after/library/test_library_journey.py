@@ -87,7 +87,7 @@ def test_a_report_is_imported_and_reviewed(page: Page, live_server: LiveServer, 
     page.get_by_role("button", name="Publier dans la bibliothèque").click()
     expect(page.get_by_label("Fiches dans la bibliothèque")).to_be_visible()
     axe.assert_accessible(page)
-    while jobs.publish_drafts():
+    while jobs.publish_next_queued_session():
         pass
     page.get_by_role("link", name="Lire le compte rendu").click()
     page.get_by_role("link", name="Boire pendant une coupure").click()

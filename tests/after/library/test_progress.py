@@ -60,7 +60,7 @@ def test_report_progress_is_displayed_and_redirects_when_done(asked: Draft, coor
     part = client.get(f"/library/drafts/{asked.key}/progress/")
     assert 'max="12" value="8"' in part.content.decode()
     assert "HX-Redirect" not in part
-    jobs.publish_drafts()
+    jobs.publish_next_queued_session()
     assert client.get(f"/library/drafts/{asked.key}/progress/")["HX-Redirect"] == f"/library/drafts/{asked.key}/"
 
 

@@ -45,7 +45,7 @@ def request_publication(place: Territory, coordinator: User, words: str = librar
 
 def run_worker() -> int:
     """Run the worker until nothing is pending; return the number of articles."""
-    return sum(iter(jobs.publish_drafts, 0))
+    return sum(iter(jobs.publish_next_queued_session, 0))
 
 
 def client_of(user: User) -> Client:
@@ -189,7 +189,7 @@ def test_the_draft_is_returned_with_a_message_if_its_requester_lost_the_right(
 ) -> None:
     made = request_publication(place, coordinator)
     coordinator.scopes.all().delete()
-    assert jobs.publish_drafts() == 0
+    assert jobs.publish_next_queued_session() == 0
     made.refresh_from_db()
     assert (made.stage, made.problem != "", Article.objects.count()) == ("checking", True, 0)
     page = client_of(accounts.coordinator(place)).get(f"/library/drafts/{made.key}/").content.decode()

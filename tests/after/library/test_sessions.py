@@ -177,7 +177,7 @@ def test_a_report_is_imported_reviewed_and_published_through_its_pages(place: Te
     done = client.post(answer["Location"], {**sent, "publish": "1"})
     assert done["Location"] == answer["Location"]
     assert 'max="11" value="0"' in client.get(answer["Location"]).content.decode()
-    while jobs.publish_drafts():
+    while jobs.publish_next_queued_session():
         pass
     whole = Article.objects.get(variety="session", session=None)
     assert f'href="/b/{whole.contribution.reference}/"' in client.get(answer["Location"]).content.decode()

@@ -46,7 +46,7 @@ def import_report(client: Client, place: Any, words: str) -> Draft:
     assert client.get(answer["Location"]).status_code == 200
     done = client.post(answer["Location"], {**build_form_data(draft), "publish": "1"})
     assert done.status_code == 302
-    while jobs.publish_drafts():
+    while jobs.publish_next_queued_session():
         pass
     draft.refresh_from_db()
     return draft

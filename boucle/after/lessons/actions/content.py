@@ -32,7 +32,7 @@ def save_testimony_content(contribution: Contribution, content: dict[str, Any]) 
 def save_lesson_content(contribution: Contribution, content: dict[str, Any]) -> None:
     """Save a lesson's fields.
 
-    A lesson drawn from an exercise counts as real data, because it changes the real plan.
+    Unlike a testimony, a lesson about an exercise is not marked as exercise data, because it changes the real plan.
     """
     lesson = Lesson.objects.filter(pk=contribution.pk).first() or Lesson(contribution=contribution)
     if lesson._state.adding:

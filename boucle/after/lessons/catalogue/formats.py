@@ -43,10 +43,11 @@ class MeetingFormat:
 
     @property
     def agenda(self) -> Iterator[tuple[int, Step]]:
-        at = 0
+        """Yield (minutes since the meeting began, step) for each step."""
+        elapsed = 0
         for step in self.steps:
-            yield at, step
-            at += step.minutes
+            yield elapsed, step
+            elapsed += step.minutes
 
 
 FACILITATOR, NOTE_TAKER, EVERYONE = (

@@ -1,4 +1,4 @@
-"""Score a review's validity from eleven yes/no questions.
+"""Score how soundly a review meeting was run, from eleven yes/no questions.
 
 Inspired by the short validity summary in R. Davies et al., review of after action reviews for the European Centre for
 Disease Prevention and Control, 2019. The questions and their wording are ours.
@@ -28,9 +28,10 @@ SOLID_THRESHOLD, FAIR_THRESHOLD = 9, 6
 
 
 def compute_score(answers: Collection[str]) -> int:
+    """Count the questions answered yes. `answers` holds the names of those questions."""
     return len(set(answers) & set(QUESTIONS))
 
 
 def compute_grade(answers: Collection[str]) -> str:
-    number = compute_score(answers)
-    return "solid" if number >= SOLID_THRESHOLD else "fair" if number >= FAIR_THRESHOLD else "thin"
+    score = compute_score(answers)
+    return "solid" if score >= SOLID_THRESHOLD else "fair" if score >= FAIR_THRESHOLD else "thin"

@@ -1,4 +1,4 @@
-"""Save a crisis's debrief, and turn its proposals into lessons."""
+"""Save and publish a crisis's debrief, and turn the improvements that it proposes into lessons."""
 
 from typing import Any
 
@@ -27,9 +27,9 @@ def save_debrief(*, situation: Situation, user: User, seen: str, **fields: Any) 
 
 @transaction.atomic
 def publish_debrief(*, room: Room, user: User, seen: str) -> None:
-    """Publish the debrief. `seen` is the version that the user previewed.
+    """Publish the debrief of a crisis room. `seen` is the debrief's version when the user previewed it.
 
-    Raise NotAllowedError if the debrief has changed since then, or if it repeats confidential text of the crisis room.
+    Raise NotAllowedError if the debrief has changed since the preview, or if it repeats confidential text of the room.
     """
     activation = activations.lock_activation(debriefs.get_or_create_activation(situation=room.situation))
     debrief = queries.find_debrief(room.situation)
@@ -42,10 +42,10 @@ def publish_debrief(*, room: Room, user: User, seen: str) -> None:
 
 @transaction.atomic
 def create_lesson(*, situation: Situation, user: User, key: str) -> Lesson:
-    """Create a private lesson from one of the debrief's proposals; idempotent.
+    """Create an unpublished lesson from one line of the debrief's answer to "What next?".
 
-    The debrief's answers prefill the lesson's analysis. Lines that repeat private text are left out, because the lesson
-    may be published.
+    `key` is that line's `Proposal.key`; a second call returns the same lesson. The debrief's other answers prefill the
+    lesson's analysis. Lines that repeat confidential text are left out, because the lesson may be published.
     """
     debrief = queries.find_debrief(situation)
     proposal = (

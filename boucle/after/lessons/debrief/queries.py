@@ -15,6 +15,8 @@ BULLETS = " -–•*"
 
 @dataclass(frozen=True)
 class Proposal:
+    """One line of the debrief's answer to "What next?", which can become a lesson."""
+
     text: str
     key: UUID  # idempotency key of the lesson created from this proposal
 
@@ -33,6 +35,5 @@ def select_lessons(situation: Situation) -> QuerySet[Lesson]:
 
 
 def list_proposals(debrief: Debrief) -> list[Proposal]:
-    """Return one Proposal for each line of the debrief's answer to "What next?"."""
     lines = dict.fromkeys(filter(None, (line.strip(BULLETS) for line in debrief.next.splitlines())))
     return [Proposal(line, uuid5(NAMESPACE_URL, f"debrief:{debrief.pk}:{line}")) for line in lines]

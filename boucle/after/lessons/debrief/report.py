@@ -75,6 +75,7 @@ def _format_time(value: datetime | None) -> str:
 
 
 def _build_table(title: str, columns: dict[str, int], rows: Sequence[Sequence[str]], note: str = "") -> Section:
+    """Build a section that holds a table. `columns` maps each heading to its relative width."""
     paragraphs = [note] if note else [] if rows else [_("Nothing is recorded.")]
     return Section(title, paragraphs, list(columns), list(columns.values()), rows)
 
@@ -185,7 +186,7 @@ def _format_change(change: Change) -> str:
 def _build_timeline(room: Room) -> Section:
     """Build the timeline from the log entries that are not struck out.
 
-    If there are too many, list only the first decisions and urgent entries.
+    Above MAX_TIMELINE_ENTRIES, keep only decisions and urgent entries, and cut that list at the same limit.
     """
     entries, note = room.entries.filter(strike=None).order_by("happened_at", "number"), ""
     if (total := entries.count()) > MAX_TIMELINE_ENTRIES:

@@ -1,4 +1,4 @@
-"""The debrief page of a workspace, and the download of its after-action report."""
+"""Views to write and publish a crisis's debrief, create lessons from it, and download the after-action report."""
 
 from typing import Any
 
@@ -60,9 +60,9 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def _build_initial(activation: Activation | None) -> dict[str, str]:
-    """Prefill the debrief's `expected` field with the list of the plan's tasks, unless that list is too long.
+    """Prefill the debrief's "What was expected?" answer with the plan's tasks, unless the list is too long.
 
-    Nothing comes from the log or the reports, because a debrief may be published.
+    The crisis log and the situation reports are never used, because a debrief may be published.
     """
     tasks = activation.situation.tasks.filter(origin__kind="section").order_by("id") if activation else ()
     expected = "\n".join(f"- {task.title} ({task.role})" for task in tasks)

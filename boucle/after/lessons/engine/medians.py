@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 
 def compute_histogram_median(counts: Mapping[int, int]) -> float | None:
+    """Return the median, or None if there are no values. `counts` maps each value to its frequency."""
     total = sum(counts.values())
     if not total:
         return None
@@ -13,9 +14,9 @@ def compute_histogram_median(counts: Mapping[int, int]) -> float | None:
 
 def _get_value_at_rank(counts: Mapping[int, int], rank: int) -> int:
     """Return the value at a 0-based rank of the sorted histogram."""
-    passed = 0
+    cumulative = 0
     for value in sorted(counts):
-        passed += counts[value]
-        if passed > rank:
+        cumulative += counts[value]
+        if cumulative > rank:
             return value
     raise IndexError(rank)

@@ -1,4 +1,4 @@
-"""A ring chart of the learning loop, with the count at each of its six stages and the delays between them."""
+"""Ring chart of a lesson's six stages, with the number of items at each stage and the delays between stages."""
 
 import math
 from collections.abc import Sequence
@@ -79,16 +79,16 @@ def _draw_band(svg: Element, number: int, item: Station, max_count: int) -> None
         f"M{_format_point(start, outer)}A{_format_radii(outer)} 0 0 1 {_format_point(end, outer)}"
         f"L{_format_point(end, inner)}A{_format_radii(inner)} 0 0 0 {_format_point(start, inner)}z"
     )
-    kind = "f-clay" if item.is_stuck else "f-tint" if number == 0 else "f-loop"
-    shapes.add_element(svg, "path", kind, d=path)
+    css_class = "f-clay" if item.is_stuck else "f-tint" if number == 0 else "f-loop"
+    shapes.add_element(svg, "path", css_class, d=path)
     if item.delay:
         x, y = _polar_to_xy((start + end) / 2, DELAY_LABEL_RADIUS)
         shapes.add_text(svg, "m b k" if item.is_stuck else "m s", item.delay, x=round(x), y=round(y + 4))
 
 
 def _format_radii(radius: float) -> str:
-    shown = shapes.format_number(round(radius, 1))
-    return f"{shown} {shown}"
+    formatted = shapes.format_number(round(radius, 1))
+    return f"{formatted} {formatted}"
 
 
 def _draw_return_arrow(svg: Element, last: int) -> None:
@@ -107,5 +107,5 @@ def _draw_station(svg: Element, number: int, item: Station, is_after_stop: bool)
     x, y = _polar_to_xy(START_ANGLE + number * STEP_ANGLE, RADIUS)
     shapes.add_element(svg, "circle", "o-clay" if is_after_stop else "o-ink", cx=round(x), cy=round(y), r=NODE_RADIUS)
     shapes.add_text(svg, "m b", str(item.count), x=round(x), y=round(y) + 5)
-    left, top, kind = LABEL_POSITIONS[number]
-    shapes.add_text(svg, kind, item.label, x=left, y=top)
+    left, top, css_class = LABEL_POSITIONS[number]
+    shapes.add_text(svg, css_class, item.label, x=left, y=top)

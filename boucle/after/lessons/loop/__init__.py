@@ -1,1 +1,1 @@
-"""A territory's learning loop: how many lessons reach each stage, and where they stall."""
+"""A territory's learning loop: how many lessons get from testimony to verified change, and where they stall."""

@@ -1,4 +1,4 @@
-"""Compute a territory's learning loop statistics in one SQL query: counts, delays and bottlenecks."""
+"""Count a territory's lessons at each stage, and measure the delays between stages, in one SQL query."""
 
 from collections import defaultdict
 from dataclasses import dataclass
@@ -29,21 +29,21 @@ STATION_COLUMNS = ("analysed_on", "settled_on", "acted_on", "changed_on")
 
 @dataclass(frozen=True)
 class LoopStats:
-    """A territory's loop statistics.
+    """Statistics on a territory's published lessons.
 
-    `arrived` has a count for each of the six stages. `delays` has the median number of days from each stage to the
-    next.
+    `arrived` counts the items that reached each of six stages: testimony, lesson, decision, action, change and
+    verification. `delays` has the median number of days from each of these stages to the next.
     """
 
     arrived: tuple[int, int, int, int, int, int]
     delays: tuple[float | None, ...]
-    total_delay: float | None
-    stages: dict[str, int]
+    total_delay: float | None  # median days from observation to verification
+    stages: dict[str, int]  # the number of lessons now in each `Stage`
     unread: int  # testimonies not yet linked to a lesson
     late: int  # overdue open tasks
     tasks: int
     owned: int  # tasks with a named owner
-    residents: int
+    residents: int  # testimonies by residents
     witnesses: int
     recurring: int  # lessons linked to an earlier lesson
     touched: int  # plan sections changed by a lesson
@@ -66,6 +66,7 @@ class LoopStats:
 
     @property
     def slowest(self) -> int | None:
+        """The index of the longest delay in `delays`, or None if no delay is known."""
         known = [(delay, number) for number, delay in enumerate(self.delays) if delay is not None]
         return max(known)[1] if known else None
 
@@ -129,7 +130,7 @@ WITH lesson AS (
   FROM lessons_lesson l CROSS JOIN lifecycle_contribution c
   WHERE c.id = l.contribution_id AND c.state = 'published' AND {IN_TERRITORY_SQL}
 ),
-voice AS (
+testimony AS (
   SELECT t.contribution_id AS id, t.speaker
   FROM lessons_testimony t CROSS JOIN lifecycle_contribution c
   WHERE c.id = t.contribution_id AND c.state IN ('proposed', 'returned', 'published') AND {IN_TERRITORY_SQL}
@@ -159,9 +160,9 @@ def _build_histogram_select(number: int, start: str, end: str) -> str:
 
 
 OTHER_SELECTS = (
-    "SELECT 'speaker', speaker, COUNT(*) FROM voice GROUP BY speaker",
-    "SELECT 'count', 'unread', COUNT(*) FROM voice WHERE NOT EXISTS (SELECT 1 FROM lifecycle_link k"
-    " WHERE k.target_id = voice.id AND k.type = 'learnt_from')",
+    "SELECT 'speaker', speaker, COUNT(*) FROM testimony GROUP BY speaker",
+    "SELECT 'count', 'unread', COUNT(*) FROM testimony WHERE NOT EXISTS (SELECT 1 FROM lifecycle_link k"
+    " WHERE k.target_id = testimony.id AND k.type = 'learnt_from')",
     "SELECT 'count', 'tasks', COUNT(*) FROM task",
     "SELECT 'count', 'owned', COUNT(owner_id) FROM task",
     "SELECT 'count', 'late', COUNT(*) FROM task WHERE standing IN ('to_do', 'under_way') AND due_at < %(now)s",

@@ -1,4 +1,4 @@
-"""Weekly reminder emails about stalled lessons, with escalation."""
+"""Email coordinators each week about the lessons that have stayed too long in one stage."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -28,9 +28,9 @@ MAX_DAYS_IN_STAGE = {Stage.OBSERVED: 30, Stage.ANALYSED: 60, Stage.DECIDED: 30, 
 
 @dataclass(frozen=True)
 class StalledLesson:
-    """A lesson that has been stuck in one stage for `days` days.
+    """A lesson that has been in its current stage for `days` days.
 
-    `escalation_level` goes up by one each time the stage's time limit elapses.
+    `escalation_level` is how many times the stage's time limit has elapsed: 2 after 70 days with a 30-day limit.
     """
 
     lesson: Lesson
@@ -55,7 +55,8 @@ def list_stalled_lessons() -> Iterator[StalledLesson]:
 def list_recipients(stalled: StalledLesson) -> list[User]:
     """Return the coordinators to remind about a stalled lesson.
 
-    The nearest coordinators are reminded first. Each further escalation adds those of the next wider territory.
+    Escalation level 1 reaches the coordinators nearest to the lesson's territory. Each further level adds the
+    coordinators of the next wider territory.
     """
     place = stalled.lesson.contribution.territory_id
     scopes = Scope.objects.filter(post=Post.COORDINATOR, territory__inward__inside=place, user__is_active=True)
@@ -72,7 +73,7 @@ MAX_LESSONS_PER_EMAIL = 20
 
 
 def send_reminders() -> int:
-    """Periodic task: email each coordinator at most once a week.
+    """Email each coordinator their stalled lessons, at most once a week, and return the number of emails.
 
     The deduplication key holds the user and the week, so concurrent workers send a single email.
     """

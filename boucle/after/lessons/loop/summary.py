@@ -1,4 +1,4 @@
-"""Present the learning loop: summary text, ring chart, bottlenecks and health indicators."""
+"""Format the statistics on a territory's lessons: summary text, ring chart, bottlenecks and health indicators."""
 
 from dataclasses import dataclass
 from typing import Any

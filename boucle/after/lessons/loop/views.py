@@ -1,4 +1,4 @@
-"""Views for a territory's learning loop and its register of errors."""
+"""Public views of a territory's lessons: their progress (the "learning loop") and the register of admitted errors."""
 
 from typing import Any
 

@@ -15,10 +15,10 @@ OPTIONAL_DEGREES = [0, *Degree.values]
 
 
 class Lesson(models.Model):
-    """A lesson learnt. Its title and approved text are on its contribution.
+    """A lesson learnt. Its title and public summary are on its contribution.
 
-    Each `*_on` field is the date on which the lesson first reached that stage, since its last reopening. The `Move`
-    rows hold the full history.
+    Each `*_on` field is the date on which the lesson first reached a stage. Reopening the lesson clears the dates from
+    `decided_on` onwards. The `Move` rows hold the full history.
     """
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="lesson")

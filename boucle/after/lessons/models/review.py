@@ -1,4 +1,4 @@
-"""After-action and intra-action reviews."""
+"""Review meetings, held after an event (after-action) or during it (intra-action)."""
 
 from django.conf import settings
 from django.db import models
@@ -12,7 +12,7 @@ from boucle.foundation.territories.models import Territory
 
 
 class Review(models.Model):
-    """A review meeting. `answers` lists the questions of `catalogue.validity` that were answered yes."""
+    """A review meeting. `answers` names the quality criteria that the meeting met (see `catalogue.validity`)."""
 
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="reviews")
     event = models.ForeignKey(Situation, models.PROTECT, null=True, blank=True, related_name="reviews")
@@ -43,6 +43,7 @@ class Review(models.Model):
 
     @property
     def lines(self) -> list[str]:
+        """The non-empty lines of `changed`, without bullets. Each line can become a lesson."""
         return [line.strip(" -•") for line in self.changed.splitlines() if line.strip(" -•")]
 
     def __str__(self) -> str:

@@ -24,4 +24,5 @@ def get_event_facts(event: Situation | None) -> Sequence[Fact]:
 
 @lru_cache(maxsize=CACHE_SIZE)
 def get_cached_event_facts(event: Situation, revision: int, minute: int, language: str | None) -> Sequence[Fact]:
+    """Load an event's statistics. The other arguments only serve as the cache key."""
     return tuple(registry.list_facts(event))

@@ -15,7 +15,10 @@ LESSON_FIELDS = (
 
 
 def get_testimony_content(contribution: Contribution) -> dict[str, Any]:
-    """Return a testimony's public fields. The original text and the embargo are left out of revisions on purpose."""
+    """Return the fields to store in a testimony's revisions.
+
+    The original text and the embargo are private, so are left out.
+    """
     testimony = Testimony.objects.select_related("event").filter(pk=contribution.pk).first()
     if testimony is None:
         return {}

@@ -79,6 +79,7 @@ def list_open_lessons(place: Territory) -> QuerySet[Lesson]:
 
 
 def list_unused_testimonies(place: Territory) -> QuerySet[Testimony]:
+    """Return the territory's testimonies from which no lesson has been drawn yet."""
     used = Link.objects.filter(type=LinkType.LEARNT_FROM, source__kind="lesson").values("target")
     inside = territories_queries.list_descendant_ids(place)
     testimonies = select_testimonies().filter(contribution__territory__in=inside, contribution__state__in=OPEN_STATES)
@@ -86,6 +87,7 @@ def list_unused_testimonies(place: Territory) -> QuerySet[Testimony]:
 
 
 def list_events(place: Territory) -> list[Situation]:
+    """Return the latest situations of the territory, of the territories inside it and of those that contain it."""
     near = Q(territory__in=territories_queries.list_descendant_ids(place)) | Q(territory__inward__inside=place)
     situations = Situation.objects.filter(near).select_related("territory").distinct()
     return list(situations.order_by("-activated_at", "-id")[:MAX_EVENTS])
@@ -97,9 +99,9 @@ def list_lessons_from_testimony(testimony: Testimony) -> list[Lesson]:
 
 
 def list_unpublished_rejections(testimony: Testimony) -> list[Move]:
-    """Return the refusals of the unpublished lessons that were drawn from a testimony.
+    """Return the latest refusal of each lesson that was drawn from the testimony, refused and not published.
 
-    The testimony's author may read them. Only each lesson's latest refusal is returned.
+    These lessons have no public page, so the reasons are shown to the testimony's author directly.
     """
     lesson_ids = [
         lesson.pk

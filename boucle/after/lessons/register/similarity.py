@@ -16,9 +16,9 @@ TAG_BONUS = 0.1  # added once if the themes match, and once if the `Loop` values
 
 @dataclass(frozen=True)
 class SimilarLesson:
-    """A lesson and its similarity score, `share`, which is at most 1.
+    """A lesson with its similarity score (`share`), from 0 to 1.
 
-    The score is the overlap coefficient of word stems, plus bonuses for shared tags.
+    The score is the overlap coefficient of the two lessons' word stems, plus TAG_BONUS for each tag in common.
     """
 
     lesson: Lesson
@@ -54,8 +54,8 @@ def _list_candidates(lesson: Lesson, lesson_text: str) -> list[Lesson]:
 
 
 def _get_root_territory(lesson: Lesson) -> Territory:
-    widest = territories_queries.list_ancestor_ids(lesson.contribution.territory_id)[-1]
-    return Territory.objects.get(pk=widest)
+    root_id = territories_queries.list_ancestor_ids(lesson.contribution.territory_id)[-1]
+    return Territory.objects.get(pk=root_id)
 
 
 def _score_similarity(lesson: Lesson, stems: frozenset[str], other: Lesson) -> SimilarLesson:

@@ -24,7 +24,10 @@ from boucle.foundation.tasks.models import Task
 
 @dataclass(frozen=True)
 class ChangeDisplay:
-    """A change and the diff of its plan section. `url` is empty unless the section is public."""
+    """A change made because of a lesson. If a plan section changed, `pieces` is the diff of its text.
+
+    `url` is the section's page, and is empty unless the section is public.
+    """
 
     change: Change
     pieces: Sequence[moderation_engine.DiffChunk]
@@ -110,6 +113,10 @@ def get_public_url(contribution: Contribution) -> str:
 
 
 def list_nearby_sections(lesson: Lesson) -> list[tuple[Contribution, list[Revision]]]:
+    """Return (section, approved revisions, newest first) for the published plan sections near a lesson.
+
+    "Near" means in the lesson's territory, in a territory inside it or in one that contains it.
+    """
     place = lesson.contribution.territory_id
     near = Q(territory__inward__inside=place) | Q(territory__outward__outside=place)
     contributions = Contribution.objects.filter(near, kind="section", state=State.PUBLISHED)

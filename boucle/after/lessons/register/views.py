@@ -36,7 +36,7 @@ def lesson_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     place = layout.enter_territory(request, slug)
     export_format = opendata_exports.parse_format(request)
     if export_format:
-        search_filter, _sentences = parser.parse_filter(request.GET, place, "lesson")
+        search_filter, _errors = parser.parse_filter(request.GET, place, "lesson")
         return opendata_exports.export_response(request, search_filter, export_format)
     stages = lookups.count_by_stage(place)
     show = request.GET.get("show", "")
@@ -62,7 +62,7 @@ def lesson_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     context = build_lesson_context(lesson, request.user)
     context |= {"can_manage": can_manage, "next": _get_next_step_route(lesson) if can_manage else ""}
     context["rehearsals"] = list_rehearsals([lesson.pk], request.user)
-    context["may_open"] = can_manage and rules.can_open_event(lesson, request.user)
+    context["can_link_event"] = can_manage and rules.can_open_event(lesson, request.user)
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "lesson", context), place)
 
 
@@ -75,12 +75,12 @@ def build_lesson_context(lesson: Lesson, user: accounts_queries.AnyUser) -> dict
         "timeline": lesson_timeline,
         "level": levels.get_debrief_level(lesson.novelty, lesson.severity),
         "facts": facts.get_event_facts(lesson.event),
-        "proofs": [(check, timeline.build_check_chart(check)) for check in lesson_timeline.checks],
+        "check_charts": [(check, timeline.build_check_chart(check)) for check in lesson_timeline.checks],
         "days_open": (clock.today() - lesson.observed_on).days,
         "similar": similarity.list_similar_lessons(lesson),
         "quoted": quoted,
-        "silent": len(lesson_timeline.testimonies) - len(quoted),
-        "others": len(lesson_timeline.testimonies) - 1,
+        "unquoted_count": len(lesson_timeline.testimonies) - len(quoted),
+        "other_testimony_count": len(lesson_timeline.testimonies) - 1,
     }
 
 

@@ -1,4 +1,4 @@
-"""Record after-action and intra-action reviews."""
+"""Record a review meeting, held during or after an event."""
 
 from collections.abc import Collection
 from datetime import date
@@ -26,7 +26,7 @@ def create_review(
     *,
     territory: Territory,
     user: User,
-    form: ReviewFormat,
+    review_format: ReviewFormat,
     held_on: date,
     changed: str,
     kept: str = "",
@@ -35,21 +35,22 @@ def create_review(
     answers: Collection[str] = (),
     form_key: UUID | None = None,
 ) -> Review:
-    """Create a review. Idempotent on `form_key`.
+    """Record a review meeting. A second call with the same `form_key` returns the first review.
 
-    `kept` says what to keep and `changed` what to change. Raise if `changed` is empty, the date is in the future, or an
-    intra-action review concerns a closed event.
+    `kept` is what should continue, and `changed` what should change. `answers` names the quality criteria met. Raise
+    NotAllowedError if `changed` is empty, the date is in the future, or an in-crisis review is about a closed event.
     """
     rules.check_manage(territory.pk, user)
     existing = Review.objects.filter(form_key=form_key).first() if form_key else None
     if existing is not None:
         return existing
     cleaned = text.clean(changed)[:MAX_TEXT_LENGTH]
-    _validate_review(cleaned, held_on, is_late=form == ReviewFormat.INTRA and event is not None and event.is_closed)
+    is_late = review_format == ReviewFormat.INTRA and event is not None and event.is_closed
+    _validate_review(cleaned, held_on, is_late=is_late)
     review = Review.objects.create(
         territory=territory,
         event=event,
-        format=ReviewFormat(form),
+        format=ReviewFormat(review_format),
         held_on=held_on,
         people=people,
         kept=text.clean(kept)[:MAX_TEXT_LENGTH],

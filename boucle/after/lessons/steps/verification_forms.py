@@ -18,9 +18,10 @@ Versions = Sequence[tuple[Contribution, Sequence[Revision]]]
 
 
 class ChangeForm(forms.Form):
-    """Record a change caused by a lesson. Each `section` choice encodes a plan section and two revision numbers.
+    """Record a change made because of a lesson.
 
-    `versions` lists the sections with their revisions. Revisions older than `since` are not offered.
+    `versions` lists the plan sections with their revisions; revisions older than `since` are not offered. The value of
+    a `section` choice is "<reference>:<revision before>:<revision after>".
     """
 
     target = forms.ChoiceField(
@@ -67,6 +68,7 @@ class ChangeForm(forms.Form):
 
 
 def _list_revision_choices(versions: Versions, since: date) -> list[tuple[str, str]]:
+    """Return a (value, label) choice for each revision made on or after `since`, newest first."""
     choices = [
         (
             after.created_at,

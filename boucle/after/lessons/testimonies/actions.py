@@ -43,9 +43,10 @@ def submit_testimony(
     by: lifecycle_rules.Principal = lifecycle_rules.ANONYMOUS,
     form_key: UUID | None = None,
 ) -> lifecycle_actions.ProposalResult:
-    """Submit a testimony, once per `form_key`. Unless `may_quote` is set, only lesson managers can read its text.
+    """Submit a testimony and email its receipt. A second call with the same `form_key` creates nothing.
 
-    For a testimony received by phone or on paper, `by` is the staff member who enters it.
+    `words` is the witness's text: unless `may_quote` is set, only lesson managers can read it. For a testimony received
+    by phone or on paper, `by` is the staff member who enters it.
     """
     cleaned = text.clean(words)
     if not cleaned:
@@ -98,9 +99,9 @@ def _build_public_content(original: str, may_quote: bool) -> dict[str, Any]:
 
 @transaction.atomic
 def set_embargo(*, testimony: Testimony, user: User, is_inquired: bool, until: date | None = None) -> Testimony:
-    """Set or lift a testimony's embargo.
+    """Set or lift a testimony's embargo, for a judicial inquiry (`is_inquired`) or until a date.
 
-    Setting an embargo archives a public testimony. Lifting it does not publish the testimony again.
+    An embargo archives the testimony if it is public. Lifting the embargo does not publish the testimony again.
     """
     rules.check_manage(testimony.contribution.territory_id, user)
     locked = Testimony.objects.select_for_update(of=("self",)).select_related("contribution").get(pk=testimony.pk)
@@ -127,8 +128,8 @@ def correct_testimony(
 ) -> Testimony:
     """Revise a testimony. Raise NotAllowedError if the text is empty or the testimony is under embargo.
 
-    Revoking consent to quote a public testimony also raises. The author must withdraw the testimony instead, because a
-    withdrawal takes effect at once whereas a revision waits for moderation.
+    Also raise if the author of a public testimony unsets `may_quote`. The author must withdraw the testimony instead: a
+    withdrawal hides it at once, whereas a revision waits for moderation.
     """
     cleaned = text.clean(words)
     if not cleaned:

@@ -1,4 +1,4 @@
-"""Email witnesses the outcome of lessons drawn from their testimonies."""
+"""Email a lesson's outcome to the authors of its testimonies, with a signed link to a page about that outcome."""
 
 from django.db import transaction
 from django.urls import reverse
@@ -22,9 +22,9 @@ def list_source_testimonies(lesson: Lesson) -> list[Testimony]:
 
 
 def _build_signed_outcome_path(testimony: Testimony) -> str:
-    """Return a signed path to the read-only outcome page.
+    """Return the signed path of the read-only page that lists the lessons drawn from a testimony.
 
-    The author's private link cannot be used, because its secret is not stored.
+    The private link that the author got on submission cannot be sent again, because its secret is not stored.
     """
     return reverse("lessons:became", args=[SIGNER.sign(testimony.contribution.uid.hex)])
 
@@ -37,10 +37,10 @@ def find_by_token(token: str) -> Testimony | None:
 
 @transaction.atomic
 def notify_witnesses(*, lesson: Lesson) -> int:
-    """Email a verified or refused lesson's outcome to its witnesses, and return the number of emails.
+    """Email a verified or refused lesson's outcome to the authors of its testimonies. Return the number of emails.
 
-    A verified lesson is announced once it is public. A refusal is announced at once, without the title if the lesson is
-    unpublished. Each outcome is sent only once, even if the lesson is reopened.
+    A verified lesson is announced only when it is public. A refusal is announced at once, without the lesson's title if
+    the lesson is unpublished. Each outcome is sent only once, even if the lesson is reopened.
     """
     contribution = lesson.contribution
     if lesson.stage not in FINAL_STAGES or not (contribution.is_public or lesson.stage == Stage.REFUSED):

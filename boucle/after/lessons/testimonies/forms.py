@@ -107,7 +107,8 @@ class SubmitTestimonyForm(TestimonyForm, GuardedForm):
 class CorrectTestimonyForm(RevisionForm, TestimonyForm):
     """Let the author correct a testimony, starting from its latest revision.
 
-    If the text is public (`is_shown`), consent can only be revoked by withdrawing the testimony.
+    If the text is already public, the `may_quote` box is removed: to revoke consent, the author must withdraw the
+    testimony.
     """
 
     def __init__(self, *args: Any, testimony: Testimony, seen: int, **options: Any) -> None:

@@ -68,7 +68,7 @@ class TestimonyPages(ContributionPages):
         actions.correct_testimony(testimony=own, by=by, **form.get_correction_fields())
 
     def get_revised_message(self, contribution: Contribution) -> str:
-        """Return the same confirmation for every correction, because the public text may not have changed."""
+        """Return a confirmation that does not mention publication, because the text may be private."""
         return _("We have received your correction.")
 
 
@@ -126,7 +126,7 @@ def create_testimony(request: HttpRequest, slug: str) -> HttpResponseBase:
 def get_place_names(place: Territory) -> frozenset[str]:
     """Return the names of the territory and its communes, whole and word by word.
 
-    The form must not flag these as personal names.
+    The testimony form warns about personal names, and uses this list to avoid mistaking a place for a person.
     """
     member_names = territories_queries.list_communes(place).values_list("name", flat=True)
     return frozenset(word for name in (place.name, *member_names) for word in (name, *name.replace("-", " ").split()))

@@ -23,6 +23,8 @@ View = Callable[..., HttpResponseBase]
 
 @dataclass(frozen=True)
 class FormPage:
+    """The texts around a form. `lede` is the introduction, and `back` is the URL of the "Back" link."""
+
     title: Any
     lede: Any
     button: Any

@@ -34,7 +34,7 @@ def save_article_content(contribution: Contribution, content: dict[str, Any]) ->
 
 
 def _parse_byline(byline: str) -> list[dict[str, str]]:
-    """Convert an old revision's byline, which is one line of text, to a list of CSL names."""
+    """Convert an older revision's one-line list of authors to names in Citation Style Language (CSL) format."""
     return [{"literal": name.strip()} for name in re.split(r"[,;]|\bet\b", byline) if name.strip()]
 
 
@@ -43,6 +43,7 @@ def _find_by_reference(reference: str) -> Article | None:
 
 
 def _sync_subjects(article: Article) -> None:
+    """Make the article's Subject rows (one per secondary theme) match the slugs in `article.themes`."""
     wanted = (
         set(Theme.objects.filter(slug__in=article.themes).values_list("pk", flat=True)) if article.themes else set()
     )

@@ -73,7 +73,7 @@ def revise_article(
     seen: int | None = None,
     upload: ImageUpload | None = None,
 ) -> Contribution:
-    """Submit the author's revision; the published text and images stay until it is moderated."""
+    """Submit the author's revision. The published text and images do not change until a moderator approves it."""
     if upload is not None:
         _save_image(article.contribution, upload)
         other_keys = [

@@ -60,12 +60,12 @@ class ArticleGroup:
 @dataclass(frozen=True)
 class ArticleDetail:
     text: SafeString
-    redo: SafeString
+    redo: SafeString  # how to replicate the practice
     sources: SafeString
     unreferenced_images: list[articles_images.NamedImage]
     citation: SafeString
-    coins: str
-    tags: list[tuple[str, str]]
+    coins: str  # COinS metadata, which reference managers read
+    tags: list[tuple[str, str]]  # (name, content) of the citation <meta> tags
     address: str
     reuses: list[Article]
     groups: list[ArticleGroup]
@@ -104,9 +104,9 @@ def build_article_detail(article: Article) -> ArticleDetail:
 
 def _list_related(article: Article) -> list[projection.ListRow]:
     contribution = article.contribution
-    wide = contribution.territory.parent or contribution.territory
+    search_territory = contribution.territory.parent or contribution.territory
     text = " ".join((contribution.title, contribution.text, article.keywords, article.redo))
-    rows = related.list_related(text, wide, "sheet", exclude=contribution.pk, limit=MAX_RELATED * 3)
+    rows = related.list_related(text, search_territory, "sheet", exclude=contribution.pk, limit=MAX_RELATED * 3)
     other_sessions = [row for row in rows if not article.session_id or row.own.session_id != article.session_id]
     return [row for row in other_sessions if row.id != article.session_id and row.own.session_id != article.pk][
         :MAX_RELATED
@@ -114,8 +114,8 @@ def _list_related(article: Article) -> list[projection.ListRow]:
 
 
 def _list_article_themes(article: Article) -> list[tuple[str, str]]:
-    first = article.contribution.theme
-    return [*([(first.slug, first.name)] if first else []), *fields.list_themes(article.themes)]
+    main_theme = article.contribution.theme
+    return [*([(main_theme.slug, main_theme.name)] if main_theme else []), *fields.list_themes(article.themes)]
 
 
 def _fill_alt_text(text: str, descriptions: dict[str, str]) -> str:

@@ -31,7 +31,10 @@ MAX_AUTHORS, MAX_THEMES = 20, 6
 
 
 class AuthorsField(forms.CharField):
-    """Parse one author per line, `Surname, First name` or an organisation, into CSL names."""
+    """Parse one author per line into Citation Style Language (CSL) names.
+
+    An author is `Surname, First name` or an organisation.
+    """
 
     widget = forms.Textarea
 
@@ -51,13 +54,13 @@ class AuthorsField(forms.CharField):
 
     def run_validators(self, value: Any) -> None:
         if len(value) > MAX_AUTHORS:
-            raise forms.ValidationError(_("An article has at most %(most)s authors.") % {"most": MAX_AUTHORS})
+            raise forms.ValidationError(_("An article has at most %(limit)s authors.") % {"limit": MAX_AUTHORS})
         if any("@" in names.format_name(each) for each in value):
             raise forms.ValidationError(_("Enter names only: an email address would be visible to everyone."))
 
 
 class ThemesField(forms.MultipleChoiceField):
-    """Theme slugs; imports separate them with `|`."""
+    """A list of theme slugs. Also accepts one string of slugs separated by `|`, as in imported files."""
 
     widget = forms.CheckboxSelectMultiple
 
@@ -67,7 +70,7 @@ class ThemesField(forms.MultipleChoiceField):
     def validate(self, value: Any) -> None:
         super().validate(value)
         if len(value) > MAX_THEMES:
-            raise forms.ValidationError(_("Tick at most %(most)s other themes.") % {"most": MAX_THEMES})
+            raise forms.ValidationError(_("Tick at most %(limit)s other themes.") % {"limit": MAX_THEMES})
 
 
 class ImageForm(forms.Form):
@@ -222,6 +225,7 @@ class ArticleForm(forms.Form):
 
     @property
     def has_more(self) -> bool:
+        """Whether the collapsed "more" fields should start open, because one has a value or an error."""
         names = [name for name in COLLAPSED_FIELDS if name in self.fields]
         return any(self[name].errors or self.initial.get(name) for name in names)
 

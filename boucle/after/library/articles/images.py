@@ -37,26 +37,28 @@ def _get_image_url(contribution: Contribution, key: str) -> str:
     return reverse("library:picture", args=[contribution.reference, key])
 
 
-def index_images_by_name(shown: Sequence[NamedImage]) -> dict[str, Image]:
-    return {image.name: Image(image.address, image.image.width, image.image.height) for image in shown}
+def index_images_by_name(named_images: Sequence[NamedImage]) -> dict[str, Image]:
+    return {image.name: Image(image.address, image.image.width, image.image.height) for image in named_images}
 
 
-def list_unreferenced_images(article: Article, shown: Sequence[NamedImage]) -> list[NamedImage]:
+def list_unreferenced_images(article: Article, named_images: Sequence[NamedImage]) -> list[NamedImage]:
     text = " ".join((article.contribution.text, article.redo, article.sources))
-    return [image for image in shown if f"({image.name})" not in text]
+    return [image for image in named_images if f"({image.name})" not in text]
 
 
 def build_image_panel(contribution: Contribution) -> Panel | None:
-    waiting = lifecycle_queries.get_pending_revision(contribution)
+    pending_revision = lifecycle_queries.get_pending_revision(contribution)
     article = fields.get_article(contribution)
-    keys: Any = waiting.content.get("pictures", []) if waiting else article.pictures if article else []
-    shown = list_named_images(contribution, keys)
-    return Panel("library/moderation_panel.html", {"pictures": shown}) if shown else None
+    keys: Any = (
+        pending_revision.content.get("pictures", []) if pending_revision else article.pictures if article else []
+    )
+    named_images = list_named_images(contribution, keys)
+    return Panel("library/moderation_panel.html", {"pictures": named_images}) if named_images else None
 
 
 def get_figures_by_article(articles: Iterable[Article]) -> dict[int, list[Figure]]:
-    shown = {article.pk: article for article in articles if article.pictures}
-    rows = Picture.objects.filter(contribution__in=shown).defer("image") if shown else ()
+    named_images = {article.pk: article for article in articles if article.pictures}
+    rows = Picture.objects.filter(contribution__in=named_images).defer("image") if named_images else ()
     stored = {(image.contribution_id, image.key): image for image in rows}
     return {
         pk: [
@@ -64,7 +66,7 @@ def get_figures_by_article(articles: Iterable[Article]) -> dict[int, list[Figure
             for number, key in enumerate(article.pictures, 1)
             if (pk, key) in stored
         ]
-        for pk, article in shown.items()
+        for pk, article in named_images.items()
     }
 
 
@@ -80,14 +82,16 @@ def _build_figure(article: Article, number: int, image: Picture) -> Figure:
     )
 
 
-def load_image_bytes(shown: Sequence[Figure]) -> dict[str, bytes]:
+def load_image_bytes(named_images: Sequence[Figure]) -> dict[str, bytes]:
     pictures = (
-        Picture.objects.filter(pk__in=[figure.image_id for figure in shown]).order_by().values_list("pk", "image")
+        Picture.objects.filter(pk__in=[figure.image_id for figure in named_images])
+        .order_by()
+        .values_list("pk", "image")
     )
-    stored = dict(pictures) if shown else {}
-    return {figure.file: bytes(stored[figure.image_id]) for figure in shown}
+    stored = dict(pictures) if named_images else {}
+    return {figure.file: bytes(stored[figure.image_id]) for figure in named_images}
 
 
 def load_jpegs(booklet: Booklet) -> dict[str, bytes]:
-    """Load a publication's images from the database and return them as JPEG bytes by file name."""
+    """Load a booklet's images from the database and return them as JPEG bytes by file name."""
     return {name: images.convert_to_jpeg(image) for name, image in load_image_bytes(booklet.figures).items()}

@@ -39,8 +39,10 @@ def filter_by_subject(rows: Rows, value: str) -> Rows:
     theme = Theme.objects.filter(slug=value).first()
     if theme is None:
         return rows
-    below = situations_queries.list_theme_subtree_ids(theme)
-    return rows.filter(Q(theme__in=below) | Exists(Subject.objects.filter(sheet=OuterRef("pk"), theme__in=below)))
+    theme_ids = situations_queries.list_theme_subtree_ids(theme)
+    return rows.filter(
+        Q(theme__in=theme_ids) | Exists(Subject.objects.filter(sheet=OuterRef("pk"), theme__in=theme_ids))
+    )
 
 
 FILTERS: dict[str, Callable[[Rows, str], Rows]] = {

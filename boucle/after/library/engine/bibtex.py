@@ -1,4 +1,4 @@
-"""Parse and serialise BibTeX (O. Patashnik, 1988, plus common BibLaTeX fields) with bibtexparser."""
+"""Parse BibTeX (with common BibLaTeX fields) into CSL-JSON items, and serialise items back, using bibtexparser."""
 
 import logging
 from typing import Any
@@ -55,7 +55,10 @@ def _parse_block(result: ParseResult, block: model.Block, lines: list[str]) -> N
 
 
 def _get_raw_entry(lines: list[str], line: int) -> str:
-    """Return the source text of a broken entry, up to the next entry. The parser itself stops at the error."""
+    """Return a broken entry's whole text, up to the next entry.
+
+    bibtexparser keeps only the text before the error.
+    """
     rest = lines[line:]
     end = next((index for index, each in enumerate(rest) if each.lstrip().startswith("@")), len(rest))
     return "\n".join([lines[line - 1], *rest[:end]])
@@ -91,9 +94,9 @@ def _entry_to_item(entry: model.Entry) -> Item:
 
 
 def _get_csl_type(name: str, values: dict[str, Any]) -> str:
-    own = strip_braces(values.get(bibtex_mappings.CUSTOM_FIELD_PREFIX + "type", ""))
-    if own in items.TYPES:
-        return own
+    custom_type = strip_braces(values.get(bibtex_mappings.CUSTOM_FIELD_PREFIX + "type", ""))
+    if custom_type in items.TYPES:
+        return custom_type
     if name == "misc" and values.get("url"):
         return "webpage"
     return bibtex_mappings.CSL_TYPES.get(name, "document")
@@ -123,8 +126,8 @@ def _parse_issued_date(values: dict[str, Any]) -> Any:
     return "-".join(filter(None, (year, f"{number:02}", day))) if number and len(year) == 4 else year
 
 
-def serialize(given: list[Item]) -> str:
-    library = Library([_item_to_entry(each) for each in items.assign_unique_keys(given)])
+def serialize(csl_items: list[Item]) -> str:
+    library = Library([_item_to_entry(each) for each in items.assign_unique_keys(csl_items)])
     return str(write_string(library))
 
 

@@ -1,4 +1,4 @@
-"""Data classes and Markdown helpers for a booklet, the common source of every publication format."""
+"""Data classes and Markdown helpers for a booklet: chapters and images to export as HTML, PDF, ODT or EPUB."""
 
 import re
 from collections.abc import Sequence
@@ -57,9 +57,9 @@ class Booklet:
 
 
 def rewrite_image_refs(text: str, figures: Sequence[Figure]) -> str:
-    """Rename image references such as `image:1`, so that they are unique in the publication.
+    """Rename one article's image references, so that they are unique in the booklet.
 
-    A reference to an unknown image becomes plain text.
+    `image:1` becomes `figures[0].name`, and so on. A reference to an unknown image is replaced by its alt text.
     """
 
     def replace(match: re.Match[str]) -> str:
@@ -78,6 +78,7 @@ def namespace_footnotes(text: str, prefix: str) -> str:
 
 
 def list_unreferenced_images(texts: Sequence[str], figures: Sequence[Figure]) -> list[str]:
+    """Return a Markdown image tag for each figure that none of the texts refers to."""
     referenced = {int(match[2]) - 1 for text in texts for match in IMAGE_PATTERN.finditer(text)}
     return [
         f"![{escape_markdown(figure.description)}]({figure.name})"

@@ -1,6 +1,6 @@
-"""Citations in French ISO 690 author-date style, by citeproc, and page metadata for reference managers.
+"""Format citations in the French ISO 690 author-date style, and build the page metadata that Zotero reads.
 
-The metadata are COinS (https://ocoins.info, NISO Z39.88-2004) and Highwire Press `citation_*` tags, as read by Zotero.
+The metadata are COinS (https://ocoins.info, NISO Z39.88-2004) and Highwire Press `citation_*` tags.
 """
 
 import re
@@ -42,9 +42,9 @@ def _load_style() -> Any:
     return CitationStylesStyle(str(STYLE), locale="fr-FR", validate=False)
 
 
-def format_citations(given: list[Item]) -> list[str]:
+def format_citations(csl_items: list[Item]) -> list[str]:
     """Return each item's citation as sanitised HTML, in order, with URLs as links."""
-    keyed = [{**item, "id": f"i{number}", "language": "fr"} for number, item in enumerate(given)]
+    keyed = [{**item, "id": f"i{number}", "language": "fr"} for number, item in enumerate(csl_items)]
     source = CiteProcJSON(keyed)
     bibliography = CitationStylesBibliography(_load_style(), source, formatter.html)
     for item in keyed:

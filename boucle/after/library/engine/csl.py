@@ -1,4 +1,4 @@
-"""Parse and serialise CSL-JSON."""
+"""Parse and serialise CSL-JSON, the bibliography format of the Citation Style Language."""
 
 import json
 
@@ -8,11 +8,11 @@ from boucle.after.library.engine.items import Item, ParseResult
 def parse(text: str) -> ParseResult:
     result = ParseResult()
     try:
-        given = json.loads(text)
+        data = json.loads(text)
     except (ValueError, RecursionError) as error:
         result.reject(getattr(error, "lineno", 1), text, "syntax")
         return result
-    for number, each in enumerate(given if isinstance(given, list) else [given], 1):
+    for number, each in enumerate(data if isinstance(data, list) else [data], 1):
         raw = json.dumps(each, ensure_ascii=False)
         if isinstance(each, dict):
             result.add(number, each, raw)
@@ -21,5 +21,5 @@ def parse(text: str) -> ParseResult:
     return result
 
 
-def serialize(given: list[Item]) -> str:
-    return json.dumps(given, ensure_ascii=False, indent=1) + "\n"
+def serialize(csl_items: list[Item]) -> str:
+    return json.dumps(csl_items, ensure_ascii=False, indent=1) + "\n"

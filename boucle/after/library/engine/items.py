@@ -1,6 +1,7 @@
-"""References as CSL-JSON 1.0.2 (https://docs.citationstyles.org/en/v1.0.2/specification.html).
+"""Normalise and compare bibliographic references, and collect the results of parsing a bibliography file.
 
-An item is a dict in that schema: all parsers return items, and all serialisers take them.
+An item is one reference, as a dict in CSL-JSON 1.0.2 (https://docs.citationstyles.org/en/v1.0.2/specification.html).
+All parsers return items, and all serialisers take them.
 """
 
 import re
@@ -61,18 +62,21 @@ class ParseResult:
     def items(self) -> list[Item]:
         return [entry.item for entry in self.entries]
 
-    def add(self, line: int, item: Item, words: str) -> None:
-        """Add a reference to `entries`, or to `rejected` if it has no title or is a duplicate."""
+    def add(self, line: int, item: Item, raw: str) -> None:
+        """Add a reference to `entries`, or to `rejected` if it has no title or is a duplicate.
+
+        `raw` is its source text.
+        """
         cleaned = normalize_item(item)
         if not cleaned.get("title"):
-            self.reject(line, words, "title", str(cleaned.get("id", "")))
+            self.reject(line, raw, "title", str(cleaned.get("id", "")))
         elif any(_is_duplicate(cleaned, other) for other in self.items):
-            self.reject(line, words, "twice", str(cleaned["id"]))
+            self.reject(line, raw, "twice", str(cleaned["id"]))
         else:
             self.entries.append(Entry(line, cleaned))
 
-    def reject(self, line: int, words: str, why: str, key: str = "") -> None:
-        self.rejected.append(RejectedEntry(line, _build_excerpt(words), why, key, words.strip()[:MAX_RAW_LENGTH]))
+    def reject(self, line: int, raw: str, why: str, key: str = "") -> None:
+        self.rejected.append(RejectedEntry(line, _build_excerpt(raw), why, key, raw.strip()[:MAX_RAW_LENGTH]))
 
 
 def _build_excerpt(value: str) -> str:
@@ -83,7 +87,7 @@ def _build_excerpt(value: str) -> str:
 def normalize_item(item: Item) -> Item:
     """Return a cleaned copy of the item with only its known fields. An unknown type becomes "document".
 
-    The language defaults to French, because styles would otherwise apply English title case.
+    The language defaults to French, because citation styles put titles of unknown language in English title case.
     """
     cleaned: Item = {"id": text.clean_line(str(item.get("id") or ""))[:80] or "ref"}
     cleaned["type"] = item["type"] if item.get("type") in TYPES else "document"
@@ -129,7 +133,7 @@ def format_iso_date(parts: list[int], separator: str = "-") -> str:
 
 
 def parse_date(value: str) -> list[int]:
-    """Parse a date such as `2020-05-12`, `2020/05` or `12 mai 2020`. The month and the day are optional."""
+    """Parse `2020-05-12`, `2020/05` or `12 mai 2020` into [year, month, day], leaving out the missing parts."""
     if numeric := re.fullmatch(r"(\d{4}(?:[-/]\d{1,2}){0,2})(?:/+\D*|[T ]\d\d:.*)?", value.strip()):
         year, *rest = map(int, re.findall(r"\d+", numeric[1]))
         month = rest[:1] if rest and 1 <= rest[0] <= 12 else []
@@ -145,7 +149,7 @@ def parse_date(value: str) -> list[int]:
 def parse_name(name: str) -> Item:
     """Parse `Family, Given[, Suffix]` into a CSL name.
 
-    A name that has no comma, or that ends with a comma, is an organisation's name.
+    Text with no comma, or with a trailing comma, is taken whole as an organisation's name.
     """
     if name.rstrip().endswith(","):
         return {"literal": name.rstrip()[:-1].strip()}
@@ -182,10 +186,11 @@ def get_fingerprint(item: Item) -> tuple[str, str, str, str]:
 
 
 def assign_unique_keys(items: Iterable[Item]) -> list[Item]:
+    """Return copies of the items whose ids are valid, distinct citation keys, such as "ref" and "ref-2"."""
     uses: dict[str, int] = {}
-    found = []
+    keyed = []
     for item in items:
         key = re.sub(r"[^A-Za-z0-9_:.-]+", "", text.fold(str(item.get("id", "")))) or "ref"
         uses[key] = uses.get(key, 0) + 1
-        found.append({**item, "id": key if uses[key] == 1 else f"{key}-{uses[key]}"})
-    return found
+        keyed.append({**item, "id": key if uses[key] == 1 else f"{key}-{uses[key]}"})
+    return keyed

@@ -37,7 +37,10 @@ ESCAPED_PATTERN = re.compile(r"\\([%&$#_~^{}])(?:\{\})?")
 
 
 class LatexDecoder(middlewares.LatexDecodingMiddleware):
-    """A LaTeX decoder that leaves URLs, DOIs and braces unchanged. Braces are kept because they mark organisations."""
+    """A LaTeX decoder that leaves URLs, DOIs and braces unchanged.
+
+    Braces are kept because `{City of Lyon}` tells the name parser not to split an organisation's name.
+    """
 
     def __init__(self) -> None:
         super().__init__(keep_braced_groups=True)
@@ -63,5 +66,5 @@ def strip_braces(value: Any) -> str:
 
 
 def escape(value: str) -> str:
-    """Escape LaTeX special characters. Accented letters stay, since all programs read UTF-8."""
+    """Escape LaTeX special characters. Accented letters are left as they are, because reference managers read UTF-8."""
     return SPECIAL_PATTERN.sub(lambda match: ESCAPES[match[0]], value)

@@ -1,4 +1,4 @@
-"""Probe a URL with minimal requests, an identifying user agent and a short timeout, storing no content."""
+"""Check whether a URL still responds, without downloading its content."""
 
 from dataclasses import dataclass
 from urllib.parse import urlsplit
@@ -12,7 +12,10 @@ BLOCKED_STATUSES = frozenset({401, 403, 429})  # the page exists but refuses bot
 
 @dataclass(frozen=True)
 class ProbeResult:
-    """The result of probing a URL. `state` is a LinkState; `answer` is the status code, final URL or error."""
+    """The result of probing a URL.
+
+    `state` is "answers", "moved" or "gone"; `answer` is the status code, new URL or error.
+    """
 
     state: str
     answer: str

@@ -12,8 +12,8 @@ PARTS = ("family", "given", "literal", "suffix", "non-dropping-particle", "dropp
 def normalize_name(person: Any) -> dict[str, Any]:
     """Return a cleaned CSL name, or {} if it is empty.
 
-    Lower-case words at the start of the family name become its particle (`van der Berg`). A dropping particle (`Gaulle,
-    Charles de`) is added to the given name.
+    Leading lower-case words of the family name are stored apart, as its particle: "van der" in "van der Berg". A
+    "dropping-particle" is appended to the given name: "Charles" and "de" become "Charles de".
     """
     if isinstance(person, str):
         person = {"literal": person}

@@ -1,7 +1,7 @@
-"""Plan the articles to create from a reviewed report (see `Report.as_json`), as plain data.
+"""Plan the library articles to create from a parsed conference report (`report_parser.Report.as_json`).
 
-Keys are derived from the original text, not from later corrections, so importing the same report again creates no
-duplicates.
+The report, each of its sessions and each piece (a passage of a session) becomes one article. Each article has a key
+derived from the original text, not from later corrections, so importing the same report again creates no duplicates.
 """
 
 import hashlib
@@ -19,6 +19,11 @@ REFERENCE, FIELDWORK, SESSION = "reference", "fieldwork", "session"
 
 @dataclass(frozen=True)
 class Placeholders:
+    """Translated replacement texts.
+
+    `somebody` replaces a masked name, `removed` an email address, and `speaker` a missing role.
+    """
+
     somebody: str
     removed: str
     speaker: str
@@ -59,18 +64,18 @@ class ImportPlan:
 def assign_keys(report: ReportData) -> ReportData:
     """Add deduplication keys to the report, its sessions and its pieces, in place. Existing keys are kept.
 
-    The keys derive from the report's original title, which is saved as `name`.
+    The original title is copied to `report["name"]`, so that correcting the title does not change the keys.
     """
     name = str(report.setdefault("name", report["title"]))
     days = [session["date"] for session in report["sessions"]]
     report.setdefault("key", _hash_texts(name, *days))
     for session in report["sessions"]:
         key = str(session.setdefault("key", _hash_texts(name, session["title"], session["date"])))
-        seen: Counter[str] = Counter()
+        occurrences: Counter[str] = Counter()
         for piece in session["pieces"]:
             value = _hash_texts(key, piece["variety"], piece["text"])
-            seen[value] += 1
-            piece.setdefault("key", f"{value}:{seen[value]}")
+            occurrences[value] += 1
+            piece.setdefault("key", f"{value}:{occurrences[value]}")
     return report
 
 
@@ -95,9 +100,9 @@ def build_import_plan(report: ReportData, placeholders: Placeholders) -> ImportP
 class ArticlePlanner:
     """Plans the articles of a report: numbers them, and masks the names of speakers who did not consent."""
 
-    def __init__(self, found: ReportData, words: Placeholders) -> None:
-        self.report, self.placeholders = found, words
-        self.masked_names = [each["name"] for each in _iter_speakers(found) if not each["agreed"]]
+    def __init__(self, report: ReportData, placeholders: Placeholders) -> None:
+        self.report, self.placeholders = report, placeholders
+        self.masked_names = [each["name"] for each in _iter_speakers(report) if not each["agreed"]]
 
     def plan_report(self) -> PlannedArticle:
         value = self.report["preface"].removeprefix(self.report["title"]).strip()
@@ -106,8 +111,8 @@ class ArticlePlanner:
         title = self.report["title"]
         return self.plan_article(1, self.report["key"], SESSION, title, preface or title, held_on=first or None)
 
-    def plan_session(self, place: int) -> PlannedSession:
-        before, session = self.report["sessions"][:place], self.report["sessions"][place]
+    def plan_session(self, index: int) -> PlannedSession:
+        before, session = self.report["sessions"][:index], self.report["sessions"][index]
         number = 2 + sum(_count_session_articles(each) for each in before)
         article = self.plan_article(
             number,
@@ -143,12 +148,12 @@ class ArticlePlanner:
             held_on=day or None if piece["variety"] == FIELDWORK else None,
         )
 
-    def plan_article(self, number: int, key: str, variety: str, title: str, text: str, **own: Any) -> PlannedArticle:
+    def plan_article(self, number: int, key: str, variety: str, title: str, text: str, **extra: Any) -> PlannedArticle:
         if variety != REFERENCE:  # a reference cites published work, so its names are not masked
             title, text = (
                 report_people.mask_names(each, self.masked_names, self.placeholders.somebody) for each in (title, text)
             )
-        return PlannedArticle(key, number, variety, title, text, own)
+        return PlannedArticle(key, number, variety, title, text, extra)
 
 
 def _iter_speakers(report: ReportData) -> Iterator[ReportData]:

@@ -12,6 +12,7 @@ MAX_HEADING_LENGTH = 60
 
 
 def parse_date(line: str) -> str:
+    """Return the line's date in ISO 8601, or "" if it has none."""
     folded = text.fold(line)
     written = TEXT_DATE_PATTERN.search(folded)
     if written:

@@ -1,7 +1,7 @@
-"""Parse the text report of a day of sessions into sessions, speakers, leads, fieldwork and references.
+"""Parse the plain-text report of a conference into sessions, with their speakers and pieces.
 
-Every line goes to the preface, the table of contents, a session or a piece (a future article). Anomalies are reported
-as a `Notice`.
+A piece is a passage that will become a library article: a lead (an idea to try), fieldwork or a reference. Lines before
+the first session are the preface or the table of contents. Each anomaly is reported as a `Notice`.
 """
 
 import re
@@ -35,10 +35,10 @@ MIN_TITLE_SIMILARITY = 90  # out of 100: a heading may differ by a typo or two f
 
 @dataclass
 class Notice:
-    """A parser warning.
+    """A parser warning. `words` is an excerpt of the text concerned.
 
-    `code` is "date" (a session has no date), "speakers" (it has no speakers), "twice" (it is repeated), "scheme" (a URL
-    lacks https://), "mail" (the preface has email addresses) or "empty" (the text has no session).
+    `code` is "date" (a session has no date), "speakers" (a session has no speakers), "twice" (a session is repeated),
+    "scheme" (a URL lacks https://), "mail" (the preface has email addresses) or "empty" (the text has no session).
     """
 
     code: str
@@ -87,10 +87,10 @@ def parse_report(text: str) -> Report:
     """Parse a report's text. If it has no session heading, all of it goes to the preface, with a warning."""
     lines = [core_text.clean(line) for line in text.replace("\r\n", "\n").replace("\r", "\n").split("\n")]
     report = Report(link_count=len(links.find_links(text)))
-    reader = ReportParser(report)
+    parser = ReportParser(report)
     for number, line in enumerate(lines, 1):
-        reader.feed(number, line)
-    reader.close()
+        parser.feed(number, line)
+    parser.close()
     report.title = _extract_title(report.preface)
     for session in report.sessions:
         _add_session_warnings(report, session)
@@ -103,7 +103,10 @@ def parse_report(text: str) -> Report:
 
 
 class ReportParser:
-    """A line-by-line state machine whose state is the preface, the table of contents or a part of a session."""
+    """Fill a Report line by line.
+
+    `part` is the current state: the preface, the table of contents or a part of a session.
+    """
 
     def __init__(self, report: Report) -> None:
         self.report = report
@@ -126,9 +129,10 @@ class ReportParser:
             self.add_body_line(number, line)
 
     def apply_date_heading(self, line: str) -> None:
-        """Apply a date heading to the session that has just started, or else to the following sessions.
+        """Handle a heading that is only a date.
 
-        A date that comes before the first session is also copied to the preface.
+        Directly under the title of an undated session, the heading dates that session. Anywhere else it dates the
+        sessions that follow. Before the first session, the heading is also copied to the preface.
         """
         if self.part == "introduction" and not self.date and not any(value for _number, value in self.body):
             session = self.report.sessions[-1]
@@ -142,7 +146,10 @@ class ReportParser:
             self.report.preface += f"{line}\n"
 
     def consume_toc_line(self, line: str) -> bool:
-        """Record a line of the table of contents. Return False, and leave the table, if the line is not part of it."""
+        """Record a line of the table of contents.
+
+        If the line does not belong there, return False and go back to the preface.
+        """
         entry = TOC_LINE_PATTERN.match(line)
         if entry:
             heading = SESSION_PATTERN.match(entry[1])
@@ -165,12 +172,13 @@ class ReportParser:
         return self.pop_toc_date(name) or report_dates.parse_date(name) or self.date
 
     def pop_toc_date(self, name: str) -> str:
+        """Return the date that the table of contents gives for a session's title, or "". Each entry is used once."""
         folded = core_text.tokenize(name)
-        for known, day in self.announced:
-            value = core_text.tokenize(known)
+        for toc_title, day in self.announced:
+            value = core_text.tokenize(toc_title)
             shortest = min(len(value), len(folded))
             if shortest and fuzz.ratio(" ".join(value[:shortest]), " ".join(folded[:shortest])) >= MIN_TITLE_SIMILARITY:
-                self.announced.remove((known, day))
+                self.announced.remove((toc_title, day))
                 return day
         return ""
 
@@ -255,9 +263,9 @@ def _add_session_warnings(report: Report, session: Session) -> None:
 
 
 def _merge_duplicate_sessions(report: Report) -> list[Session]:
-    """Merge the sessions that have the same title.
+    """Merge the sessions that have the same title, with a warning.
 
-    Sessions on different dates stay separate, unless the later one repeats the content of the earlier one.
+    Sessions on different dates are merged only if they also have the same number and share a speaker or a piece.
     """
     unique: list[Session] = []
     for session in report.sessions:
@@ -274,8 +282,8 @@ def _merge_duplicate_sessions(report: Report) -> list[Session]:
         if core_text.fold(session.introduction) not in core_text.fold(first.introduction):
             first.introduction = join_paragraphs(first.introduction, session.introduction)
         first.speakers += [each for each in session.speakers if each not in first.speakers]
-        value = {core_text.fold(piece.text) for piece in first.pieces}
-        first.pieces += [piece for piece in session.pieces if core_text.fold(piece.text) not in value]
+        known_texts = {core_text.fold(piece.text) for piece in first.pieces}
+        first.pieces += [piece for piece in session.pieces if core_text.fold(piece.text) not in known_texts]
     return unique
 
 

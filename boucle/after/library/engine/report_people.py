@@ -32,9 +32,9 @@ def parse_speaker_line(line: str) -> tuple[str, list[str]]:
 
 
 def mask_names(text: str, names: Iterable[str], replacement: str) -> str:
-    """Mask people's names in a text.
+    """Replace each of `names` in a text with `replacement`.
 
-    Full names are replaced first, whatever their case. Surnames are replaced next, with or without an honorific.
+    Full names match in any case. A surname alone is also replaced, with its honorific if any ("Mme Diallo").
     """
     longest_first = sorted(filter(None, names), key=len, reverse=True)
     if not longest_first:
@@ -45,7 +45,7 @@ def mask_names(text: str, names: Iterable[str], replacement: str) -> str:
     for surname in _list_surnames(longest_first):
         pattern = rf"(?:{re.escape(surname)}|{re.escape(surname.upper())})(?!\w)"
         text = re.sub(rf"(?<!\w){HONORIFICS}\s+{pattern}", replacement, text)
-        # A surname that also occurs in lower case is a common word.
+        # A surname that also occurs in lower case is probably a common word ("Petit"), so it needs the honorific.
         if not re.search(rf"(?<!\w){re.escape(surname.lower())}(?!\w)", text):
             text = re.sub(rf"(?<![\w-]){pattern}", replacement, text)
     return text

@@ -1,4 +1,7 @@
-"""Split one part of a session into pieces. Each piece becomes an article: a lead, fieldwork or a reference."""
+"""Split a part of a conference session's report into pieces, usually one per bullet.
+
+Each piece becomes a library article: a lead (an idea to try), fieldwork or a bibliographic reference.
+"""
 
 import re
 from collections.abc import Sequence
@@ -31,7 +34,11 @@ METADATA_PATTERNS = {
 
 @dataclass
 class Piece:
-    """A passage of a report that will become an article. `text` is Markdown, and `item` is its CSL reference."""
+    """A passage of a report that will become an article.
+
+    `variety` is the article type, and `part` is the sub-theme heading above the passage. `text` is Markdown. `item` is
+    the CSL-JSON data of a bibliographic reference.
+    """
 
     variety: str
     part: str
@@ -50,16 +57,16 @@ class PendingPiece:
     lines: list[str]
     is_arrow: bool
 
-    def takes_bullets(self) -> bool:
-        """Return whether the next bullets belong to this piece.
-
-        They do if the piece's first line starts with an arrow and ends with a colon.
-        """
+    def accepts_sub_bullets(self) -> bool:
+        """Return whether the next bullets are a sub-list of this piece, as they are after a line such as "→ Ideas:"."""
         return self.is_arrow and self.lines[0].rstrip().endswith(":")
 
 
 def parse_pieces(variety: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
-    """Split the lines of a session's part into pieces. A heading sets the sub-theme of the pieces after it."""
+    """Split `body`, a list of (line number, line), into pieces of the article type `variety`.
+
+    A heading sets the sub-theme of the pieces after it.
+    """
     pieces: list[tuple[str, PendingPiece]] = []
     part = ["", ""]  # an upper-case heading, and its subheading
     following = _list_next_non_blank_lines(body)
@@ -70,13 +77,13 @@ def parse_pieces(variety: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
         last = pieces[-1][1] if pieces else None
         if arrow:
             pieces.append((_format_sub_theme(part), PendingPiece(number, [line[arrow.end() :].strip()], True)))
-        elif bullet and last is not None and last.takes_bullets():
+        elif bullet and last is not None and last.accepts_sub_bullets():
             last.lines.append(f"- {line[bullet.end() :].strip()}")
         elif bullet:
             pieces.append((_format_sub_theme(part), PendingPiece(number, [line[bullet.end() :].strip()], False)))
         elif _is_heading(line, following[index]):
             part = _update_headings(part, line.strip("#* "))
-            _stop_taking_bullets(last)
+            _close_sub_list(last)
         elif last is not None:
             last.lines.append(line.strip())
         else:
@@ -112,7 +119,7 @@ def _format_sub_theme(part: list[str]) -> str:
     return " : ".join(each for each in part if each)[:160]
 
 
-def _stop_taking_bullets(last: PendingPiece | None) -> None:
+def _close_sub_list(last: PendingPiece | None) -> None:
     if last is not None:
         last.is_arrow = False
 

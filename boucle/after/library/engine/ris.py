@@ -115,12 +115,12 @@ def _record_to_item(values: dict[str, Any]) -> Item:
 def _parse_notes(data: Item, notes: list[str]) -> None:
     plain = []
     for note in notes:
-        own = CUSTOM_NOTE_PATTERN.match(note)
-        name = own[1] if own else ""
-        if own and name in items.NAME_FIELDS:
-            data[name] = [*(data.get(name) or []), items.parse_name(own[2])]
-        elif own and (name in items.TEXT_FIELDS | items.DATE_FIELDS or name == "type"):
-            data[name] = own[2]
+        custom = CUSTOM_NOTE_PATTERN.match(note)
+        name = custom[1] if custom else ""
+        if custom and name in items.NAME_FIELDS:
+            data[name] = [*(data.get(name) or []), items.parse_name(custom[2])]
+        elif custom and (name in items.TEXT_FIELDS | items.DATE_FIELDS or name == "type"):
+            data[name] = custom[2]
         else:
             plain.append(note)
     data["note"] = data.get("note") or " ".join(plain)
@@ -137,9 +137,9 @@ def _build_key(data: Item) -> str:
     return f"{first.get('family') or first.get('literal') or 'ref'}{str(data['issued'])[:4]}".replace(" ", "")
 
 
-def serialize(given: list[Item]) -> str:
+def serialize(csl_items: list[Item]) -> str:
     return str(
-        rispy.dumps([_item_to_record(each) for each in items.assign_unique_keys(given)], implementation=Writer)
+        rispy.dumps([_item_to_record(each) for each in items.assign_unique_keys(csl_items)], implementation=Writer)
     ).lstrip()
 
 
@@ -167,9 +167,9 @@ def _item_to_record(item: Item) -> dict[str, Any]:
 
 
 def _format_people(item: Item, role: str) -> list[str]:
-    """Format the item's names for RIS.
+    """Format the item's names for one role, such as "author".
 
-    If an organisation's name contains a comma, a trailing comma is added, as EndNote does.
+    An organisation's name that contains a comma gets a trailing comma, EndNote's sign that the name must not be split.
     """
     return [
         f"{each['literal']}," if "," in each.get("literal", "") else names.format_name(each)

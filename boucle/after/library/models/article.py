@@ -112,9 +112,9 @@ class Subject(models.Model):
 
 
 class Picture(models.Model):
-    """An article's image, identified by its hash.
+    """An article's image, identified by its hash (`key`).
 
-    Each revision lists the hashes of its images, so a new image is moderated with the revision that adds it.
+    An image is public only when the published revision lists its hash, so a new image waits for moderation.
     """
 
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="pictures")

@@ -12,9 +12,9 @@ from boucle.foundation.territories.models import Territory
 
 
 class Draft(models.Model):
-    """An uploaded conference report, from the coordinator's check until its articles are published.
+    """An uploaded conference report, kept while a coordinator reviews it and while its articles are published.
 
-    It holds personal names, so only coordinators see it, and it is deleted after `keep_until`.
+    A draft holds personal names, so only coordinators see it, and it is deleted after `keep_until`.
     """
 
     key = models.CharField(max_length=8, unique=True, default=ids.generate_reference, editable=False)

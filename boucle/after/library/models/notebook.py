@@ -1,4 +1,4 @@
-"""The Notebook model and its entries."""
+"""Notebooks, which are curated collections of contributions, and their entries."""
 
 from django.conf import settings
 from django.db import models

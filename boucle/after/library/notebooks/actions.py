@@ -1,4 +1,4 @@
-"""Create and edit notebooks; restricted to the territory's coordinators."""
+"""Create and edit notebooks (curated collections of contributions). Coordinators edit; anyone may suggest an entry."""
 
 from django.db import transaction
 from django.db.models import Max
@@ -51,10 +51,10 @@ def update_notebook(*, notebook: Notebook, user: User, title: str, introduction:
 
 @transaction.atomic
 def add_entry(*, notebook: Notebook, user: User, reference: str, chapter: str = "", why: str = "") -> Entry:
-    """Add a public contribution to the end of a notebook.
+    """Add the contribution with this reference to the end of a notebook. `why` is the editor's comment.
 
-    If it is already there, update its chapter and comment. Raises if the contribution is not public or belongs to an
-    exercise.
+    If the contribution is already listed or suggested, accept it and update its chapter and comment. Raise
+    NotAllowedError if the contribution is not public or belongs to an exercise.
     """
     locked = _lock_notebook(notebook, user)
     contribution = lifecycle_queries.find_by_reference(reference.strip())
@@ -75,7 +75,7 @@ def add_entry(*, notebook: Notebook, user: User, reference: str, chapter: str = 
 
 
 def suggest_entry(*, notebook: Notebook, contribution: Contribution) -> None:
-    """Record a reader's suggestion for a notebook. Editors can accept or discard it once the article is public."""
+    """Record a reader's suggestion for a notebook. Editors can accept it once the contribution is public."""
     last = notebook.entries.aggregate(last=Max("position"))["last"] or 0
     Entry.objects.get_or_create(
         notebook=notebook, contribution=contribution, defaults={"position": last + 1, "is_kept": False}

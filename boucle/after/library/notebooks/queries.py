@@ -1,4 +1,7 @@
-"""Query notebooks and assemble them as publications. Entries that are no longer public are left out."""
+"""Query notebooks (curated collections of contributions), and assemble a notebook as a booklet for export.
+
+Readers get only the entries whose contribution is still public.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -101,23 +104,23 @@ def _build_entry_display(entry: Entry) -> EntryDisplay:
 
 
 def build_notebook_booklet(notebook: Notebook) -> Booklet:
-    gathered = list_chapters(notebook)
+    notebook_chapters = list_chapters(notebook)
     articles = {
         article.pk: article
         for article in lookups.select_public_articles().filter(
-            Q(pk__in=[entry.entry.contribution_id for part in gathered for entry in part.entries])
+            Q(pk__in=[entry.entry.contribution_id for part in notebook_chapters for entry in part.entries])
         )
     }
     pieces = _group_pieces_by_session(articles.values())
     figures = images.get_figures_by_article(
         [*articles.values(), *(article for group in pieces.values() for article in group)]
     )
-    licences = {_format_licence(entry.entry.contribution) for part in gathered for entry in part.entries}
+    licences = {_format_licence(entry.entry.contribution) for part in notebook_chapters for entry in part.entries}
     is_mixed = len(licences) > 1
     chapters = [Chapter(_("Introduction"), notebook.introduction)]
     chapters += [
         Chapter(part.name or _("Collected"), _render_chapter(part, articles, pieces, figures, is_mixed=is_mixed))
-        for part in gathered
+        for part in notebook_chapters
     ]
     return Booklet(
         title=notebook.title,
@@ -157,9 +160,10 @@ def _render_chapter(
     *,
     is_mixed: bool,
 ) -> str:
-    """Render a notebook chapter as Markdown, with each entry in full and the editor's comment on it.
+    """Render a notebook chapter as Markdown, with each entry's full text and the editor's comment.
 
-    If the entries have different licences (`is_mixed`), each states its own.
+    `pieces` maps a session report's id to its articles. If `is_mixed`, the notebook has several licences, so each entry
+    is followed by its licence.
     """
     blocks: list[str] = []
     for entry in part.entries:

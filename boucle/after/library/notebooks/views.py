@@ -86,7 +86,7 @@ def notebook_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
         "parts": queries.list_chapters(notebook),
         "formats": documents.FORMATS,
         "is_editor": is_editor,
-        "offered": queries.list_suggested_entries(notebook).count() if is_editor else 0,
+        "suggestion_count": queries.list_suggested_entries(notebook).count() if is_editor else 0,
     }
     return layout.cache_if_anonymous(request, layout.render_page(request, "library/notebooks/notebook.html", context))
 
@@ -154,8 +154,8 @@ def _render_edit_page(request: HttpRequest, notebook: Notebook, form: NotebookFo
         "notebook": notebook,
         "place": notebook.territory,
         "parts": queries.list_chapters(notebook),
-        "offered": queries.get_suggestions(notebook),
-        "lost": queries.list_unpublished_entries(notebook),
+        "suggestions": queries.get_suggestions(notebook),
+        "unpublished_entries": queries.list_unpublished_entries(notebook),
         "form": form,
         "entry": entry,
     }

@@ -1,4 +1,7 @@
-"""Assemble one session, or a whole report, as a publication."""
+"""Assemble the articles of a conference session, or of a whole conference report, as a booklet for export.
+
+A session's "pieces" are the articles that belong to it.
+"""
 
 from collections.abc import Iterable, Sequence
 
@@ -15,7 +18,7 @@ from boucle.after.library.queries import lookups
 from boucle.foundation.documents.engine import escape_markdown
 
 Figures = dict[int, list[Figure]]  # by article id
-Groups = dict[str, dict[str, list[Article]]]
+Groups = dict[str, dict[str, list[Article]]]  # by article type, then by sub-theme
 TYPE_ORDER = (ArticleType.LEAD, ArticleType.FIELDWORK, ArticleType.REFERENCE)
 
 
@@ -70,29 +73,34 @@ def _build_introduction(article: Article, figures: Figures) -> Chapter:
 
 
 def _render_article_text(article: Article, figures: Figures) -> str:
-    own = figures.get(article.pk, [])
+    article_figures = figures.get(article.pk, [])
     text = article.contribution.text
     return booklet.join_blocks(
         [
-            _prefix_images_and_footnotes(article, text, "a", own),
-            *booklet.list_unreferenced_images([text, article.redo, article.sources], own),
+            _prefix_images_and_footnotes(article, text, "a", article_figures),
+            *booklet.list_unreferenced_images([text, article.redo, article.sources], article_figures),
         ]
     )
 
 
-def _prefix_images_and_footnotes(article: Article, markdown: str, name: str, own: Sequence[Figure]) -> str:
-    """Rename the text's images and footnotes so that they do not collide with other texts."""
+def _prefix_images_and_footnotes(
+    article: Article, markdown: str, suffix: str, article_figures: Sequence[Figure]
+) -> str:
+    """Make a text's image references and footnote labels unique in the booklet.
+
+    `suffix` is a letter that distinguishes the article's several texts from each other.
+    """
     return booklet.namespace_footnotes(
-        booklet.rewrite_image_refs(markdown, own), f"{article.contribution.reference}{name}"
+        booklet.rewrite_image_refs(markdown, article_figures), f"{article.contribution.reference}{suffix}"
     )
 
 
 def render_full_article(article: Article, figures: Figures) -> list[str]:
-    own = figures.get(article.pk, [])
+    article_figures = figures.get(article.pk, [])
     blocks = [escape_markdown(article.byline), _render_article_text(article, figures)]
     for key, name, markdown in (("b", _("How to replicate it"), article.redo), ("c", _("Sources"), article.sources)):
         blocks += (
-            [booklet.format_heading(name, 4), _prefix_images_and_footnotes(article, markdown, key, own)]
+            [booklet.format_heading(name, 4), _prefix_images_and_footnotes(article, markdown, key, article_figures)]
             if markdown
             else []
         )

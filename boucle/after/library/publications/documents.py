@@ -1,4 +1,4 @@
-"""Render a publication as HTML, PDF, ODT or EPUB."""
+"""Render a booklet (a notebook or a conference report) as HTML, PDF, ODT or EPUB."""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -20,16 +20,13 @@ MAX_IMAGE_WIDTH, MAX_IMAGE_HEIGHT = 465.0, 280.0  # points
 FORMATS = (("html", "HTML"), ("pdf", "PDF"), ("odt", "ODT"), ("epub", "EPUB"))
 
 
-def build_document_response(booklet: Booklet, name: str, basename: str) -> HttpResponse:
-    """Serve the publication in the format `name`. Raise Http404 if the format is unknown.
-
-    HTML is shown in the browser, and the other formats are downloads.
-    """
-    if name not in RENDERERS:
+def build_document_response(booklet: Booklet, extension: str, basename: str) -> HttpResponse:
+    """Serve the booklet: inline for HTML, as a download otherwise. Raise Http404 if the extension is unknown."""
+    if extension not in RENDERERS:
         raise Http404
-    renderer, content_type = RENDERERS[name]
+    renderer, content_type = RENDERERS[extension]
     response = HttpResponse(renderer(booklet), content_type=content_type)
-    return response if name == "html" else downloads.as_file(response, f"{basename}.{name}")
+    return response if extension == "html" else downloads.as_file(response, f"{basename}.{extension}")
 
 
 def render_html(booklet: Booklet) -> bytes:
@@ -70,7 +67,10 @@ def _render_pdf(booklet: Booklet) -> bytes:
 
 
 def _serialize_figure(figure: Figure) -> dict[str, object]:
-    """Serialize a figure, sized at 150 dpi. It takes at most the page's width and a third of the page's height."""
+    """Describe an image for the PDF template.
+
+    Its width, in points, is for 150 dpi, reduced if needed to fit the maximum size.
+    """
     width = min(figure.width * POINTS_PER_PIXEL, MAX_IMAGE_WIDTH, MAX_IMAGE_HEIGHT * figure.width / figure.height)
     return {"file": figure.file, "alt": figure.description, "width": round(width, 1)}
 

@@ -35,4 +35,5 @@ def find_contribution_article(contribution: Contribution | None) -> Article | No
 
 
 def get_home_territory(contribution: Contribution) -> Territory:
+    """Return the nearest territory, from the contribution's own upwards, that has public pages."""
     return territories_queries.find_nearest_open(contribution.territory)

@@ -37,7 +37,7 @@ class ImportedReference:
 
 @transaction.atomic
 def import_reference(*, territory: Territory, user: User, item: Item) -> ImportedReference:
-    """Import a CSL item as an article, unless it was already imported.
+    """Create an article from a bibliographic reference in CSL-JSON, unless the reference was already imported.
 
     The article is published if the user may publish it. Raise PermissionDenied unless the user coordinates the
     territory.
@@ -67,12 +67,12 @@ def publish_if_allowed(contribution: Contribution, by: lifecycle_rules.Principal
 
 
 def _build_source_key(territory: Territory, item: Item) -> str:
-    found = str(item.get("DOI", "")).lower() or "|".join(items.get_fingerprint(item))
-    return f"{territory.code}:{found}"[:200]
+    identity = str(item.get("DOI", "")).lower() or "|".join(items.get_fingerprint(item))
+    return f"{territory.code}:{identity}"[:200]
 
 
 def _build_reference_content(territory: Territory, item: Item) -> dict[str, object]:
-    """Build an article's content from a CSL item. `note` is dropped because it may hold private comments."""
+    """Build an article's content from a CSL item. The item's `note` is dropped because it may hold private comments."""
     title = str(item["title"])
     short = title if len(title) <= MAX_TITLE_LENGTH else title[: MAX_TITLE_LENGTH - 1].rsplit(" ", 1)[0] + "…"
     return {
@@ -91,8 +91,8 @@ def _build_reference_content(territory: Territory, item: Item) -> dict[str, obje
 
 
 def _build_reference_text(item: Item) -> str:
-    found = (item.get("container-title"), item.get("publisher"), items.get_year(item))
-    where = ", ".join(str(each) for each in found if each)
+    parts = (item.get("container-title"), item.get("publisher"), items.get_year(item))
+    where = ", ".join(str(each) for each in parts if each)
     return text.clean(f"{item['title']}\n\n{where}\n\n{item.get('abstract', '')}").strip() or _("A reference.")
 
 
@@ -126,12 +126,12 @@ def _list_due_links(limit: int) -> list[str]:
     return list(by_host.values())[:limit]
 
 
-def _record_check(url: str, visit: link_probe.ProbeResult) -> Check:
+def _record_check(url: str, result: link_probe.ProbeResult) -> Check:
     """Save the result of probing a URL. A link is marked as gone only after several consecutive failures."""
     check = Check.objects.filter(address=url).first() or Check(address=url, state=LinkState.ANSWERS)
-    check.failures = check.failures + 1 if visit.state == LinkState.GONE else 0
-    if visit.state != LinkState.GONE or check.failures >= FAILURES_BEFORE_DEAD:
-        check.state = visit.state
-    check.answer, check.at = visit.answer, clock.now()
+    check.failures = check.failures + 1 if result.state == LinkState.GONE else 0
+    if result.state != LinkState.GONE or check.failures >= FAILURES_BEFORE_DEAD:
+        check.state = result.state
+    check.answer, check.at = result.answer, clock.now()
     check.save()
     return check

@@ -21,7 +21,7 @@ CSL_TYPES = {
 def build_item(article: Article) -> Item:
     contribution = article.contribution
     item = dict(article.item)
-    own = {
+    overrides = {
         # Keep the imported id, because documents cite the reference by it.
         "id": item.get("id") or contribution.reference,
         "title": _get_untruncated_title(contribution.title, str(item.get("title", ""))),
@@ -29,12 +29,12 @@ def build_item(article: Article) -> Item:
         "language": item.get("language") or contribution.language,
     }
     if article.variety == ArticleType.REFERENCE:
-        own["author"] = article.authors or item.get("author", [])
-        return items.normalize_item({"type": "webpage" if own["URL"] else "document", **item, **own})
+        overrides["author"] = article.authors or item.get("author", [])
+        return items.normalize_item({"type": "webpage" if overrides["URL"] else "document", **item, **overrides})
     published = article.held_on or (contribution.published_at.date() if contribution.published_at else None)
     return items.normalize_item(
         {
-            **own,
+            **overrides,
             "type": CSL_TYPES.get(ArticleType(article.variety), "webpage"),
             "author": article.authors,
             "issued": published.isoformat() if published else "",

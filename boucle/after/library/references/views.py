@@ -67,7 +67,7 @@ def download_citation(request: HttpRequest, reference: str, name: str) -> HttpRe
 def download_citations(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
     """Download the citations of a filtered article list, up to a thousand."""
     place = layout.enter_territory(request, slug)
-    search_filter, _sentences = parser.parse_filter(request.GET, place, "sheet")
+    search_filter, _errors = parser.parse_filter(request.GET, place, "sheet")
     ids = [row.id for row in pagination.iter_all_rows(search_filter)][:MAX_EXPORTED_REFERENCES]
     by_id = {article.pk: article for article in lookups.select_public_articles().filter(pk__in=ids)}
     return page_cache.mark_public(
@@ -76,11 +76,13 @@ def download_citations(request: HttpRequest, slug: str, name: str) -> HttpRespon
 
 
 def _build_references_response(articles: list[Article], name: str, basename: str) -> HttpResponse:
-    form = formats.FORMATS.get(name)
-    if form is None:
+    file_format = formats.FORMATS.get(name)
+    if file_format is None:
         raise Http404
-    response = HttpResponse(references_items.serialize_references(articles, name), content_type=form.content_type)
-    return downloads.as_file(response, f"boucle-{basename.lower()}.{form.extension}")
+    response = HttpResponse(
+        references_items.serialize_references(articles, name), content_type=file_format.content_type
+    )
+    return downloads.as_file(response, f"boucle-{basename.lower()}.{file_format.extension}")
 
 
 @never_cache
@@ -102,17 +104,17 @@ def import_references(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _run_import(place: Territory, user: User, text: str) -> dict[str, Any]:
-    form, parsed = formats.parse_references(text)
+    file_format, parsed = formats.parse_references(text)
     imported = [
         (entry, actions.import_reference(territory=place, user=user, item=entry.item)) for entry in parsed.entries
     ]
     broken = [rejected.raw for rejected in parsed.rejected if rejected.why != "twice"]
     return {
-        "format": form.label,
-        "again": _build_retry_form("\n\n".join(broken)) if broken else None,
-        "taken": [(entry.line, result.contribution) for entry, result in imported if result.is_new],
-        "known": [(entry.line, result.contribution) for entry, result in imported if not result.is_new],
-        "refused": [(rejected, _get_rejection_message(rejected)) for rejected in parsed.rejected],
+        "format": file_format.label,
+        "retry_form": _build_retry_form("\n\n".join(broken)) if broken else None,
+        "imported": [(entry.line, result.contribution) for entry, result in imported if result.is_new],
+        "duplicates": [(entry.line, result.contribution) for entry, result in imported if not result.is_new],
+        "rejected": [(rejected, _get_rejection_message(rejected)) for rejected in parsed.rejected],
     }
 
 

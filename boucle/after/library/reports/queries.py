@@ -1,4 +1,4 @@
-"""Query report drafts, their counts and their warnings."""
+"""Query drafts (uploaded conference reports awaiting review), with their counts and parser warnings."""
 
 from collections import Counter
 from dataclasses import dataclass
@@ -32,7 +32,7 @@ def list_drafts(place: Territory) -> QuerySet[Draft]:
 
 
 def _select_drafts_deferring_large_fields() -> QuerySet[Draft]:
-    """Select drafts, deferring `text` and `found` because these fields can hold hundreds of kilobytes."""
+    """Select drafts without their raw and parsed text, which can hold hundreds of kilobytes."""
     return Draft.objects.defer("text", "found")
 
 
@@ -73,13 +73,13 @@ def list_warnings(draft: Draft) -> list[DraftWarning]:
 
 def _format_warning(code: str, excerpt: str) -> str:
     return {
-        "date": _("The text does not give this session’s date: %(words)s"),
-        "scheme": _("This URL has no https:// in the text; it was added, check that it is correct: %(words)s"),
-        "twice": _("This session appears twice: the second was merged into the first. %(words)s"),
-        "speakers": _("The text does not say who spoke in this session: %(words)s"),
+        "date": _("The text does not give this session’s date: %(excerpt)s"),
+        "scheme": _("This URL has no https:// in the text; it was added, check that it is correct: %(excerpt)s"),
+        "twice": _("This session appears twice: the second was merged into the first. %(excerpt)s"),
+        "speakers": _("The text does not say who spoke in this session: %(excerpt)s"),
         "mail": _(
             "The preface contains email addresses: they will not be published. The names beside them will, unless you"
-            " remove them. %(words)s"
+            " remove them. %(excerpt)s"
         ),
-        "empty": _("No session was found: %(words)s"),
-    }[code] % {"words": excerpt}
+        "empty": _("No session was found: %(excerpt)s"),
+    }[code] % {"excerpt": excerpt}

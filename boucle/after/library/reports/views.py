@@ -48,6 +48,11 @@ class ReportForm(TextFileForm):
 
 
 class SessionForm(forms.Form):
+    """Correct one session of a report.
+
+    `agreed` ticks the speakers who may be named, and `aside` the passages to leave out.
+    """
+
     title = forms.CharField(label=gettext_lazy("Theme"), max_length=120)
     date = DateField(label=gettext_lazy("Day"), required=False)
     agreed = forms.TypedMultipleChoiceField(coerce=int, required=False, widget=forms.CheckboxSelectMultiple)
@@ -68,7 +73,7 @@ class SessionForm(forms.Form):
         for name, offered in (("agreed", speakers), ("aside", pieces)):
             field = self.fields[name]
             assert isinstance(field, forms.TypedMultipleChoiceField)
-            field.choices = [(place, str(place)) for place in range(len(offered))]
+            field.choices = [(index, str(index)) for index in range(len(offered))]
 
     def get_selected(self, name: str) -> set[int]:
         return {int(value) for value in self[name].value() or [] if str(value).isdigit()}
@@ -180,7 +185,7 @@ def review_draft(request: HttpRequest, key: str) -> HttpResponseBase:
     context = {
         **_build_draft_context(draft),
         "form": form,
-        "counted": queries.count_draft_contents(draft),
+        "counts": queries.count_draft_contents(draft),
         "warnings": queries.list_warnings(draft),
     }
     return layout.render_page(request, "library/imports/draft.html", context, status=form_actions.get_form_status(form))

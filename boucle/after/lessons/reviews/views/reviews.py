@@ -89,18 +89,18 @@ def review_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseB
         raise Http404
     can_manage = rules.can_manage(review.territory.pk, request.user)
     raised = queries.group_lessons_by_review([review.pk], request.user)
-    context = {"place": place, "one": _build_review_context(review, raised[review.pk]), "can_manage": can_manage}
+    context = {"place": place, "review": _build_review_context(review, raised[review.pk]), "can_manage": can_manage}
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "review", context), place)
 
 
 def _build_review_context(review: Review, raised: list[Lesson]) -> dict[str, Any]:
-    number = validity.compute_score(review.answers)
+    score = validity.compute_score(review.answers)
     missing = [label for name, label in catalogue.VALIDITY_QUESTIONS if name not in review.answers]
     return {
         "row": review,
         "lessons": raised,
-        "score": number,
-        "share": number / len(validity.QUESTIONS),
+        "score": score,
+        "share": score / len(validity.QUESTIONS),
         "style": STYLES[validity.compute_grade(review.answers)],
         "missing": missing,
     }
@@ -126,4 +126,6 @@ def create_review(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 def _save_review(place: Territory, user: User, form: ReviewForm) -> Review:
     data = dict(form.cleaned_data)
-    return actions.create_review(territory=place, user=user, form=data.pop("format"), form_key=data.pop("key"), **data)
+    return actions.create_review(
+        territory=place, user=user, review_format=data.pop("format"), form_key=data.pop("key"), **data
+    )

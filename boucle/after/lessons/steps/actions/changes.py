@@ -1,4 +1,4 @@
-"""Record the changes that a lesson caused, and verify that they hold."""
+"""Record the changes made because of a lesson, mark the lesson as done, and record whether the changes work."""
 
 from datetime import date
 from typing import Any
@@ -34,10 +34,11 @@ def record_change(
     evidence: str = "",
     on: date | None = None,
 ) -> Change:
-    """Record a change that a lesson caused. Recording the same change twice has no effect.
+    """Record a change made because of a lesson. Recording the same change twice has no effect.
 
-    A change is either two revisions of a plan section, or a description with evidence. Raise NotAllowedError if the
-    lesson is undecided, or if the revisions or the evidence are invalid.
+    For a plan section, pass `section` and `revisions`, the revision numbers (before, after). For anything else, pass a
+    description (`words`) and `evidence`. Raise NotAllowedError if these are missing or invalid, or if the lesson is
+    undecided or closed.
     """
     locked = stages.lock_lesson(lesson, user)
     stages.check_stage(locked, CHANGE_STAGES)
@@ -72,7 +73,10 @@ def _set_changed_on_if_empty(lesson: Lesson, on: date) -> None:
 
 
 def _clean_section_fields(section: Contribution | None, revisions: tuple[int, int] | None) -> dict[str, Any]:
-    """Validate two ordered revisions of a section and return the change's fields. Revision 0 means a new section."""
+    """Check that the section has both revisions, older first, and return the Change's fields.
+
+    A "before" revision of 0 means that the section is new.
+    """
     if section is None or section.kind != "section" or revisions is None:
         raise NotAllowedError(_("Select the section and its versions before and after."))
     before, after = revisions
@@ -104,10 +108,11 @@ def record_check(
     after: float | None = None,
     on: date | None = None,
 ) -> Check:
-    """Record whether a lesson's change works.
+    """Record whether a lesson's change works (`holds`).
 
-    If it works, the lesson becomes "verified". Otherwise the lesson goes back to "under way". Raise NotAllowedError if
-    the lesson is not done, there is no evidence, or the before/after figure is incomplete.
+    If the change works, the lesson becomes "verified"; otherwise the lesson goes back to "under way". An optional
+    indicator has a name (`measure`) and two values (`before`, `after`). Raise NotAllowedError if the lesson is not
+    done, if there is no evidence, or if the indicator is incomplete.
     """
     locked = stages.lock_lesson(lesson, user)
     clean_evidence = text.clean(evidence)[:MAX_EVIDENCE_LENGTH]

@@ -42,22 +42,23 @@ def add_recommendation(*, lesson: Lesson, user: User, text: str) -> Recommendati
 def decide_lesson(
     *, lesson: Lesson, user: User, verdict: Verdict, reason: str, body: str, words: str = "", on: date | None = None
 ) -> Decision:
-    """Record the decision on a lesson. Its reason becomes public when the lesson is published.
+    """Record the decision on a lesson, and move the lesson to "decided" or "refused".
 
-    Raise NotAllowedError if the reason, the deciding body or an amendment's text is missing, the date is in the future,
-    or the stage does not allow it.
+    `body` is who decided, such as a council. `words` is the text of an amended decision. `reason` becomes public with
+    the lesson. Raise NotAllowedError if a required text is missing, if the date is in the future, or if the lesson's
+    stage does not allow the decision.
     """
     locked = stages.lock_lesson(lesson, user)
-    given, clean_body, cleaned = (
+    clean_reason, clean_body, clean_amendment = (
         core_text.clean(reason)[:MAX_TEXT_LENGTH],
         core_text.clean_line(body)[:MAX_BODY_LENGTH],
         core_text.clean(words),
     )
-    if not given:
+    if not clean_reason:
         raise NotAllowedError(_("Enter a reason: a decision cannot be published without one."))
     if not clean_body:
         raise NotAllowedError(_("Enter the decision-maker: a council, a service or a person’s job title."))
-    if verdict == Verdict.AMENDED and not cleaned:
+    if verdict == Verdict.AMENDED and not clean_amendment:
         raise NotAllowedError(_("Enter what was decided instead of the recommendation."))
     if on is not None and on > clock.today():
         raise NotAllowedError(_("This date is in the future: record the decision once it is taken."))
@@ -67,13 +68,13 @@ def decide_lesson(
         lesson=locked,
         verdict=Verdict(verdict),
         body=clean_body,
-        words=cleaned[:MAX_TEXT_LENGTH],
-        reason=given,
+        words=clean_amendment[:MAX_TEXT_LENGTH],
+        reason=clean_reason,
         on=on or clock.today(),
         at=clock.now(),
         by=user,
     )
-    stages.move_lesson(locked, target, user, given if target == Stage.REFUSED else "")
+    stages.move_lesson(locked, target, user, clean_reason if target == Stage.REFUSED else "")
     return created
 
 
@@ -91,10 +92,11 @@ def add_task(
     email: str = "",
     form_key: UUID | None = None,
 ) -> Task:
-    """Create a task for a decided lesson. Raise NotAllowedError if it has no assignee or no due date.
+    """Create a task for a decided lesson, and move the lesson to "under way".
 
-    If the task has no `owner`, a link to complete the task is emailed. The link goes to `email` if given, and otherwise
-    to the address that the plans list for the role.
+    A task without an `owner` is emailed, with a link to complete it. The email goes to `email` if given, and otherwise
+    to the contacts that the emergency plans list for `role`. Raise NotAllowedError if the task has no assignee or no
+    due date.
     """
     locked = stages.lock_lesson(lesson, user)
     stages.check_can_add_task(locked)

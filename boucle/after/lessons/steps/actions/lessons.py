@@ -44,9 +44,9 @@ def create_lesson(
     is_positive: bool = False,
     form_key: UUID | None = None,
 ) -> Lesson:
-    """Create a lesson from raw notes. Idempotent on `form_key`.
+    """Create an unpublished lesson from raw notes. A second call with the same `form_key` returns the first lesson.
 
-    Raises if the user does not manage the territory's lessons, or both title and notes are empty.
+    Raise if the user does not manage the territory's lessons, or if the title and the notes are both empty.
     """
     rules.check_manage(territory.pk, user)
     raw = text.clean(raw)[:MAX_RAW_LENGTH]
@@ -75,9 +75,9 @@ def create_lesson(
 
 
 def _build_initial_content(title: str, event: Situation | None, *, is_positive: bool) -> dict[str, Any]:
-    """Return a new lesson's content, whose public text stays empty until it is analysed."""
-    words = {"title": title, "text": "", "language": get_language() or "fr"}
-    return {**words, "event": event.pk if event else 0, "is_positive": is_positive}
+    """Return a new lesson's content. The public summary is empty: it is written during the analysis."""
+    base = {"title": title, "text": "", "language": get_language() or "fr"}
+    return {**base, "event": event.pk if event else 0, "is_positive": is_positive}
 
 
 def _get_observation_date(testimony: Testimony) -> date:
@@ -90,8 +90,9 @@ def revise_lesson(
 ) -> Lesson:
     """Revise a lesson's analysis. The first revision moves the lesson to "analysed".
 
-    A public lesson's revision is published at once. Raise NotAllowedError if the account of what happened is empty.
-    Editing a public lesson that is verified or refused also requires a reason, given in `why`.
+    If the lesson is public, the revision is published at once. `why` is the reason for the edit, and `seen` is the
+    version that the user edited. Raise NotAllowedError if "what happened" is empty, or if a public, closed lesson is
+    edited without a reason.
     """
     locked = stages.lock_lesson(lesson, user)
     stages.check_correction_reason(locked, text.clean(why))
@@ -112,7 +113,10 @@ def revise_lesson(
 
 @transaction.atomic
 def publish_lesson(*, lesson: Lesson, user: User) -> Lesson:
-    """Publish a lesson and notify its witnesses. Raise NotAllowedError if it has not been analysed."""
+    """Publish a lesson. If it is already closed, also email the outcome to the authors of its testimonies.
+
+    Raise NotAllowedError if the lesson has not been analysed.
+    """
     locked = stages.lock_lesson(lesson, user)
     if locked.stage == Stage.OBSERVED:
         raise NotAllowedError(_("Before publishing, describe what was expected, what happened and why."))
@@ -126,9 +130,9 @@ def publish_lesson(*, lesson: Lesson, user: User) -> Lesson:
 
 @transaction.atomic
 def publish_error(*, lesson: Lesson, user: User, words: str, is_error: bool = True) -> Lesson:
-    """Publish a lesson in the register of errors, with a text that blames nobody.
+    """Publish a lesson and list it in the public register of errors, with `words` as its text there.
 
-    If `is_error` is false, remove the lesson from that register instead.
+    If `is_error` is false, remove the lesson from the register instead.
     """
     content = {"is_error": is_error, "error_words": text.clean(words)}
     if is_error and not content["error_words"]:
@@ -139,7 +143,7 @@ def publish_error(*, lesson: Lesson, user: User, words: str, is_error: bool = Tr
 
 @transaction.atomic
 def link_source(*, lesson: Lesson, user: User, source: Contribution) -> Link:
-    """Link a lesson to a source testimony or lesson from any territory. Cycles are rejected."""
+    """Record that a lesson was learnt from `source`, a testimony or another lesson. Raise if this makes a cycle."""
     locked = stages.lock_lesson(lesson, user)
     if source.kind not in ("testimony", "lesson"):
         raise NotAllowedError(_("A lesson is learnt from testimonies and from other lessons."))

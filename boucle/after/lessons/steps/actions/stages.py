@@ -38,15 +38,18 @@ def lock_lesson(lesson: Lesson, user: User) -> Lesson:
 
 
 def move_lesson(lesson: Lesson, target: Stage, user: User, why: str = "") -> Lesson:
-    """Validate and apply a stage transition, log it, and notify witnesses if the lesson has ended."""
+    """Move a lesson to the `target` stage, if allowed, and log the move.
+
+    When the lesson becomes verified or refused, email the authors of its testimonies.
+    """
     check_transition(lesson, target)
     source = Stage(lesson.stage)
     lesson.stage = target
     if source in FINAL_STAGES:
         _reset_stage_dates(lesson)
-    day = DATE_FIELD_BY_STAGE.get(target, "")
-    if day and getattr(lesson, day) is None:
-        setattr(lesson, day, clock.today())
+    date_field = DATE_FIELD_BY_STAGE.get(target, "")
+    if date_field and getattr(lesson, date_field) is None:
+        setattr(lesson, date_field, clock.today())
     lesson.save()
     log_move(lesson, source, user, why)
     emails.notify_witnesses(lesson=lesson)
@@ -129,13 +132,13 @@ def check_can_verify(lesson: Lesson, evidence: str) -> None:
 def check_no_cycle(source: Contribution, target: Contribution) -> None:
     if source.pk == target.pk:
         raise NotAllowedError(_("A lesson cannot be its own source."))
-    seen: set[int] = set()
+    visited: set[int] = set()
     frontier = {target.pk}
     while frontier:
-        seen |= frontier
+        visited |= frontier
         links = Link.objects.filter(source__in=frontier, type=LinkType.LEARNT_FROM)
-        frontier = set(links.values_list("target_id", flat=True)) - seen
-    if source.pk in seen:
+        frontier = set(links.values_list("target_id", flat=True)) - visited
+    if source.pk in visited:
         raise NotAllowedError(
             _("“%(target)s” was itself learnt from “%(source)s”: each would explain the other.")
             % {"target": target.title, "source": source.title}

@@ -74,7 +74,7 @@ def create_lesson(request: HttpRequest, slug: str) -> HttpResponseBase:
         back=reverse("lessons:kept", args=[place.slug]),
     )
     return base.render_form(
-        request, form, form_page, {"place": place, "testimonies": chosen, "review": review}, "begin"
+        request, form, form_page, {"place": place, "testimonies": chosen, "review": review}, "new_lesson"
     )
 
 
@@ -123,7 +123,7 @@ def enter_testimony(request: HttpRequest, slug: str) -> HttpResponseBase:
         button=_("Save"),
         back=reverse("lessons:kept", args=[place.slug]),
     )
-    return base.render_form(request, form, form_page, {"place": place}, "enter")
+    return base.render_form(request, form, form_page, {"place": place}, "enter_testimony")
 
 
 def _save_entered_testimony(place: Territory, user: User, form: StaffTestimonyForm) -> object:

@@ -83,7 +83,7 @@ def analyse_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     extra_context = {
         "raw": lesson.raw,
         "facts": facts.get_event_facts(lesson.event),
-        "may_open": rules.can_open_event(lesson, user),
+        "can_link_event": rules.can_open_event(lesson, user),
     }
     return _serve_step_form(request, lesson, form, _save_analysis, labels, **extra_context)
 
@@ -146,7 +146,7 @@ def link_lesson_source(request: HttpRequest, reference: str) -> HttpResponseBase
 def _save_source_links(lesson: Lesson, user: User, reference: str = "", review: Review | None = None) -> None:
     source = lifecycle_queries.find_by_reference(reference) if reference else None
     if reference and source is None:
-        raise NotAllowedError(_("No testimony or lesson has the reference “%(asked)s”.") % {"asked": reference})
+        raise NotAllowedError(_("No testimony or lesson has the reference “%(reference)s”.") % {"reference": reference})
     if source is not None:
         lessons.link_source(lesson=lesson, user=user, source=source)
     if review is not None:

@@ -27,7 +27,8 @@ IMAGE_CACHE_SECONDS = 365 * 24 * 60 * 60
 def article_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show an article.
 
-    A merged article redirects to the one that was kept, and another spelling of the reference to the standard one.
+    An article that was merged into another redirects there. A reference with a non-standard spelling, such as lower
+    case, redirects to the standard URL.
     """
     contribution = lifecycle_queries.find_by_reference(reference)
     if (
@@ -46,7 +47,7 @@ def _build_article_context(article: Article) -> dict[str, Any]:
     return {
         "article": article,
         "row": article.contribution,
-        "shown": detail.build_article_detail(article),
+        "detail": detail.build_article_detail(article),
         "history": versions.list_published_versions(article.contribution),
         "cite_formats": [(file_format.name, file_format.label) for file_format in formats.FORMATS.values()],
         "session_formats": documents.FORMATS,

@@ -1,4 +1,7 @@
-"""Public views to submit an article or a reuse without an account, and follow it by private link."""
+"""Public views to submit an article without an account, and follow it by private link.
+
+An article can also be submitted as a "reuse" (an account of reproducing another article's practice) or for a notebook.
+"""
 
 from typing import Any
 

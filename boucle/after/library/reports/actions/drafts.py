@@ -1,4 +1,4 @@
-"""Create, correct, discard and purge the drafts of imported reports."""
+"""Create, correct, discard and purge drafts (uploaded conference reports that await a coordinator's review)."""
 
 from datetime import timedelta
 from typing import Any
@@ -21,9 +21,10 @@ RETENTION = timedelta(days=90)  # drafts hold personal names, so they are kept o
 
 @transaction.atomic
 def create_draft(*, territory: Territory, user: User, words: str, form_key: UUID) -> Draft:
-    """Parse a report and store it as a draft, publishing nothing. Idempotent on `form_key`.
+    """Parse a report's text (`words`) and store it as a draft, publishing nothing.
 
-    Raises if the user does not coordinate the territory or the text has no session.
+    A second call with the same `form_key` returns the first draft. Raise if the user does not coordinate the territory
+    or the text has no session.
     """
     accounts_rules.check_coordinate(user, territory.pk)
     draft = Draft.objects.filter(form_key=form_key).first()
@@ -34,14 +35,14 @@ def create_draft(*, territory: Territory, user: User, words: str, form_key: UUID
         raise NotAllowedError(
             _("No session was found: each begins with a line such as “SESSION 1 – Its theme”. Nothing was saved.")
         )
-    found = report_articles.assign_keys(report.as_json())
+    report_data = report_articles.assign_keys(report.as_json())
     return Draft.objects.create(
         territory=territory,
         user=user,
         title=report.title or report.sessions[0].title[:200],
         text=text.clean(words),
-        found=found,
-        total=report_articles.count_articles(found),
+        found=report_data,
+        total=report_articles.count_articles(report_data),
         form_key=form_key,
         created_at=clock.now(),
         keep_until=clock.today() + RETENTION,
@@ -54,22 +55,22 @@ def correct_draft(
 ) -> Draft:
     """Save the reviewer's corrections to a draft, and the licence chosen by the report's authors.
 
-    Each item of `sessions` gives a title, a date, the indexes of the speakers who consented (`agreed`) and the indexes
-    of the excluded pieces.
+    `sessions` has one dict per session, with `title`, `date`, `agreed` (the indexes of the speakers who agreed to be
+    named) and `aside` (the indexes of the passages not to publish).
     """
     locked = lock_draft(draft, user)
-    found = locked.found
-    found["title"] = locked.title = text.clean_line(title)[:200] or locked.title
-    found["preface"] = text.clean(preface)
-    found["licence"] = licence
-    for session, correction in zip(found["sessions"], sessions, strict=True):
+    report_data = locked.found
+    report_data["title"] = locked.title = text.clean_line(title)[:200] or locked.title
+    report_data["preface"] = text.clean(preface)
+    report_data["licence"] = licence
+    for session, correction in zip(report_data["sessions"], sessions, strict=True):
         session["title"] = correction["title"]
         session["date"] = correction["date"]
         for number, speaker in enumerate(session["speakers"]):
             speaker["agreed"] = number in correction["agreed"]
         for number, piece in enumerate(session["pieces"]):
             piece["kept"] = number not in correction["aside"]
-    locked.total = report_articles.count_articles(found)
+    locked.total = report_articles.count_articles(report_data)
     locked.save(update_fields=["title", "found", "total"])
     return locked
 
@@ -86,6 +87,7 @@ def discard_draft(*, draft: Draft, user: User) -> None:
 
 
 def lock_draft(draft: Draft, user: User) -> Draft:
+    """Reload and lock a draft for editing. Raise if the user is not a coordinator, or if publication has started."""
     accounts_rules.check_coordinate(user, draft.territory_id)
     locked = select_drafts().select_for_update(of=("self",)).get(pk=draft.pk)
     if locked.is_publishing:

@@ -1,4 +1,4 @@
-"""Publish a reviewed draft as articles linked to their sessions, one session at a time.
+"""Publish a reviewed conference report (a Draft) as library articles, one session at a time.
 
 Each session is one transaction, so other writers are not blocked for long and an interrupted worker can resume at the
 next session. Articles from an earlier import of the same text are left as they are.
@@ -32,9 +32,9 @@ PROGRESS_FIELDS = ("report", "sessions_done", "written", "known", "stage", "publ
 
 @transaction.atomic
 def queue_draft(*, draft: Draft, user: User) -> Draft:
-    """Queue a reviewed draft for the worker to publish. Raise NotAllowedError if it is already queued or invalid.
+    """Queue a reviewed draft for the worker to publish. Raise NotAllowedError if it is already queued or is invalid.
 
-    Publication always restarts at the first session, because a draft that failed halfway may have been edited since.
+    A draft that failed halfway may have been edited since, so publication always restarts at the first session.
     Articles that already exist are skipped.
     """
     locked = reports_drafts.lock_draft(draft, user)
@@ -53,7 +53,7 @@ def publish_draft(*, draft: Draft, user: User) -> Contribution:
     row = queue_draft(draft=draft, user=user)
     while row.stage == DraftStage.WAITING:
         _publish_session(row, user)
-    assert row.report is not None, "its first session came under it"
+    assert row.report is not None, "publishing the first session creates the report's article"
     return row.report
 
 
@@ -152,9 +152,10 @@ class SessionPublisher:
         return self.create_article(report)
 
     def create_session(self, top: Contribution) -> None:
-        """Create the articles of the session and its pieces.
+        """Create the session's article, and one article for each of its pieces (passages).
 
-        If the session's article was erased, the pieces are attached to `top`, the article of the whole report.
+        `top` is the article of the whole report. It becomes the pieces' parent if the session's article was imported
+        earlier and has since been erased.
         """
         created = self.create_article(self.planned.article, session=top.reference)
         if fields.get_article(created) is None:
@@ -167,14 +168,14 @@ class SessionPublisher:
             link_type = LinkType.SUPPORTS if piece.variety == ArticleType.REFERENCE else LinkType.LEARNT_FROM
             lifecycle_actions.create_link(source=contribution, target=created, type=link_type, by=self.by)
 
-    def create_article(self, planned: PlannedArticle, **own: Any) -> Contribution:
+    def create_article(self, planned: PlannedArticle, **extra: Any) -> Contribution:
         contribution = self.known.get(self.get_source_key(planned))
         if contribution is not None:
             return self.count_duplicate(contribution)
         created = lifecycle_actions.propose(
             kind="sheet",
             territory=self.draft.territory,
-            content=self.build_content(planned, own),
+            content=self.build_content(planned, extra),
             by=self.by,
             origin=Origin.IMPORT,
             source=self.source,
@@ -189,11 +190,11 @@ class SessionPublisher:
         return contribution
 
     def get_licence(self, planned: PlannedArticle) -> str:
-        """Return the licence chosen by the report's authors. A reference to third-party work gets NOT_GIVEN."""
+        """Return the licence chosen by the report's authors, or NOT_GIVEN for a reference to others' work."""
         given = "" if planned.variety == ArticleType.REFERENCE else self.draft.found.get("licence", "")
         return given or Licence.NOT_GIVEN.value
 
-    def build_content(self, planned: PlannedArticle, own: dict[str, Any]) -> dict[str, Any]:
+    def build_content(self, planned: PlannedArticle, extra: dict[str, Any]) -> dict[str, Any]:
         return {
             "title": planned.title[:MAX_TITLE_LENGTH],
             "text": planned.text,
@@ -204,5 +205,5 @@ class SessionPublisher:
             "position": planned.number,
             "licence": self.get_licence(planned),
             **planned.extra,
-            **own,
+            **extra,
         }
