@@ -1,7 +1,7 @@
 """Middleware for the standby laptop.
 
-Unless the laptop is active, it refuses most requests. While it is active, it adds a banner to each page and disables
-the forms that the laptop does not accept.
+When the laptop is not running a crisis, most requests are refused. When it is, each page gets a banner, and the forms
+that the laptop does not accept are disabled.
 """
 
 import gzip
@@ -95,13 +95,13 @@ def _list_submitted_values(request: HttpRequest) -> list[str]:
 
 
 def _refuse_late_item(request: HttpRequest) -> HttpResponse:
-    """Respond 410 to an offline submission, so that the phone stops retrying it and shows its content."""
+    """Respond 410 to a form queued offline, so that the phone stops retrying and shows the user's input."""
     key = UUID(request.headers["Outbox-Key"])
     late_items.create_marker(key)
     error = _(
         "Not saved: the standby laptop is no longer in use. Enter this again on the usual site, or ask for the laptop "
-        "to be reopened and send it again: %(typed)s"
-    ) % {"typed": " · ".join(_list_submitted_values(request))}
+        "to be reopened and send it again: %(values)s"
+    ) % {"values": " · ".join(_list_submitted_values(request))}
     return JsonResponse({"key": str(key), "status": 410, "error": error}, status=410)
 
 

@@ -1,4 +1,4 @@
-"""The site's record of its standby laptop, of the journals it received and of their conflicts."""
+"""The site's records of its standby laptop, of the laptop's journals (lists of changes), and of merge conflicts."""
 
 from django.conf import settings
 from django.db import models
@@ -45,7 +45,10 @@ class Receipt(models.Model):
 
 
 class Conflict(models.Model):
-    """A change made on the laptop that was not applied. It may hold personal data, so it is purged once settled."""
+    """A change made on the laptop that could not be merged.
+
+    It may hold personal data, so it is purged after settlement.
+    """
 
     receipt = models.ForeignKey(Receipt, models.PROTECT, related_name="conflicts")
     territory = models.ForeignKey(Territory, models.PROTECT, null=True, blank=True, related_name="+")

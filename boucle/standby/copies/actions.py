@@ -18,9 +18,10 @@ APPEND_ONLY_SQL = "SELECT name, sql FROM sqlite_master WHERE type = 'trigger' AN
 
 
 def create_empty_copy(*, path: Path) -> None:
-    """Create the copy's tables. The append-only triggers are saved in `copy_trigger` and dropped.
+    """Create an SQLite file with the site's tables and no rows.
 
-    The triggers would block updates, which delete and reinsert rows. `build_database` restores them.
+    Refreshing the copy deletes and reinserts rows, which the triggers on append-only tables forbid. So those triggers
+    are dropped, and their SQL is saved in `copy_trigger` for `build_database` to restore.
     """
     script = schema.SCHEMA_SCRIPT.read_text(encoding="utf-8")
     with closing(sqlite3.connect(path, isolation_level=None)) as copy:
@@ -33,14 +34,16 @@ def create_empty_copy(*, path: Path) -> None:
 
 
 def load_digests(*, path: Path) -> dict[str, str]:
+    """Return the digest of each part (a range of one table's rows) that the copy holds, by part name."""
     with closing(sqlite3.connect(path)) as copy:
         return dict(copy.execute("SELECT name, digest FROM copy_part"))
 
 
 def update_copy(*, path: Path, lines: Iterable[bytes]) -> dict[str, Any]:
-    """Update the copy with the lines that `queries.iter_copy` streams. Return the `site` details of the last line.
+    """Apply the JSON lines that the site streams (see `queries.iter_copy`) to the copy.
 
-    The update is one transaction, so an interruption leaves the previous copy intact.
+    Return the site's details from the last line: secret key, settings, time of the copy. The update is one transaction,
+    so an interruption leaves the previous copy intact.
     """
     with closing(sqlite3.connect(path, isolation_level=None)) as copy:
         copy.executescript("PRAGMA cache_size=-131072; PRAGMA temp_store=MEMORY; BEGIN IMMEDIATE")
@@ -60,8 +63,10 @@ def _replace_part(copy: sqlite3.Connection, name: str, rows: list[list[Any]]) ->
     label, number = name.split(":")
     model = apps.get_model(label)
     table, size = model._meta.db_table, tables.get_part_size(model)
-    inside = f'"{model._meta.pk.column}" BETWEEN {int(number) * size} AND {(int(number) + 1) * size - 1}' if size else 1
-    copy.execute(f'DELETE FROM "{table}" WHERE {inside}')
+    condition = (
+        f'"{model._meta.pk.column}" BETWEEN {int(number) * size} AND {(int(number) + 1) * size - 1}' if size else 1
+    )
+    copy.execute(f'DELETE FROM "{table}" WHERE {condition}')
     copy.execute("DELETE FROM copy_part WHERE name = ?", [name])
     columns = [f'"{field.column}"' for field in model._meta.concrete_fields]
     # Use REPLACE, because a unique value may have moved here from a row that has not been updated yet.

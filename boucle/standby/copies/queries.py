@@ -1,4 +1,4 @@
-"""Stream a consistent snapshot of the site's database to the laptop, skipping the parts that it already has."""
+"""Stream a consistent snapshot of the site's database to the standby laptop, skipping the rows that the laptop has."""
 
 import hashlib
 from collections.abc import Iterator, Mapping
@@ -42,12 +42,14 @@ def iter_copy(known: Mapping[str, str]) -> Iterator[bytes]:
 
 def _describe_site() -> dict[str, Any]:
     basemap, logo = tilefile.get_path(), StoredSetting.objects.filter(name=stored_settings.LOGO)
-    shown = {name: settings.BOUCLE[key] for name, key in stored_settings.KEYS.items() if key in PUBLIC_SETTINGS}
+    public_settings = {
+        name: settings.BOUCLE[key] for name, key in stored_settings.KEYS.items() if key in PUBLIC_SETTINGS
+    }
     return {
         "copied_at": clock.now().isoformat(),
         "secret_key": settings.SECRET_KEY,  # private links and digests must be the same on both sides
         "time_zone": settings.TIME_ZONE,
-        "settings": [*([name, value, None] for name, value in shown.items()), *logo.values_list()],
+        "settings": [*([name, value, None] for name, value in public_settings.items()), *logo.values_list()],
         "basemap": str(basemap.stat().st_mtime_ns) if basemap.exists() else "",
     }
 

@@ -1,4 +1,4 @@
-"""List the tables to copy, split them into parts (ranges of ids), and serialize their rows as JSON."""
+"""List the tables copied to the standby laptop, split them into parts (ranges of ids), and serialize their rows."""
 
 import base64
 import hashlib

@@ -1,4 +1,7 @@
-"""Compute, parse and serialize a journal's changes. A change is one row before and after the laptop's use."""
+"""Compute, parse and serialize the changes made on the standby laptop, and look up the matching rows on the site.
+
+A change is one row before and after the laptop was used. A journal is a list of changes.
+"""
 
 import sqlite3
 from collections.abc import Iterator
@@ -21,7 +24,10 @@ Key = tuple[str, Any]  # model label, primary key
 
 @dataclass
 class Change:
-    """One row, before the takeover and after. `old` is None for a new row, and `new` is None for a deleted row."""
+    """One row, before (`old`) and after (`new`) the laptop's use.
+
+    `old` is None for a new row, `new` for a deleted row.
+    """
 
     model: Any
     old: Row | None
@@ -44,7 +50,7 @@ class Change:
         return policies.get_policy(self.model)
 
     def list_references(self) -> list[tuple[Any, Key]]:
-        """Return the foreign keys that are set, each with the key of its target."""
+        """Return (field, key of the target row) for each foreign key that is not null."""
         return [
             (field, (field.related_model._meta.label, self.row[field.attname]))
             for field in self.model._meta.concrete_fields
@@ -53,7 +59,10 @@ class Change:
 
 
 def iter_differences(database: Path, base: Path) -> Iterator[list[Any]]:
-    """Yield `[model label, old row, new row]`, as SQLite stores them, for each row that differs from `base`."""
+    """Compare two SQLite files, and yield `[model label, row in base, row in database]` for each row that differs.
+
+    A missing row is None. Values are as SQLite stores them.
+    """
     with closing(sqlite3.connect(database, isolation_level=None)) as live:
         live.execute("ATTACH ? AS base", [str(base)])
         live.execute("BEGIN")
@@ -63,21 +72,21 @@ def iter_differences(database: Path, base: Path) -> Iterator[list[Any]]:
                 yield [model._meta.label, old.get(pk), new.get(pk)]
 
 
-def _select_unmatched(live: sqlite3.Connection, model: tables.Model, here: str, there: str) -> dict[Any, Row]:
+def _select_unmatched(live: sqlite3.Connection, model: tables.Model, schema: str, other_schema: str) -> dict[Any, Row]:
     fields, table, key = model._meta.concrete_fields, model._meta.db_table, model._meta.pk
     columns = ", ".join(f'a."{field.column}"' for field in fields)
     # The unary plus leaves the primary key as the only index that SQLite can choose.
     same = " AND ".join(f'+b."{field.column}" IS a."{field.column}"' for field in fields)
-    found = live.execute(
-        f'SELECT {columns} FROM {here}."{table}" a WHERE NOT EXISTS'
-        f' (SELECT 1 FROM {there}."{table}" b WHERE b."{key.column}" = a."{key.column}" AND {same})'
+    cursor = live.execute(
+        f'SELECT {columns} FROM {schema}."{table}" a WHERE NOT EXISTS'
+        f' (SELECT 1 FROM {other_schema}."{table}" b WHERE b."{key.column}" = a."{key.column}" AND {same})'
     )
-    rows = (dict(zip((field.attname for field in fields), values, strict=True)) for values in found)
+    rows = (dict(zip((field.attname for field in fields), values, strict=True)) for values in cursor)
     return {row[key.attname]: row for row in rows}
 
 
 def parse_change(stored: list[Any]) -> Change:
-    """Convert a line of a journal. Raise LookupError if this version lacks its table or one of its columns."""
+    """Parse a stored `[model label, old row, new row]`. Raise LookupError if the model or a column no longer exists."""
     label, old, new = stored[:3]  # a settled conflict also stores the site's row, as a fourth item
     model = apps.get_model(label)
     return Change(model, old and _parse_row(model, old), new and _parse_row(model, new))

@@ -96,10 +96,11 @@ def _find_name(change: Change) -> str:
     return next((_find_name(Change(model, None, row)) for model, row in rows if row), "")
 
 
-def list_lines(stored: list[Any]) -> list[Line]:
-    """Return a line for each column in which the site's version of a row differs from the laptop's.
+def list_column_differences(stored: list[Any]) -> list[Line]:
+    """Return a Line for each column that differs between the site's and the laptop's version of a row.
 
-    Once the conflict is settled, the site's version is the one that was saved at settlement, not the current row.
+    `stored` is one item of `Conflict.changes`. If the conflict is settled, the site's version is the snapshot taken at
+    settlement, not the current row.
     """
     change = changes.parse_change(stored)
     site = (changes.parse_change(stored[3]).new if stored[3:] else load_site_row(change)) or {}
@@ -118,7 +119,10 @@ def list_lines(stored: list[Any]) -> list[Line]:
 
 
 def load_site_row(change: Change) -> Row | None:
-    """Return the site's version of the row. For a new row, return its duplicate on the site."""
+    """Return the site's version of the row.
+
+    For a row created on the laptop, return the site's row with the same unique key.
+    """
     if change.old is not None or not change.model._meta.auto_field:
         return changes.load_row(change.model, change.pk)
     duplicate = changes.find_duplicate(change)
@@ -130,6 +134,7 @@ def dump_site_row(change: Change) -> Any:
 
 
 def compute_digest(change: Change) -> str:
+    """Hash the site's version of the row, to detect later edits. Columns that merge automatically are ignored."""
     site = load_site_row(change) or {}
     decisive = {name: value for name, value in site.items() if name not in change.policy.combined}
     return hashlib.sha256(repr(decisive).encode()).hexdigest()[:16]

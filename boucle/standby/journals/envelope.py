@@ -1,4 +1,4 @@
-"""Sign and verify the hand-back file, which carries the laptop's journals to the site.
+"""Sign and verify the hand-back file, which carries the standby laptop's journals (lists of changed rows) to the site.
 
 The file has a JSON header line with an HMAC, followed by the gzipped journals, one JSON line each.
 """

@@ -1,4 +1,7 @@
-"""The rules for merging each table's rows. A table that is not in `POLICIES` gets the default `Policy`."""
+"""The rules for merging the standby laptop's rows into each of the site's tables.
+
+A table that is not in `POLICIES` gets the default `Policy`.
+"""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -11,7 +14,7 @@ Combine = Callable[[Any, Any], Any]  # (the site's value, the laptop's value)
 
 # These tables are not handed back: the laptop changes only their indexes, counters and sign-in times.
 LOCAL_APPS, LOCAL_MODELS = {"search", "territories"}, {"accounts.User"}
-CALL_GRAVITY: dict[str, int] = {Outcome.VISIT: 1, Outcome.EMERGENCY: 2}
+CALL_SEVERITY: dict[str, int] = {Outcome.VISIT: 1, Outcome.EMERGENCY: 2}
 
 
 def keep_site(site: Any, laptop: Any) -> Any:
@@ -30,8 +33,8 @@ def _union(site: Any, laptop: Any) -> Any:
     return list(dict.fromkeys([*site, *laptop]))
 
 
-def _is_call_graver(site: Mapping[str, Any], laptop: Mapping[str, Any]) -> bool:
-    return CALL_GRAVITY.get(laptop["outcome"], 0) > CALL_GRAVITY.get(site["outcome"], 0)
+def _is_call_more_serious(site: Mapping[str, Any], laptop: Mapping[str, Any]) -> bool:
+    return CALL_SEVERITY.get(laptop["outcome"], 0) > CALL_SEVERITY.get(site["outcome"], 0)
 
 
 def _site_wins(names: str) -> dict[str, Combine]:
@@ -40,19 +43,22 @@ def _site_wins(names: str) -> dict[str, Combine]:
 
 @dataclass(frozen=True)
 class Policy:
-    """How one table is merged. By default, differing edits of a row and duplicate new rows are conflicts."""
+    """How one table is merged.
 
-    # Columns that never cause a conflict, with how to combine two different changes.
+    By default there is a conflict when both sides edit a row differently, or create rows with the same unique key.
+    """
+
+    # Columns that never cause a conflict. Each maps to a function that merges the site's value with the laptop's.
     combined: Mapping[str, Combine] = field(default_factory=dict)
     is_bookkeeping: bool = False  # if True, the site's version always wins and there is no conflict
     is_duplicate_same: bool = False  # if True, two rows with the same unique key are treated as one
-    # The foreign key whose rows share one gapless `number` sequence. The laptop's rows are numbered after the site's.
+    # A foreign key, such as "room", within which `number` has no gaps. The laptop's rows are numbered after the site's.
     numbered_within: str = ""
     forced: Mapping[str, Any] = field(default_factory=dict)  # set on every row that is written
     is_deletion_final: bool = False  # personal data: a deletion on either side wins over a change
     published_in: str = ""  # once the site has filled this column, the laptop's draft cannot replace or delete the row
     # Called with (site row, laptop row). If it returns True, the laptop's more serious version wins without conflict.
-    is_graver: Callable[[Mapping[str, Any], Mapping[str, Any]], bool] | None = None
+    is_more_serious: Callable[[Mapping[str, Any], Mapping[str, Any]], bool] | None = None
 
 
 BOOKKEEPING, SAME, PERSONAL = (
@@ -87,7 +93,7 @@ POLICIES = {
     "exchange.Callee": Policy(
         _site_wins("taken_by_id taken_until")
         | {"calls": _greatest, "unanswered": _greatest, "due_at": _least, "attention_at": _least},
-        is_graver=_is_call_graver,
+        is_more_serious=_is_call_more_serious,
     ),
     "exchange.Notification": SAME,
     "exchange.SuspendedContact": SAME,

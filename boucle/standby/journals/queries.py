@@ -1,4 +1,7 @@
-"""Query merge conflicts, list them as open items, and find a changed row's territory or situation."""
+"""Query the conflicts between the site and the standby laptop, and show them in staff's list of open items.
+
+Also finds the territory or situation to which a changed row belongs.
+"""
 
 from typing import Any
 
@@ -22,14 +25,17 @@ def list_conflicts(user: User) -> QuerySet[Conflict]:
 
 
 def find_ancestor_id(change: changes.Change, column: str) -> Any:
-    """Return the row's value for a column such as "territory_id", following foreign keys until a row has one."""
-    queue, seen = [change], {change.key}
+    """Return the changed row's value for a column such as "territory_id".
+
+    If the row has none, search the rows that it refers to, nearest first.
+    """
+    queue, visited = [change], {change.key}
     for each in queue:
         if each.row.get(column):
             return each.row[column]
         for field, key in each.list_references():
-            if key not in seen and (row := changes.load_row(field.related_model, key[1])):
-                seen.add(key)
+            if key not in visited and (row := changes.load_row(field.related_model, key[1])):
+                visited.add(key)
                 queue.append(changes.Change(field.related_model, None, row))
     return None
 

@@ -24,13 +24,13 @@ last_attempt = {"at": -float(REFRESH_SECONDS)}
 
 
 def configure_process() -> None:
-    """Replace the site's periodic tasks with the laptop's, and accept any host name."""
+    """Keep only the periodic tasks needed in a crisis, add synchronization with the site, and accept any host name."""
     if SYNC_TASK in registry.PERIODIC_TASKS:
         return
     settings.ALLOWED_HOSTS = ["*"]  # the laptop's address changes with the network
-    kept = [task for task in registry.PERIODIC_TASKS.values() if task.name in CRISIS_TASKS]
+    crisis_tasks = [task for task in registry.PERIODIC_TASKS.values() if task.name in CRISIS_TASKS]
     registry.PERIODIC_TASKS.clear()
-    for task in kept:
+    for task in crisis_tasks:
         guarded = replace(task, run=partial(_run_if_active, task), next_in=partial(_compute_pause, task))
         registry.register_periodic(guarded)
     registry.register_periodic(registry.PeriodicTask(SYNC_TASK, 3, _synchronize_if_due, threads=1, next_in=lambda: 3))

@@ -19,15 +19,15 @@ def list_origins(current: State) -> list[str]:
 
 
 def _list_addresses() -> list[str]:
-    found = []
+    addresses = []
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:
         for _index, name in socket.if_nameindex():
-            with suppress(OSError):  # it has no address, or this is not Linux
+            with suppress(OSError):  # the interface has no address, or this is not Linux
                 if not name.startswith(VIRTUAL_PREFIXES):
-                    found.append(
+                    addresses.append(
                         socket.inet_ntoa(fcntl.ioctl(probe, SIOCGIFADDR, struct.pack("256s", name.encode()))[20:24])
                     )
-    if not found:
+    if not addresses:
         with suppress(OSError):
-            found = socket.gethostbyname_ex(socket.gethostname())[2]
-    return [address for address in found if not ipaddress.ip_address(address).is_loopback]
+            addresses = socket.gethostbyname_ex(socket.gethostname())[2]
+    return [address for address in addresses if not ipaddress.ip_address(address).is_loopback]

@@ -42,7 +42,10 @@ def can_submit(path: str) -> bool:
 
 
 def is_own_screen(request: HttpRequest) -> bool:
-    """Return whether the request comes from the laptop's own browser. The host is checked against DNS rebinding."""
+    """Return whether the request comes from the laptop's own browser.
+
+    The Host header must be local too, to defeat DNS rebinding.
+    """
     try:
         is_local = ipaddress.ip_address(request.META.get("REMOTE_ADDR", "")).is_loopback
     except ValueError:

@@ -27,13 +27,13 @@ class Mode(StrEnum):
 class State:
     mode: str = Mode.STANDBY
     site: str = ""  # its URL
-    laptop: int = 0
+    laptop: int = 0  # the id of its Laptop row on the site
     key: str = ""
     # Describes the site as of the last copy; empty if that copy is unusable.
     copy: dict[str, Any] = field(default_factory=dict)
     copy_version: str = ""
     basemap: str = ""
-    takeover: str = ""
+    takeover: str = ""  # a UUID, new each time the laptop goes from standby to active
     base: dict[str, Any] = field(default_factory=dict)  # `copy` and `key`, as they were at the takeover
     number: int = 0  # of the current journal
     acknowledged: int = 0  # number of the last journal that the site has received
@@ -100,7 +100,10 @@ def lock(name: str, *, is_shared: bool = False) -> Iterator[None]:
 
 @contextmanager
 def hold_mode() -> Iterator[State]:
-    """Yield the laptop's state. While the laptop is active, a hand-back waits for the end of this block."""
+    """Yield the laptop's state. If the laptop is active, hold a shared lock during the block.
+
+    The journal of changes is written under the same lock, so it cannot miss a write made in the block.
+    """
     if (current := load()).mode != Mode.ACTIVE:
         yield current
         return
@@ -110,7 +113,7 @@ def hold_mode() -> Iterator[State]:
 
 
 def adopt_site_settings(current: State) -> None:
-    """Use the site's secret key and time zone in this process, once they are known."""
+    """Use the site's secret key and time zone in this process, if the laptop has copied them."""
     site = current.base or current.copy
     settings.SECRET_KEY = site.get("secret_key", settings.SECRET_KEY)
     if (zone := site.get("time_zone", settings.TIME_ZONE)) != settings.TIME_ZONE:

@@ -1,4 +1,4 @@
-"""The laptop's own screen, and sign-in through the QR codes that it shows."""
+"""The standby laptop's control pages, shown only in its own browser, and sign-in by QR code."""
 
 from datetime import datetime, timedelta
 from functools import wraps

@@ -1,4 +1,4 @@
-"""Pair a laptop with a single-use code, and revoke its key."""
+"""Pair a standby laptop with a single-use code, revoke its key, and record when it last copied the site."""
 
 import secrets
 from datetime import datetime, timedelta
@@ -24,7 +24,10 @@ def create_pairing_code() -> str:
 
 @transaction.atomic
 def redeem_pairing_code(*, code: str) -> Laptop:
-    """Give a laptop its key. Any other laptop is revoked, because two would create rows with the same ids."""
+    """Return the code's Laptop with a new key.
+
+    Revoke any other laptop, because two laptops would create clashing ids.
+    """
     unused = Laptop.objects.select_for_update().filter(paired_at=None, created_at__gt=clock.now() - CODE_LIFETIME)
     laptop = unused.filter(code_hash=ids.hash_secret(ids.normalize_code(code))).first()
     if laptop is None:

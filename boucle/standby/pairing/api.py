@@ -44,13 +44,16 @@ def _ping(request: HttpRequest) -> HttpResponseBase:
 
 
 def _stream_copy(request: HttpRequest) -> HttpResponseBase:
-    """Stream the parts of the database that differ from the digests in the request."""
+    """Stream the database rows that the laptop lacks.
+
+    The request body has a digest of each range of rows that it holds.
+    """
     _authenticate(request)
     return StreamingHttpResponse(queries.iter_copy(orjson.loads(request.read())), content_type="application/x-ndjson")
 
 
 def _confirm_copy(request: HttpRequest) -> HttpResponseBase:
-    """Record that the laptop has stored a copy. A completed download alone does not prove this."""
+    """Record that the laptop has stored a copy. The laptop must confirm, because saving can fail after the download."""
     actions.record_copy(laptop=_authenticate(request), copied_at=datetime.fromisoformat(request.body.decode()))
     return JsonResponse({})
 

@@ -36,10 +36,10 @@ def overview(request: HttpRequest) -> HttpResponse:
         except StandbyError as error:
             messages.error(request, str(error))
         return redirect("standby:overview")
-    found = queries.list_conflicts(user)
+    visible = queries.list_conflicts(user)
     context = {
-        "conflicts": [_build_conflict_context(each) for each in found.filter(settled_at=None)],
-        "settled": [_build_conflict_context(each) for each in found.exclude(settled_at=None)],
+        "conflicts": [_build_conflict_context(each) for each in visible.filter(settled_at=None)],
+        "settled": [_build_conflict_context(each) for each in visible.exclude(settled_at=None)],
     }
     return render(request, "standby/overview.html", context)
 
@@ -56,7 +56,11 @@ def _build_conflict_context(conflict: Conflict) -> dict[str, Any]:
     return {
         "row": conflict,
         "tables": list(
-            zip(map(comparison.describe_row, group), map(comparison.list_lines, conflict.changes), strict=True)
+            zip(
+                map(comparison.describe_row, group),
+                map(comparison.list_column_differences, conflict.changes),
+                strict=True,
+            )
         ),
         "seen": comparison.compute_digest(group[0]),
         "is_deleted_on_laptop": group[0].new is None,

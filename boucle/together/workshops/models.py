@@ -1,4 +1,4 @@
-"""Workshop models; the package docstring explains how they relate."""
+"""Workshop models. A Workshop has Steps, in which Participants write Cards and vote on them with Marks."""
 
 from datetime import datetime, timedelta
 
@@ -69,7 +69,7 @@ class Step(models.Model):
     number = models.PositiveSmallIntegerField()
     table = models.ForeignKey("Table", models.CASCADE, null=True, blank=True, related_name="steps")  # None: plenary
     position = models.PositiveSmallIntegerField(default=1)  # in the plenary's or the table's programme, from 1
-    way = models.CharField(max_length=8, choices=StepType.choices)
+    way = models.CharField(max_length=8, choices=StepType.choices)  # the step's type
     title = models.CharField(max_length=120)
     instruction = models.TextField(max_length=2000, blank=True)  # Markdown, for participants
     help = models.TextField(max_length=2000, blank=True)  # Markdown, for the facilitator
@@ -114,7 +114,7 @@ class Step(models.Model):
         return next(reversed(self.progress.get("speakers", [])), None)
 
     def get_worksheet(self, participant_id: int) -> int:
-        """Return the id of the brainwriting worksheet that a participant holds.
+        """Return the id of the worksheet that a participant holds in brainwriting, where worksheets are passed around.
 
         A worksheet's id is the id of the first participant who held it.
         """
@@ -175,9 +175,9 @@ class Participant(models.Model):
 
     @property
     def is_on_paper(self) -> bool:
-        """Whether this person voted on paper.
+        """Whether this participant was created from a paper ballot.
 
-        Such a person is marked as having left, and gets no seat or speaking turn.
+        Such participants are saved with `left_at` equal to `joined_at`, so they get no seat or speaking turn.
         """
         return self.left_at == self.joined_at
 
@@ -282,7 +282,7 @@ class Card(models.Model):
     reason = models.CharField(max_length=300, blank=True)  # why it was set aside
     project = models.JSONField(default=dict)  # project sheet fields, named in `formats.projects`
     task = models.OneToOneField(Task, models.SET_NULL, null=True, blank=True, related_name="card")
-    became = models.ManyToManyField(Contribution, related_name="cards", blank=True)
+    became = models.ManyToManyField(Contribution, related_name="cards", blank=True)  # contributions made from this card
     form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
     written_at = models.DateTimeField()
 
@@ -303,7 +303,8 @@ class Card(models.Model):
     def cell(self) -> str:
         """The key of the board cell that holds this card, as `<row>-<column>`.
 
-        The row is the id of the card that this one discusses, or of its brainwriting worksheet, or 0.
+        The row is `subject_id` if the card comments on another card, the worksheet's id in brainwriting, and otherwise
+        0.
         """
         return f"{self.subject_id or self.worksheet or 0}-{self.lane}"
 

@@ -26,8 +26,9 @@ def check_facilitate(workshop: Workshop, user: accounts_queries.AnyUser) -> None
 
 
 def check_lead(step: Step, user: Leader) -> None:
-    """Raise unless the user is a facilitator or the rapporteur of the step's table. Also raise if the workshop has
-    ended.
+    """Raise unless the user may run the step, as a facilitator or as the rapporteur of the step's table.
+
+    Also raise if the workshop has ended.
     """
     if isinstance(user, User):
         check_facilitate(step.workshop, user)
@@ -51,9 +52,9 @@ def check_accepts_input(step: Step) -> None:
         raise NotAllowedError(_("This step has not begun yet."))
 
 
-def check_accepts_vote(step: Step, participant: Participant, way: StepType) -> None:
+def check_accepts_vote(step: Step, participant: Participant, step_type: StepType) -> None:
     check_accepts_input(step)
-    check_step_type(step, way)
+    check_step_type(step, step_type)
     if step.closed_at is not None:
         raise NotAllowedError(
             _("This vote is closed: this answer was not counted. Any that you sent before still counts.")
@@ -62,6 +63,6 @@ def check_accepts_vote(step: Step, participant: Participant, way: StepType) -> N
         raise NotAllowedError(_("This vote is for the members of another table."))
 
 
-def check_step_type(step: Step, *ways: StepType) -> None:
-    if step.way not in ways:
+def check_step_type(step: Step, *step_types: StepType) -> None:
+    if step.way not in step_types:
         raise NotAllowedError(_("This is not possible in this step."))

@@ -1,4 +1,4 @@
-"""Settle a merge conflict by choosing the site's version of a row or the laptop's."""
+"""Settle or purge conflicts: rows that both the site and the standby laptop changed during an outage."""
 
 from datetime import timedelta
 
@@ -22,7 +22,11 @@ RETENTION = timedelta(days=30)
 
 @transaction.atomic
 def settle_conflict(*, conflict: Conflict, user: User, use_laptop: bool, seen: str) -> None:
-    """Settle a conflict. `seen` is the digest of the comparison that the user's page showed."""
+    """Keep the laptop's version of the row (`use_laptop`) or the site's, and log the choice.
+
+    `seen` is the digest of the site's version when the user's page was shown. Raise StandbyError if that version has
+    changed since, if the conflict is already settled, or if the laptop's version cannot be applied.
+    """
     locked = Conflict.objects.select_for_update().get(pk=conflict.pk)
     if locked.settled_at is not None:
         raise StandbyError(_("Somebody has already settled this conflict."))

@@ -1,4 +1,7 @@
-"""Merge the laptop's journals into the site in one transaction, skipping those already merged."""
+"""Merge the standby laptop's journals (lists of changed rows) into the site's database.
+
+The merge is one transaction. Journals that were already merged are skipped.
+"""
 
 import hashlib
 from collections.abc import Iterator
@@ -23,16 +26,19 @@ from boucle.standby.models import Conflict, Laptop, Receipt, StandbyError
 
 
 def receive_file(*, file: bytes) -> tuple[int, int]:
-    """Merge a hand-back file. Return the number of new changes and the number of conflicts left to settle."""
+    """Merge the signed file of journals that the laptop hands back.
+
+    Return (changes received, conflicts left to settle).
+    """
     lines, count, takeover = envelope.unseal(file), 0, ""
     with _atomic_with_disk_errors():
         laptops = list(Laptop.objects.select_for_update())  # so that two hand-backs run one after the other
         # A journal identifies its site by the secret key and by the laptop's key. One match is enough, because the
         # secret key may have changed, or the site may have been restored from a backup older than the pairing.
-        own = {ids.hash_secret(secret) for secret in (settings.SECRET_KEY, *(laptop.key for laptop in laptops))}
+        site_hashes = {ids.hash_secret(secret) for secret in (settings.SECRET_KEY, *(laptop.key for laptop in laptops))}
         for line in lines:
             journal = orjson.loads(line)
-            if own.isdisjoint(journal["site"]):
+            if site_hashes.isdisjoint(journal["site"]):
                 raise StandbyError(_("The laptop’s data comes from another site. Nothing was changed."))
             takeover = journal["takeover"]
             count += _receive_journal(journal, hashlib.sha256(line).hexdigest())
@@ -98,7 +104,10 @@ def _parse_changes(journal: dict[str, Any]) -> list[Change]:
 
 
 def _save_conflicts(receipt: Receipt, merge: rows.Merge, refused: list[Change]) -> None:
-    """Save one Conflict for each refused change. Refused changes that depend on it join the same Conflict."""
+    """Save the changes that could not be applied as Conflicts.
+
+    A change that refers to a refused new row joins that row's Conflict, so that staff settle them together.
+    """
     groups: list[list[Change]] = []
     group_of: dict[Key, list[Change]] = {}
     for change in refused:
@@ -122,7 +131,7 @@ def _save_conflicts(receipt: Receipt, merge: rows.Merge, refused: list[Change]) 
 
 
 def _extend_earlier_conflict(receipt: Receipt, group: list[Change]) -> bool:
-    """Update the row's open conflict with the laptop's latest version. Return False if the row has no open conflict."""
+    """If the row `group[0]` has an open conflict, put the laptop's latest version in it and return True."""
     latest = group[0]
     for conflict in Conflict.objects.filter(receipt__takeover=receipt.takeover, settled_at=None):
         earlier = changes.parse_change(conflict.changes[0])
@@ -135,6 +144,7 @@ def _extend_earlier_conflict(receipt: Receipt, group: list[Change]) -> bool:
 
 
 def _log_hand_back(merge: rows.Merge) -> None:
+    """Note in each crisis log which lines came from the laptop, and how lines and reports were renumbered."""
     for room_id, numbers in merge.renumbered.items():
         (old_first, first), (old_last, last) = min(numbers), max(numbers)
         text = _("Lines %(first)d to %(last)d were entered on the standby laptop.") % {"first": first, "last": last}

@@ -1,4 +1,7 @@
-"""Recompute counters, histories, indexes and caches after a merge. A merge bypasses the actions that do this."""
+"""Recompute counters, histories, indexes and caches after the standby laptop's changes are merged.
+
+The merge writes rows directly, so it bypasses the actions that normally keep these up to date.
+"""
 
 from collections.abc import Iterable
 from typing import Any
@@ -41,8 +44,8 @@ def repair_derived_data(merge: Merge) -> None:
     _reopen_corrected_messages(merge)
     for shelter in _load_affected(merge, Shelter, {Shelter: "id", Household: "shelter_id"}):
         _repair_shelter(shelter, is_contested=("watch.Shelter", shelter.pk) in merge.contested)
-    for kept, duplicate in merge.twins:
-        _archive_duplicate_shelter(kept, duplicate)
+    for site_shelter, duplicate in merge.duplicate_shelters:
+        _archive_duplicate_shelter(site_shelter, duplicate)
     _flag_similar_households(merge)
     for alert in _load_affected(merge, PublicAlert, {PublicAlert: "id"}):
         if alert.sent_at:
@@ -58,7 +61,8 @@ def repair_derived_data(merge: Merge) -> None:
 def _load_affected(merge: Merge, model: Any, sources: dict[Any, str]) -> Iterable[Any]:
     """Load the `model` rows that the merge changed, directly or through a related row.
 
-    `sources` maps each model to watch to the column that identifies the `model` row, such as "signal_id".
+    `sources` maps a changed model to its column that holds the `model` row's id. For example, `{Message: "signal_id"}`
+    loads the signals of the changed messages.
     """
     ids = {change.row[sources[change.model]] for change in merge.applied if change.model in sources}
     return list(model.objects.in_bulk(sorted(ids)).values())
@@ -87,7 +91,11 @@ def _repair_contribution(contribution: Contribution) -> None:
 
 
 def _repair_signal(signal: Signal, known_messages: int) -> None:
-    """Reopen a signal if one side (site or laptop) closed or merged it while the other side got a new message."""
+    """Recount a signal (a group of messages about one event) that both the site and the laptop changed.
+
+    If one side closed or merged the signal while the other got a new message, flag the message as new so that it is not
+    buried. `known_messages` is the number of messages before the outage.
+    """
     has_news = signal.messages.count() != known_messages or signal.messages.filter(is_unread=True).exists()
     latest = signal.messages.order_by("is_unread", "id").last()
     merged, signal = signal, _resolve_merged_signal(signal)
@@ -99,7 +107,10 @@ def _repair_signal(signal: Signal, known_messages: int) -> None:
 
 
 def _reopen_corrected_messages(merge: Merge) -> None:
-    """Mark a message as unread if its author corrected it on one side while staff handled it on the other."""
+    """Mark a message as unread if both the site and the laptop changed it, and its text is no longer the original.
+
+    Staff may have handled the old text on one side while the author corrected it on the other.
+    """
     texts = {pk: row["text"] for (label, pk), row in merge.contested.items() if label == "watch.Message"}
     for message in Message.objects.in_bulk(texts).values():
         if message.text != texts[message.pk]:
@@ -115,10 +126,10 @@ def _mark_as_new(message: Message, signal: Signal, urgency: int) -> None:
 
 def _resolve_merged_signal(signal: Signal) -> Signal:
     """Return the signal into which this one was finally merged. If the merges form a cycle, undo the last one."""
-    seen = {signal.pk}
-    while signal.merged_into is not None and signal.merged_into_id not in seen:
+    visited = {signal.pk}
+    while signal.merged_into is not None and signal.merged_into_id not in visited:
         signal = signal.merged_into
-        seen.add(signal.pk)
+        visited.add(signal.pk)
     if signal.merged_into is not None:
         signal.merged_into = None
         signal.save(update_fields=["merged_into"])
@@ -133,11 +144,11 @@ def _repair_shelter(shelter: Shelter, *, is_contested: bool) -> None:
         publication.sync_fiche(shelter)
 
 
-def _archive_duplicate_shelter(kept: Shelter, duplicate: Shelter) -> None:
+def _archive_duplicate_shelter(site_shelter: Shelter, duplicate: Shelter) -> None:
     duplicate.closed_at = clock.now()  # this value is not saved; it only makes `sync_fiche` archive the public fiche
     publication.sync_fiche(duplicate)
     text = _("Also opened on the standby laptop. The registers are merged; check the capacity and the phone number.")
-    register.log(kept, text, None)
+    register.log(site_shelter, text, None)
 
 
 def _flag_similar_households(merge: Merge) -> None:

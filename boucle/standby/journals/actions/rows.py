@@ -1,6 +1,6 @@
-"""Apply the laptop's changes to the site's tables.
+"""Apply the standby laptop's changes to the site's tables, as a three-way merge.
 
-Three versions of each row are compared: the original, the laptop's and the site's.
+The three versions of a row are the original (before the laptop took over), the laptop's and the site's.
 """
 
 from collections import defaultdict
@@ -23,7 +23,7 @@ from boucle.standby.journals import changes, policies
 from boucle.standby.journals.changes import Change, Key, Row
 
 # Errors raised by a constraint or an append-only trigger. PostgreSQL does not use IntegrityError for triggers.
-REFUSALS = (IntegrityError, InternalError, ProgrammingError)
+CONSTRAINT_ERRORS = (IntegrityError, InternalError, ProgrammingError)
 
 
 class NotAppliedError(Exception):
@@ -31,26 +31,29 @@ class NotAppliedError(Exception):
 
 
 class Merge:
-    """The state of one journal's merge. Use it in a transaction.
+    """Applies one journal (a list of the laptop's changed rows) and records what happened. Use it in a transaction.
 
     `mapping` translates the laptop's row ids and sequence numbers to the site's, where they differ. An id maps to None
-    if its row was not written. The mapping is passed on to the next journal of the same takeover.
+    if its row was not written. Pass the mapping on to the Merge of the laptop's next journal.
     """
 
     def __init__(self, mapping: dict[str, Any], *, chosen: Key | None = None) -> None:
         self.mapping = dict(mapping)
         self.chosen = chosen  # a row for which a coordinator chose the laptop's version
         self.applied: list[Change] = []
-        self.twins: list[tuple[Shelter, Shelter]] = []  # (site's shelter, laptop's unsaved duplicate)
+        self.duplicate_shelters: list[tuple[Shelter, Shelter]] = []  # (site's shelter, laptop's unsaved duplicate)
         self.contested: dict[Key, Row] = {}  # the earlier state of the rows that both sides changed
         self.renumbered: dict[int, list[tuple[int, int]]] = defaultdict(list)  # by room: laptop's and site's numbers
         self.waiting: set[Key] = set()  # new rows that are not written yet
-        self.present: set[Key] = set()
+        self.present: set[Key] = set()  # a cache of the rows known to exist on the site
         self.published: set[Key] = set()  # drafts changed on the laptop but already published on the site
         self.renumbered_reports: list[tuple[int, int, int]] = []  # room, laptop's number, site's number
 
     def apply_all(self, journal: Iterable[Change]) -> list[Change]:
-        """Apply the changes and return those that failed. Each is retried, since another change may unblock it."""
+        """Apply the changes and return those that failed.
+
+        Failures are retried, since a later change may unblock them.
+        """
         journal = self._protect_publications(list(journal))
         # Reports come after the log, because they cite its new numbers.
         pending = sorted(journal, key=lambda change: (change.new is None, change.model is SituationReport))
@@ -72,7 +75,7 @@ class Merge:
     def _protect_publications(self, journal: list[Change]) -> list[Change]:
         """Return the journal without the changes that would damage a draft that the site has since published.
 
-        These are the deletion of the draft, and changes to its many-to-many links, such as an alert's communes.
+        Two kinds are dropped: deleting the draft, and changing its many-to-many links, such as an alert's communes.
         """
         self.published = {change.key for change in journal if changes.is_draft_published_on_site(change)}
         return [
@@ -90,7 +93,7 @@ class Merge:
         try:
             with transaction.atomic():
                 self._write(translated)
-        except (NotAppliedError, *REFUSALS):
+        except (NotAppliedError, *CONSTRAINT_ERRORS):
             if not (accepts_duplicates and change.old is None and self._map_duplicate(translated)):
                 return False
         self.waiting.discard(change.key)
@@ -129,8 +132,8 @@ class Merge:
 
     def _renumber_citations(self, room: int, text: str) -> str:
         return CITATION.sub(
-            lambda found: found[0].replace(
-                found["number"], str(self._get_number(LogEntry, room, int(found["number"])))
+            lambda match: match[0].replace(
+                match["number"], str(self._get_number(LogEntry, room, int(match["number"])))
             ),
             text,
         )
@@ -174,15 +177,14 @@ class Merge:
         self._record_applied(change, getattr(instance, "number", None))
 
     def _map_duplicate_shelter(self, shelter: Shelter) -> bool:
-        """Map the laptop's new shelter to the site's shelter, if both sides opened the same place.
-
-        Return True if so.
-        """
-        twin = find_duplicate_shelter(shelter) if shelter.closed_at is None else None
-        if twin is None or any(change.key == ("watch.Shelter", twin.pk) and not change.old for change in self.applied):
+        """If the site also opened this shelter, map the laptop's shelter id to the site's and return True."""
+        site_shelter = find_duplicate_shelter(shelter) if shelter.closed_at is None else None
+        if site_shelter is None or any(
+            change.key == ("watch.Shelter", site_shelter.pk) and not change.old for change in self.applied
+        ):
             return False
-        self.mapping[_format_key(("watch.Shelter", shelter.pk))] = twin.pk
-        self.twins.append((twin, shelter))
+        self.mapping[_format_key(("watch.Shelter", shelter.pk))] = site_shelter.pk
+        self.duplicate_shelters.append((site_shelter, shelter))
         return True
 
     def _record_applied(self, change: Change, number: int | None) -> None:
@@ -206,7 +208,9 @@ class Merge:
             raise NotAppliedError
         values = {name: new[name] for name in laptop_columns if current[name] != new[name]}
         site_edits = {name for name in site_columns if current[name] != new[name]}
-        if change.key == self.chosen or (site_edits and policy.is_graver and policy.is_graver(current, new)):
+        if change.key == self.chosen or (
+            site_edits and policy.is_more_serious and policy.is_more_serious(current, new)
+        ):
             values |= {name: new[name] for name in site_edits} | _combine(change, current)
         elif site_edits - set(policy.combined) and set(values) - set(policy.combined):
             raise NotAppliedError
@@ -224,7 +228,7 @@ class Merge:
         For example, an urgency that was raised on the laptop takes effect at once.
         """
         current = changes.load_row(change.model, change.pk)
-        with suppress(*REFUSALS), transaction.atomic():
+        with suppress(*CONSTRAINT_ERRORS), transaction.atomic():
             if current and (values := _combine(change, current)):
                 change.model._base_manager.filter(pk=change.pk).update(**values)
                 self.applied.append(change)
@@ -256,9 +260,9 @@ def _list_changed(old: Row, new: Row, names: Iterable[str]) -> set[str]:
 
 
 def _combine(change: Change, current: Row) -> Row:
-    """Combine the site's value with the laptop's, for each column of `Policy.combined` that the laptop changed.
+    """Return merged values for the columns that the laptop changed and that have a merge function (`Policy.combined`).
 
-    Columns in which the site always wins are left out of the result.
+    `current` is the site's row. Columns whose function is `keep_site` are left out.
     """
     return {
         name: combine(current[name], change.row[name])
@@ -268,7 +272,10 @@ def _combine(change: Change, current: Row) -> Row:
 
 
 def _lock_last_of_series(change: Change) -> Any:
-    """Lock the change's parent row, and return the parent's child row that has the highest `number`."""
+    """Return the highest-numbered row of the change's numbered series, such as the last line of its room's log.
+
+    The series' parent row is locked first, so that nobody else takes the next number.
+    """
     parent = change.policy.numbered_within
     parent_id = change.row[f"{parent}_id"]
     changes.load_row(change.model._meta.get_field(parent).related_model, parent_id, lock=True)
@@ -280,9 +287,9 @@ def _get_next_number(last: Any) -> int:
 
 
 def advance_sequence(model: Any, *, at_least: int = 0, gap: int = 0) -> None:
-    """Advance the table's id sequence, leaving `gap` unused ids.
+    """Make the table's next automatic id skip `gap` values.
 
-    The gap starts at the highest id used so far, or at `at_least` if that is higher.
+    The gap starts after the highest id used so far, or after `at_least` if that is higher.
     """
     table = model._meta.db_table
     last = max(at_least, model._base_manager.aggregate(last=Max("pk"))["last"] or 0)

@@ -1,4 +1,7 @@
-"""Count the offline forms that arrived after the laptop stopped accepting them. Each leaves a marker file."""
+"""Count the forms that phones queued offline and sent after the standby laptop stopped accepting input.
+
+Each such form leaves an empty marker file in the data folder.
+"""
 
 from pathlib import Path
 from uuid import UUID

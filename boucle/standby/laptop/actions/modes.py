@@ -1,4 +1,8 @@
-"""Switch the laptop between its modes: standby, active and returning. Each step can be redone after a power cut."""
+"""Switch the standby laptop between its modes, and write the journal of its changes.
+
+The modes are standby (copying the site), active (running the crisis) and returning (handing its changes back to the
+site). Each switch can safely be run again after a power cut.
+"""
 
 import gzip
 import sqlite3
@@ -53,7 +57,7 @@ def report_disk_errors() -> Iterator[None]:
 
 @report_disk_errors()
 def take_over() -> None:
-    """Load the last copy into the laptop's database and open the crisis workspace."""
+    """Switch from standby to active: the last copy of the site becomes the laptop's database."""
     with state.lock("mode"), archive.temporary_folder(Path(settings.DATA)) as folder:
         current = state.load()
         if current.mode != Mode.STANDBY:
@@ -79,7 +83,7 @@ def take_over() -> None:
 
 
 def save_origin(current: State) -> None:
-    """Save the laptop's current network address as the origin of the links in SMS and QR codes."""
+    """Save the laptop's current network URL, so that the links in SMS and QR codes point to it."""
     origin = next(iter(network.list_origins(current)), f"http://localhost:{current.port}")
     save_settings(values={stored_settings.LISTEN_ORIGIN: origin})
 
@@ -141,7 +145,10 @@ def _build_journal(current: State) -> bytes:
 
 
 def build_hand_back_file(current: State) -> bytes:
-    """Return the hand-back file. It has every journal of the takeover, so that the latest file is always enough."""
+    """Return the signed file to merge on the site.
+
+    It has every journal since the takeover, so the latest file is enough.
+    """
     paths = [state.get_journal_path(current, number) for number in range(1, current.number + 1)]
     return envelope.seal(b"".join(path.read_bytes() for path in paths), laptop=current.laptop, key=current.key)
 
@@ -167,9 +174,9 @@ def resume() -> None:
 
 
 def return_to_standby(*, returned: State) -> None:
-    """Switch to standby after a hand-back, unless the laptop was made active again in the meantime.
+    """Switch to standby after the site has received the journals, and delete the files no longer needed.
 
-    `returned` is the laptop's state when its journals were sent.
+    `returned` is the laptop's state when the journals were sent. Do nothing if the laptop has been active since.
     """
     with state.lock("mode"):
         current = state.load()
@@ -182,7 +189,10 @@ def return_to_standby(*, returned: State) -> None:
 
 
 def upgrade_database() -> None:
-    """Migrate the laptop's database to the installed version. Raise StandbyError if it has data to hand back."""
+    """Migrate the laptop's database to the installed version.
+
+    Raise StandbyError if it has changes that the site lacks.
+    """
     current = state.load()
     if current.mode == Mode.ACTIVE or (current.mode == Mode.RETURNING and current.acknowledged < current.number):
         raise StandbyError(

@@ -1,4 +1,4 @@
-"""The laptop's exchanges with the site: pairing, refreshing the copy and sending the journals."""
+"""The standby laptop's requests to the site: pairing, refreshing its copy of the database, and sending its changes."""
 
 from collections.abc import Callable
 from contextlib import suppress
@@ -28,17 +28,23 @@ MAX_BYTES = 10**12
 
 
 def pair(*, site: str, code: str) -> None:
-    """Exchange a pairing code for a key. Data that waits to be handed back is kept."""
+    """Send a pairing code to the site at the URL `site`, and save the key received.
+
+    The laptop's unsent changes are kept.
+    """
     parts = urlsplit(http_client.normalize_url(site))
     if not parts.netloc:
         raise StandbyError(http_errors.format_error("address"))
     origin = f"{parts.scheme}://{parts.netloc}"
-    answer = _post(State(site=origin), "pair", code.encode() or b" ", timeout=PROBE_SECONDS)
-    state.change(site=origin, laptop=answer["laptop"], key=answer["key"], error="")
+    payload = _post(State(site=origin), "pair", code.encode() or b" ", timeout=PROBE_SECONDS)
+    state.change(site=origin, laptop=payload["laptop"], key=payload["key"], error="")
 
 
 def synchronize() -> None:
-    """Send the journals if a hand-back is pending, then refresh the copy. An error is saved in the state and raised."""
+    """Send the laptop's changes if it is in returning mode, then refresh its copy of the site.
+
+    Do nothing if the laptop is active or unpaired. A StandbyError is saved for the laptop's screen, then raised.
+    """
     if (current := state.load()).mode == Mode.ACTIVE or not current.key:
         return
     try:
@@ -55,9 +61,9 @@ def _hand_back_and_refresh(site_version: str) -> None:
     current = state.load()
     if current.mode == Mode.RETURNING:
         current = modes.write_journal()
-        answer = _post(current, "journal", modes.build_hand_back_file(current))
+        payload = _post(current, "journal", modes.build_hand_back_file(current))
         state.change(
-            acknowledged=current.number, outcome=receive.format_outcome(answer["changes"], answer["conflicts"])
+            acknowledged=current.number, outcome=receive.format_outcome(payload["changes"], payload["conflicts"])
         )
     if site_version != tables.get_version():
         message = _("The site runs Boucle %(site)s and this laptop runs %(laptop)s. Install the same version on both.")
@@ -139,10 +145,10 @@ def _post(
 
 def _parse_response(response: http_client.Response) -> Any:
     with suppress(ValueError, KeyError, TypeError):  # a proxy's or a captive portal's page
-        answer = orjson.loads(response.content)
+        payload = orjson.loads(response.content)
         if response.status == 200:
-            return answer
-        raise StandbyError(answer["error"])
+            return payload
+        raise StandbyError(payload["error"])
     raise StandbyError(_format_unreachable("broken" if response.status == 200 else str(response.status)))
 
 

@@ -1,4 +1,4 @@
-"""Forms to submit and revise an actor."""
+"""Forms to submit and revise the directory profile of an actor (a person or an organisation)."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -31,7 +31,10 @@ THEME_FIELD_BY_SIDE = {side: f"{side.value}_themes" for side in Side}
 
 
 class ThemesField(forms.MultipleChoiceField):
-    """A theme field that lists the top-level themes but accepts any slug in `known`, because imports use subthemes."""
+    """Theme checkboxes.
+
+    Any slug in `known` is valid even if it has no checkbox, because imported files use subthemes.
+    """
 
     widget = forms.CheckboxSelectMultiple
     known: frozenset[str] = frozenset()

@@ -1,4 +1,4 @@
-"""Forms for meeting and tie requests."""
+"""Forms with which a member of the directory asks another to meet, or to confirm that they work together (a tie)."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Chart and table of the ties between a territory's actors."""
+"""Chart and table of the ties (confirmed working relationships) between the people and organisations of a territory."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -38,6 +38,7 @@ def _build_figure(territory: Territory, ties: Sequence[Tie]) -> Figure:
 
 
 def list_actors_by_degree(ties: Sequence[Tie]) -> list[Actor]:
+    """Return the actors of these ties, those with the most ties first."""
     by_id = {actor.pk: actor for tie in ties for actor in (tie.asker, tie.asked)}
     count = Counter(pk for tie in ties for pk in (tie.asker_id, tie.asked_id))
     return sorted(by_id.values(), key=lambda actor: (-count[actor.pk], actor.contribution.title, actor.pk))
@@ -64,8 +65,8 @@ def _format_headline(people: Sequence[Actor], ties: Sequence[Tie]) -> str:
 def _format_method_note(people: Sequence[Actor]) -> str:
     text = _("A tie is shown once both have said that they work together.")
     if len(people) > MAX_DRAWN_ACTORS:
-        text += " " + _("The %(most)s who have most ties are drawn, everybody is in the table.") % {
-            "most": MAX_DRAWN_ACTORS
+        text += " " + _("The %(limit)s who have most ties are drawn, everybody is in the table.") % {
+            "limit": MAX_DRAWN_ACTORS
         }
     return text
 

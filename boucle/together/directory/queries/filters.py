@@ -1,4 +1,4 @@
-"""Actor-specific list filters, by query parameter."""
+"""Filters of the directory's list of actors (people and organisations), by query parameter."""
 
 from collections.abc import Callable
 from functools import partial
@@ -23,9 +23,9 @@ def _filter_by_theme(side: Side, rows: Rows, value: str) -> Rows:
 
 
 def _filter_shared(rows: Rows, value: str) -> Rows:
-    """For `donnees=1`, keep the actors who agreed to open data.
+    """If `value` is "1", keep only the actors who agreed to open data.
 
-    A person who has withdrawn their consent to be listed is left out.
+    A person who has withdrawn their consent to be listed is left out too.
     """
     agreed = Q(actor__is_person=False) | Q(actor__agreed_at__isnull=False)
     return rows.filter(agreed, actor__is_shared=True) if value == "1" else rows

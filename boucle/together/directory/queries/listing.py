@@ -26,6 +26,8 @@ class ActorRow:
 
 @dataclass(frozen=True)
 class ProfileFacet:
+    """One of the three parts of a profile: what the actor knows, seeks or offers."""
+
     side: Side
     label: Any
     text: str

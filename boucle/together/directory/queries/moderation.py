@@ -1,4 +1,4 @@
-"""The moderation panel that shows what a pending actor has consented to."""
+"""The panel that shows moderators what a person or organisation consented to when joining the directory."""
 
 from boucle.foundation.actors.queries import fields
 from boucle.foundation.lifecycle.models import Contribution

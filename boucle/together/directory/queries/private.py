@@ -1,4 +1,4 @@
-"""Data of an actor's private page: profile, ties, meeting requests and suggestions."""
+"""Data for the private page of an actor (a person or organisation): profile, partners, meetings and suggestions."""
 
 from dataclasses import dataclass
 from typing import Any

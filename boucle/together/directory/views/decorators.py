@@ -14,7 +14,11 @@ View = Callable[[HttpRequest, Actor, Actor, rules.Principal, str], HttpResponseB
 
 
 def with_other_actor(view: View) -> Callable[..., HttpResponseBase]:
-    """Decorate a view so that it receives two actors: the owner of the private link, and the one in `reference`."""
+    """Turn a view's URL arguments, `secret` and `reference`, into two actors.
+
+    The view is called as `view(request, actor, other, principal, secret)`. `actor` owns the private link `secret`, and
+    `other` is the public profile `reference`.
+    """
 
     @functools.wraps(view)
     def wrapper(request: HttpRequest, secret: str, reference: str) -> HttpResponseBase:

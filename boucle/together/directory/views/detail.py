@@ -1,4 +1,4 @@
-"""Public pages: an actor, their map card, how to meet them, and the network chart."""
+"""Public pages of the directory: an actor's profile, their map card, how to meet them, and the network chart."""
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
@@ -20,7 +20,10 @@ from boucle.together.directory.views import base
 
 @require_safe
 def actor_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Show an actor's public page. A merged actor or a non-canonical reference gets a 301 redirect."""
+    """Show an actor's public page.
+
+    A merged profile, or a non-standard spelling of the reference, gets a 301 redirect.
+    """
     contribution = lifecycle_queries.find_by_reference(reference)
     if (
         contribution is not None
@@ -33,7 +36,7 @@ def actor_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     context = {
         "actor": actor,
         "row": row,
-        "shown": detail.get_actor_detail(actor),
+        "detail": detail.get_actor_detail(actor),
         "map": static_map.build_detail_map(row.territory, row.lat, row.lon, row.title),
         "is_mine": row.author_id is not None and row.author_id == request.user.pk,
     }

@@ -1,7 +1,7 @@
-"""The private page on which actors manage their profile and ties, and leave or rejoin the directory.
+"""The private page on which a person or organisation manages their profile, and leaves or rejoins the directory.
 
-Its URL holds the secret of the private link. An author who was signed in when submitting may use the actor's reference
-instead of the secret.
+The page's URL holds a secret. An author who was signed in when submitting the profile may use its public reference in
+the URL instead.
 """
 
 import functools
@@ -53,7 +53,7 @@ class ActorPages(ContributionPages):
 
     def get_extra_context(self, own: Actor) -> dict[str, Any]:
         can_rejoin = own.contribution.state in private.RESTORABLE_STATES
-        return {"actor": own, "shown": private.load_private_page(own), "may_return": can_rejoin}
+        return {"actor": own, "detail": private.load_private_page(own), "may_return": can_rejoin}
 
     def build_form(self, request: HttpRequest, own: Actor) -> directory_actor.ReviseForm:
         contribution, territory = own.contribution, layout.get_request_territory(request)

@@ -1,4 +1,7 @@
-"""Accept or decline a request from an emailed link. Only a POST answers, because mail scanners open links."""
+"""Accept or decline another actor's request, from an emailed link.
+
+Answering needs a POST, because mail scanners open links.
+"""
 
 from collections.abc import Callable
 from typing import Any

@@ -1,4 +1,7 @@
-"""Forms for project sheets and model sheets, which several people may have open at once."""
+"""Forms for a workshop's project sheets and model sheets (descriptions of the planning models being compared).
+
+Several people may edit one sheet at the same time.
+"""
 
 from collections.abc import Sequence
 from typing import Any
@@ -27,7 +30,10 @@ class ConcurrentEditForm(forms.Form):
 
 
 class ProjectForm(ConcurrentEditForm):
-    """The participants' form for a project sheet. `card` is the sheet, an earlier card to start from, or None."""
+    """The participants' form for a project sheet.
+
+    `card` is the sheet to edit, an earlier card to start a sheet from, or None for a blank sheet.
+    """
 
     title = LineField(
         label=_("Name of the project"), max_length=2000, error_messages={"required": _("Enter a project name.")}

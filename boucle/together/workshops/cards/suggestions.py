@@ -1,4 +1,4 @@
-"""Suggest duplicates and themes for the facilitator to accept or ignore."""
+"""Suggest groups of cards, either duplicates or cards on one theme, for the facilitator to accept or ignore."""
 
 from dataclasses import dataclass
 
@@ -26,12 +26,12 @@ def suggest_groups(board: Board, step: Step) -> list[GroupSuggestion]:
     texts = [card.text for card in cards]
     model = related.get_model() if texts else None
     vectors = None if model is None else np.asarray(model.encode(texts), dtype=np.float64)
-    found = {
+    groups_by_is_theme = {
         True: themes.find_themes(texts, text.list_stems, vectors),
         False: similarity.cluster_texts(texts, text.list_stems),
     }
     return [
         GroupSuggestion([cards[index] for index in group.indexes], group.name, is_theme)
-        for is_theme, groups in found.items()
+        for is_theme, groups in groups_by_is_theme.items()
         for group in groups[:MAX_SUGGESTIONS]
     ]

@@ -121,7 +121,11 @@ def draft_project(request: HttpRequest, code: str, number: int) -> HttpResponseB
 
 
 def _find_project_step(request: HttpRequest, board: Board, card_id: int) -> tuple[Step | None, Card | None]:
-    """Return the project step and the card to start from. `?step=` selects the step; the default is the card's step."""
+    """Return (project step, card to edit or start from); either may be None.
+
+    The step is the one in `?step=`, or else the card's own step, or else the first project step. On GET, a card that
+    already has a project sheet is replaced by that sheet.
+    """
     card = board.cards.get(card_id)
     if card_id and (card is None or card.is_aside):
         raise Http404

@@ -14,7 +14,7 @@ class Selection:
 
 
 def select_winners(points: Mapping[int, int], places: int) -> Selection:
-    """Select up to `places` options, best first. An option without points never wins."""
+    """Select up to `places` options, best first. `points` maps option ids to scores; a score of 0 never wins."""
     ranked = sorted((option for option in points if points[option]), key=lambda option: -points[option])
     if len(ranked) <= places or points[ranked[places]] < points[ranked[places - 1]]:
         return Selection(ranked[:places], [], 0)

@@ -1,7 +1,7 @@
 """Cluster similar short texts, and name each cluster with words from its texts.
 
-Similarity is the mean of two TF-IDF cosines: one on stems, to match inflections, and one on character trigrams, to
-tolerate typos. Average linkage prevents a chain of half-similar texts from forming a cluster.
+Similarity is the mean of two TF-IDF cosines. One compares stems, to match inflections. The other compares character
+trigrams, to tolerate typos. Average linkage keeps A and C apart when each only resembles B.
 """
 
 from collections.abc import Callable, Sequence

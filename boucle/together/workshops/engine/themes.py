@@ -1,7 +1,8 @@
-"""Propose themes for short texts, and name each theme with one or two words from its texts.
+"""Group short texts by theme, and name each theme with one or two words from its texts.
 
-The most frequent keyword and the keyword most often found with it form a theme. This repeats on the remaining texts. If
-sentence vectors are given, texts that are close in meaning are then added.
+A theme gathers the texts that contain the most frequent keyword, or the keyword most often found beside it. The next
+theme is taken from the remaining texts, and so on. If sentence embeddings are given, leftover texts then join the theme
+that is closest in meaning.
 """
 
 import re
@@ -49,18 +50,20 @@ def _list_keywords(text: str, stems: similarity.Stemmer, ignored: set[str]) -> l
 
 
 def _group_by_keyword(keywords: list[set[str]]) -> list[list[int]]:
-    frequency = Counter(stem for found in keywords for stem in found)
+    frequency = Counter(stem for stems in keywords for stem in stems)
     limit = max(SMALL_BOARD, MAX_KEYWORD_SHARE * len(keywords))
-    left = {index: {stem for stem in found if frequency[stem] <= limit} for index, found in enumerate(keywords)}
+    remaining = {index: {stem for stem in stems if frequency[stem] <= limit} for index, stems in enumerate(keywords)}
     groups: list[list[int]] = []
-    while counts := Counter(stem for found in left.values() for stem in sorted(found)):
+    while counts := Counter(stem for stems in remaining.values() for stem in sorted(stems)):
         keyword, count = counts.most_common(1)[0]
         if count < 2:
             break
-        together = Counter(stem for found in left.values() if keyword in found for stem in sorted(found - {keyword}))
+        together = Counter(
+            stem for stems in remaining.values() if keyword in stems for stem in sorted(stems - {keyword})
+        )
         companions = [stem for stem, shared in together.most_common() if shared >= max(2, counts[stem] / 2)]
-        groups.append([index for index, found in left.items() if found & {keyword, *companions[:1]}])
-        left = {index: found for index, found in left.items() if index not in groups[-1]}
+        groups.append([index for index, stems in remaining.items() if stems & {keyword, *companions[:1]}])
+        remaining = {index: stems for index, stems in remaining.items() if index not in groups[-1]}
     return groups
 
 
@@ -68,17 +71,17 @@ def _extend_by_meaning(groups: list[list[int]], vectors: np.ndarray) -> list[lis
     centred = vectors - vectors.mean(axis=0)
     unit = centred / np.maximum(np.linalg.norm(centred, axis=1, keepdims=True), 1e-12)
     cosines = unit @ unit.T
-    extended, left = [list(group) for group in groups], []
+    extended, remaining = [list(group) for group in groups], []
     for index in sorted(set(range(len(vectors))).difference(*groups)):
         scores = [float(cosines[index, group].mean()) for group in groups]
         if scores and max(scores) >= MIN_COSINE:
             extended[scores.index(max(scores))].append(index)
         else:
-            left.append(index)
-    if len(left) < 2:
+            remaining.append(index)
+    if len(remaining) < 2:
         return extended
-    labels = similarity.assign_clusters(cosines[np.ix_(left, left)], MIN_COSINE).tolist()
-    clusters = [[index for index, label in zip(left, labels, strict=True) if label == one] for one in set(labels)]
+    labels = similarity.assign_clusters(cosines[np.ix_(remaining, remaining)], MIN_COSINE).tolist()
+    clusters = [[index for index, label in zip(remaining, labels, strict=True) if label == one] for one in set(labels)]
     return extended + [cluster for cluster in clusters if len(cluster) > 1]
 
 

@@ -1,6 +1,6 @@
 """Four models of emergency planning, summarized from the PULL workshop (Spiral, University of Liège, 12 March 2015).
 
-Each model is its name, then one text per criterion of `step_kinds.CRITERIA`.
+Each model is a tuple: its name, then one text for each comparison criterion in `step_kinds.CRITERIA`.
 """
 
 from django.utils.translation import gettext_lazy as _

@@ -12,9 +12,10 @@ TOPIC = 0  # a special value in `FormatStep.takes`: the table's question, or els
 
 @dataclass(frozen=True)
 class FormatStep:
-    """A step of a format. `takes` holds the 1-based positions of the steps that provide its cards.
+    """One step of a workshop format.
 
-    `kind` is a key of `STEP_KINDS`. The title, instruction, minutes and settings override that preset's.
+    `kind` is the key of a preset in `STEP_KINDS`; the title, instruction, minutes and settings override the preset's.
+    `takes` lists the earlier steps whose cards this step works on, by position from 1.
     """
 
     kind: str

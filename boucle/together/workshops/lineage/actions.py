@@ -1,4 +1,7 @@
-"""Import a consultation's themes as cards, propose a card as a plan change, and report the decision."""
+"""Link a workshop to what comes before and after it.
+
+Import a consultation's themes as cards, propose a card as a change to a plan, and email the decision on that change.
+"""
 
 from collections.abc import Collection
 from typing import Any
@@ -28,7 +31,7 @@ from boucle.together.workshops.steps.actions import base
 
 @transaction.atomic
 def import_themes(*, step: Step, user: User, keys: Collection[str]) -> list[Card]:
-    """Create one card per theme, with its quotes. A theme is imported once per step."""
+    """Create a card for each consultation theme in `keys`, with its quotes. Importing a theme again adds no card."""
     locked = base.lock_step(step, user)
     rules.check_step_type(locked, *TYPES_WITH_THEMES)
     themes = [theme for theme in queries.list_themes(locked.workshop, user) if theme.key in keys]
@@ -50,7 +53,10 @@ def import_themes(*, step: Step, user: User, keys: Collection[str]) -> list[Card
 def propose_plan_change(
     *, card: Card, user: User, section: Section, reason: str, proposed: str, form_key: UUID | None = None
 ) -> Note:
-    """Propose a new text for a plan section, as an ordinary plan note linked to the card."""
+    """Propose a new text for a plan section.
+
+    The proposal is an ordinary comment (Note) on the plan, linked to the card.
+    """
     workshop = card.step.workshop
     rules.check_facilitate(workshop, user)
     by = lifecycle_rules.Principal(user=user)

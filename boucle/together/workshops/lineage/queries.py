@@ -25,7 +25,7 @@ MAX_CONSULTATIONS = 20
 
 @dataclass(frozen=True)
 class Theme:
-    """A theme to import from a consultation: one of its items, or a code that its answers were tagged with.
+    """A theme to import from a consultation: one of its questions, or a tag (code) that was applied to its answers.
 
     `quotes` holds only the quotes that may be shown.
     """

@@ -1,4 +1,4 @@
-"""Set a workshop's venue and wanted roles, and run its date poll."""
+"""Set a workshop's venue and the attendance wanted for each role, and run its date poll."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -64,6 +64,7 @@ def save_availabilities(*, workshop: Workshop, participant: Participant, answers
 
 @transaction.atomic
 def choose_date(*, date: ProposedDate, user: User) -> Workshop:
+    """Set the workshop's date, and email it to the participants who gave an address."""
     workshop = lock_workshop(date.workshop, user)
     if workshop.held_at == date.starts_at:
         return workshop

@@ -39,7 +39,10 @@ def _normalize_role(role: str) -> str:
 
 
 def parse_roles(value: str) -> list[tuple[str, int]]:
-    """Parse roles separated by lines or commas: `8 residents`, `residents: 8`, or `mayor` for one."""
+    """Parse entries such as `8 residents`, `residents: 8` or `mayor` into (role, number of people).
+
+    Entries are separated by lines or commas. The number defaults to 1.
+    """
     roles = []
     for line in value.replace(",", "\n").splitlines():
         label = text.clean_line(line)

@@ -19,7 +19,7 @@ class DateTally:
     yes: int
     if_needed: int
     no: int
-    own: int | None
+    own: int | None  # the DateAnswer of the participant who views the poll
     is_best: bool
 
 
@@ -49,7 +49,7 @@ def _get_date_sort_key(counts: list[int]) -> tuple[int, int]:
 
 def render_ics(workshop: Workshop, url: str) -> bytes:
     """Return the meeting as an iCalendar file. Its UID is stable, so importing a new date replaces the old one."""
-    assert workshop.held_at is not None, "asked where a date is kept"
+    assert workshop.held_at is not None, "the caller checks that the workshop has a date"
     ends = [slot.ends_at for slot in programme.list_slots(board.load_board(workshop)) if slot.ends_at]
     event = Event()
     event.add("uid", f"workshop-{workshop.contribution.uid}")

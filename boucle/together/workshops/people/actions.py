@@ -1,4 +1,7 @@
-"""Join and leave a workshop. A secret in a cookie identifies a returning participant."""
+"""Join, resume and leave a workshop, choose a scenario role, and merge duplicate participants.
+
+Participants have no account: a secret in a cookie identifies them.
+"""
 
 import hmac
 from collections.abc import Iterable
@@ -43,9 +46,10 @@ def join_workshop(
     email: str = "",
     needs: Iterable[AccessNeed] = (),
 ) -> tuple[Participant, str]:
-    """Create a participant and return them with their secret; `email` subscribes them to the date and the report.
+    """Create a participant, and return (participant, secret for their cookie).
 
-    Raise NotAllowedError if the nickname is empty or taken, or the workshop is full or over.
+    With an `email`, they will be sent the workshop's date and report. `needs` are accessibility needs. Raise
+    NotAllowedError if the nickname is empty or taken, or the workshop is full or over.
     """
     rules.check_not_ended(workshop)
     name = clean_nickname(workshop, nickname)
@@ -141,7 +145,7 @@ def choose_role(*, step: Step, participant: Participant, index: int) -> None:
 
 @transaction.atomic
 def leave_workshop(*, participant: Participant) -> None:
-    """Mark a participant as absent. Their cards and votes remain, and their table may take another rapporteur."""
+    """Mark a participant as absent. Their cards and votes remain, but they stop being their table's rapporteur."""
     participant.left_at = clock.now()
     participant.save(update_fields=["left_at"])
     if participant.workshop.is_open:

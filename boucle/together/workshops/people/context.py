@@ -17,16 +17,22 @@ from boucle.together.workshops.steps.board import Board, limit_to_table
 def build_context(board: Board, participant: Participant, number: int | None) -> dict[str, Any]:
     """Build the context for step `number` if it has begun, and otherwise for the participant's current step."""
     workshop, seat = board.workshop, _find_seat(board, participant)
-    own = board.find_step(seat.step) if seat else board.current
-    asked = board.find_step(number or 0)
-    step = None if workshop.stage == Stage.ENDED else asked if asked and asked.began_at else own
+    own_step = board.find_step(seat.step) if seat else board.current
+    requested_step = board.find_step(number or 0)
+    step = (
+        None
+        if workshop.stage == Stage.ENDED
+        else requested_step
+        if requested_step and requested_step.began_at
+        else own_step
+    )
     if step is not None:
         limit_to_table(board, step)
     context = steps_context.build_step_context(board, step) | {
         "participant": participant,
         "resume_code": actions.get_resume_code(participant),
         "seat": seat,
-        "is_elsewhere": step is not None and step != own,
+        "is_elsewhere": step is not None and step != own_step,
         "is_rapporteur": any(table.rapporteur_id == participant.pk and table.step for table in board.tables),
         "scopes": " ".join(["all", f"person-{participant.pk}", *_list_scopes(board, step)]),
     }
@@ -35,11 +41,15 @@ def build_context(board: Board, participant: Participant, number: int | None) ->
     if workshop.stage == Stage.ENDED:
         result = Result(board)
         return context | {
-            "followed": outcomes.list_card_outcomes(result, participant),
+            "card_outcomes": outcomes.list_card_outcomes(result, participant),
             "plan_changes": result.plan_changes,
         }
     upcoming = [tally for tally in dates.list_date_tallies(workshop, participant) if tally.date.starts_at > clock.now()]
-    return context | {"dates": upcoming, "suits": DateAnswer.choices[::-1], "slots": programme.list_slots(board)}
+    return context | {
+        "dates": upcoming,
+        "answer_choices": DateAnswer.choices[::-1],
+        "slots": programme.list_slots(board),
+    }
 
 
 def _find_seat(board: Board, participant: Participant) -> Table | None:
@@ -50,9 +60,9 @@ def _find_seat(board: Board, participant: Participant) -> Table | None:
 
 
 def _list_scopes(board: Board, step: Step | None) -> list[str]:
-    """List the names under which a live event reloads this step's page, such as `step-3` or `table-12`.
+    """Return the scopes, such as `step-3` or `table-12`, whose live "reload" events must reload this step's page.
 
-    The page also reloads when the cards change in an earlier step that provides its cards.
+    They include `cards-N` for each earlier step N that provides this step's cards.
     """
     if step is None:
         return []

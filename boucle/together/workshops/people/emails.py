@@ -17,6 +17,10 @@ def notify_participants(
     context: Mapping[str, Any] | None = None,
     once: Mapping[str, Any] | None = None,
 ) -> None:
+    """Queue an email for each participant who gave an address, at most once per `template` and `dedupe_key`.
+
+    `context` holds the template's public values. `once` holds its private values, which are erased after sending.
+    """
     contribution = workshop.contribution
     for participant in workshop.participants.exclude(contact=None).select_related("contact"):
         messages_actions.enqueue_email(
@@ -30,6 +34,7 @@ def notify_participants(
 
 
 def list_unsent_emails(workshop: Workshop) -> list[tuple[Participant, OutgoingEmail]]:
+    """Return (participant, email) for each participant whose latest email has not been sent."""
     people = {participant.contact_id: participant for participant in workshop.participants.exclude(contact=None)}
     latest = {email.contact_id: email for email in OutgoingEmail.objects.filter(contact__in=list(people))}
     return [(people[key], email) for key, email in latest.items() if email.sent_at is None]

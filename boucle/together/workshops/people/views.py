@@ -133,7 +133,10 @@ def _redirect_with_cookie(workshop: Workshop, secret: str) -> HttpResponseBase:
 
 
 def _participant_action(act: Callable[[HttpRequest, Step, Participant], str | None]) -> Callable[..., HttpResponseBase]:
-    """Decorate a participant's action as a POST view. The action may return the anchor to go back to."""
+    """Turn `act(request, step, participant)` into a POST view that redirects back to the step.
+
+    `act` may return a URL fragment, such as "#card-3", to add to the redirect.
+    """
 
     @wraps(act)
     @never_cache

@@ -22,5 +22,5 @@ LABELS = {
 
 
 def get_content(contribution: Contribution) -> dict[str, Any]:
-    """Return an empty dict, because a workshop's revisions hold only its title and text."""
+    """Return the workshop's own fields to store in revisions. There are none, beyond the common title and text."""
     return {}

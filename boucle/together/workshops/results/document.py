@@ -78,7 +78,10 @@ def _serialize(block: report.Block) -> dict[str, Any]:
 
 
 def _allow_breaks(value: Any) -> Any:
-    """Insert zero-width spaces in long words such as URLs. Otherwise they would run off the page in Typst."""
+    """Insert zero-width spaces in long words such as URLs, which would otherwise run off the PDF page.
+
+    Also apply French spacing. `value` may be a string, or nested lists and dicts.
+    """
     if isinstance(value, dict):
         return {key: item if key in ("href", "file") else _allow_breaks(item) for key, item in value.items()}
     if isinstance(value, list):

@@ -46,7 +46,7 @@ def render_votes_csv(result: Result) -> bytes:
 
 
 def _list_cards(result: Result, with_aside: bool) -> list[dict[str, Any]]:
-    """Serialize the cards with their results.
+    """Serialize the cards with their vote results. Cards that were set aside are included only if `with_aside`.
 
     `dots` is a card's total over all dot votes. `x` and `y` are its median position in the latest vote on two axes.
     """

@@ -1,4 +1,4 @@
-"""Printable PDFs: a step's board on A3, ballots, and the facilitator's kit."""
+"""Printable PDFs: a step's board on A3, paper ballots, and the facilitator's kit (agenda and blank cards)."""
 
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext

@@ -21,8 +21,8 @@ MAX_COLUMNS = 4  # models side by side
 class Block:
     """One block of a report. `kind` is heading, paragraph, markdown, quote, list, table, columns, plane or photo.
 
-    In a list, each entry of `items` is a text followed by its sub-items. In a table, each cell of `rows` is a list of
-    lines.
+    A plane is a chart on two axes. For a list, each entry of `items` is `[text, sub-item, sub-item…]`. For a table,
+    each cell of `rows` is a list of lines.
     """
 
     kind: str
@@ -60,30 +60,30 @@ def build_report(result: Result) -> list[Block]:
         if one.step.way == StepType.BREAKOUT:
             for table in one.tables:
                 blocks += _build_table_heading(table)
-                own = [
+                table_steps = [
                     other
                     for other in result.steps
                     if other.step.table_id == table.table.pk and other.step.pk not in merged
                 ]
-                blocks += [block for other in own for block in _build_section(other, 3, ranked, grouped)]
+                blocks += [block for other in table_steps for block in _build_section(other, 3, ranked, grouped)]
     return blocks
 
 
 def build_step(result: StepResult, level: int, skipped: set[int]) -> list[Block]:
     """Lay out one step, with headings at `level`. Cards whose ids are in `skipped` are left out of plain lists."""
-    way = result.step.way
+    step_type = result.step.way
     if result.step.is_vote:
         return list(_build_vote(result)) if result.count.tallies else []
-    if way == StepType.MODELS:
+    if step_type == StepType.MODELS:
         return list(_build_model_sheets(result, level))
-    if way == StepType.PROJECT:
+    if step_type == StepType.PROJECT:
         return [block for sheet in result.projects for block in _build_project(sheet)]
-    if way in (StepType.BREAKOUT, StepType.SUMMARY):
+    if step_type in (StepType.BREAKOUT, StepType.SUMMARY):
         return [
             *(block for table in result.tables for block in _build_table_heading(table)),
             *(_build_cards(result, set()) if result.grids else ()),
         ]
-    if way == StepType.ROLES:
+    if step_type == StepType.ROLES:
         return [Block("list", items=[[role, *players] for role, players in result.roles if players])]
     events = [Block("quote", event) for event in result.step.revealed_events]
     return events + list(_build_cards(result, skipped))

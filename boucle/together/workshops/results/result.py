@@ -44,7 +44,7 @@ class Cell:
 
 @dataclass(frozen=True)
 class Row:
-    """Cells shown side by side: a board's columns, or one criterion for every model."""
+    """Cells shown side by side: a board's columns or, in a comparison grid, one criterion for every card compared."""
 
     name: str
     cells: list[Cell]
@@ -131,9 +131,9 @@ class StepResult:
 
     @cached_property
     def comparisons(self) -> list["StepResult"]:
-        """The tables' results that a summary step shows one by one.
+        """The results of the parallel tables that a plenary summary step shows separately.
 
-        These are the closed votes on two axes, and the comparison grids that could not be merged (see `grids`).
+        They are the closed votes on two axes, and the comparison grids that are not merged into one (see `grids`).
         """
         results = [StepResult(self.board, step) for table in self.tables for step in table.steps]
         merged = [grid.step for grid in self.grids]
@@ -146,9 +146,9 @@ class StepResult:
 
     @cached_property
     def grids(self) -> list["StepResult"]:
-        """The tables' comparison grids that a summary step merges into one, because they have the same criteria.
+        """The comparison grids of the parallel tables that a plenary summary step merges into one.
 
-        The list is empty unless at least two grids qualify.
+        Grids are merged if they have the same criteria. The list is empty unless at least two grids qualify.
         """
         steps = [step for table in self.tables for step in table.steps] if self.step.way == StepType.SUMMARY else []
         grids = [grid for step in steps if step.way == StepType.GRID and (grid := StepResult(self.board, step)).sheets]
@@ -157,7 +157,7 @@ class StepResult:
 
     @cached_property
     def subjects(self) -> list[Card]:
-        """The cards that a grid compares: its input cards, and former inputs that still have comments."""
+        """The cards that a grid step compares: its input cards, plus any other card that has comments in the grid."""
         inputs = [card for grid in self.grids or [self] for card in grid.inputs]
         used = [self.board.cards.get(entry.card.subject_id or 0) for entry in self.entries]
         return [card for card in dict.fromkeys([*inputs, *used]) if card is not None and not card.is_aside]
@@ -199,7 +199,7 @@ class StepResult:
 
     @cached_property
     def sheets(self) -> list[ModelSheet]:
-        """The sheets of the models that the step presents or works on."""
+        """The description sheets of the planning models that the step presents or compares."""
         entries = self.entries if self.step.way == StepType.MODELS else self.input_entries
         return [
             ModelSheet(

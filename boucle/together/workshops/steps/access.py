@@ -1,4 +1,4 @@
-"""Helpers shared by workshop views: workshop lookup, form keys, dashboard URLs and the error page."""
+"""Helpers shared by workshop views: workshop lookup, idempotency keys, dashboard URLs and the error page."""
 
 from uuid import UUID
 
@@ -44,9 +44,9 @@ def get_form_key(request: HttpRequest) -> UUID | None:
 
 
 def build_dashboard_url(workshop: Workshop, number: int) -> str:
-    """Return the URL of a step's dashboard.
+    """Return the URL of the facilitator's dashboard for step `number`.
 
-    For a current step, the URL omits the step number, so that the page follows when the next step starts.
+    If that step is under way, the URL has no step number, so that the page moves on when the next step starts.
     """
     board = load_board(Workshop.objects.get(pk=workshop.pk))
     step: Step | None = board.find_step(number)

@@ -93,7 +93,7 @@ class Board:
         return [step for step in self.steps if step.table_id == table_id]
 
     def list_tables(self, step: Step) -> list[Table]:
-        """Return the tables of `step` if it is a breakout step, and otherwise those of the last breakout before it."""
+        """Return the tables of `step` if it is a breakout step, or else of the last breakout step before it."""
         before = [one.pk for one in self.steps[: self.steps.index(step) + 1] if one.way == StepType.BREAKOUT]
         return [table for table in self.tables if table.breakout_id in before[-1:]]
 
@@ -115,10 +115,10 @@ class Board:
         return [one for one in earlier if one.pk == step.source_id or one.number in step.other_sources]
 
     def list_inputs(self, step: Step) -> list[Card]:
-        """Return the cards that a step works on, which come from its source steps.
+        """Return the cards that a step works on: the outputs of its source steps.
 
-        If a table's step has the breakout step as a source, it gets the table's topic. Without a topic, or to compare
-        models, it gets the breakout step's own input cards.
+        A table's step may have the enclosing breakout step as its source. It then works on the table's topic card. If
+        the table has no topic, or if the step compares models, it works on the breakout step's inputs instead.
         """
         cards: list[Card] = []
         for source in self.list_sources(step):
@@ -169,10 +169,7 @@ class Board:
         return self._counts[step.pk]
 
     def find_ballot_card(self, step: Step, card_id: int) -> Card | None:
-        """Return the card that stands for this one on the ballot: the card itself, or its group.
-
-        Return None if neither.
-        """
+        """Return the card if it is on the step's ballot, or else its group if that is on the ballot, or else None."""
         ballot, card = self.list_inputs(step), self.cards.get(card_id)
         while card is not None and card not in ballot:
             card = None if card.is_aside else self.cards.get(card.group_id or 0)
@@ -180,16 +177,16 @@ class Board:
 
     def list_lineage(self, card: Card) -> list[list[Card]]:
         """Return the cards that led to a card, one list per step, ending with the card itself."""
-        found, pending = {card.pk: card}, [card]
+        ancestors, pending = {card.pk: card}, [card]
         while pending:
             item = pending.pop()
             topic_id = item.step.table.topic_id if item.step.table else None
             origins = [self.cards.get(pk or 0) for pk in [*self.origins[item.pk], item.subject_id, topic_id]]
             for source in [*self.list_members(item), *origins]:
-                if source is not None and source.pk not in found and not source.is_aside:
-                    found[source.pk] = source
+                if source is not None and source.pk not in ancestors and not source.is_aside:
+                    ancestors[source.pk] = source
                     pending.append(source)
-        earlier = [found[pk] for pk in sorted(found) if pk != card.pk]
+        earlier = [ancestors[pk] for pk in sorted(ancestors) if pk != card.pk]
         lines = ([one for one in earlier if one.step_id == step.pk] for step in self.steps)
         return [*filter(None, lines), [card]]
 
@@ -258,7 +255,7 @@ def load_board(workshop: Workshop, step: Step | None = None) -> Board:
 
 
 def limit_to_table(board: Board, step: Step) -> None:
-    """Make the board load only the cards and votes of the plenary and of this step's table.
+    """Make the board load only the cards and votes of the plenary and of this step's table, to save time.
 
     This has no effect if the workshop has several breakout steps.
     """

@@ -1,4 +1,4 @@
-"""Handlers for the dashboard buttons that both facilitators and table rapporteurs can use."""
+"""Handlers for the dashboard buttons that both facilitators and rapporteurs (who lead one table) can use."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -28,7 +28,10 @@ from boucle.together.workshops.tables import actions as tables_actions
 
 @dataclass
 class Command:
-    """A POST from a dashboard button. `shown` is the number of the step to display afterwards."""
+    """A POST from a dashboard button.
+
+    `shown` is the number of the step on the user's page. A handler may change it to display another step afterwards.
+    """
 
     request: HttpRequest
     workshop: Workshop
@@ -88,10 +91,15 @@ def run(
 def _go_to_step(command: Command) -> str | None:
     step = get_object_or_404(command.workshop.steps, number=command.get_int("step"))
     board = load_board(command.workshop, step)
-    left = next((one for one in board.list_steps(step.table_id) if board.is_current(one)), None)
-    if left and left.way == StepType.DOTS and left.position < step.position and board.count(left).has_open_tie:
-        running.set_vote_closed(step=left, user=command.user, is_closed=True)
-        command.shown = left.number
+    current = next((one for one in board.list_steps(step.table_id) if board.is_current(one)), None)
+    if (
+        current
+        and current.way == StepType.DOTS
+        and current.position < step.position
+        and board.count(current).has_open_tie
+    ):
+        running.set_vote_closed(step=current, user=command.user, is_closed=True)
+        command.shown = current.number
         raise NotAllowedError(_("The vote ended in a tie: settle it before going on."))
     if step.table_id is None and isinstance(command.user, User):
         steps_workshop.go_to_step(workshop=command.workshop, user=command.user, number=step.number)
@@ -180,14 +188,18 @@ HANDLERS: dict[str, Handler] = {
     "hands": _record_paper_votes,
     "ballot": _record_paper_ballot,
     "summary": _save_summary,
-    "ungroup": lambda one: cards.ungroup_card(card=one.card, user=one.user),
-    "reword": lambda one: cards.update_card_text(card=one.card, user=one.user, text=one.get_text("text")),
-    "highlight": lambda one: cards.set_highlighted(card=one.card, user=one.user, is_highlighted=True),
-    "unhighlight": lambda one: cards.set_highlighted(card=one.card, user=one.user, is_highlighted=False),
-    "close": lambda one: running.set_vote_closed(step=one.step, user=one.user, is_closed=True),
-    "reopen": lambda one: running.set_vote_closed(step=one.step, user=one.user, is_closed=False),
-    "tie": lambda one: running.settle_tie(step=one.step, user=one.user, winners=one.list_ids("cards")),
-    "turn": lambda one: running.pass_turn(step=one.step, user=one.user, seen=one.get_int("seen")),
-    "rotate": lambda one: running.rotate_worksheets(step=one.step, user=one.user, seen=one.get_int("seen")),
-    "roles": lambda one: running.distribute_roles(step=one.step, user=one.user),
+    "ungroup": lambda command: cards.ungroup_card(card=command.card, user=command.user),
+    "reword": lambda command: cards.update_card_text(
+        card=command.card, user=command.user, text=command.get_text("text")
+    ),
+    "highlight": lambda command: cards.set_highlighted(card=command.card, user=command.user, is_highlighted=True),
+    "unhighlight": lambda command: cards.set_highlighted(card=command.card, user=command.user, is_highlighted=False),
+    "close": lambda command: running.set_vote_closed(step=command.step, user=command.user, is_closed=True),
+    "reopen": lambda command: running.set_vote_closed(step=command.step, user=command.user, is_closed=False),
+    "tie": lambda command: running.settle_tie(step=command.step, user=command.user, winners=command.list_ids("cards")),
+    "turn": lambda command: running.pass_turn(step=command.step, user=command.user, seen=command.get_int("seen")),
+    "rotate": lambda command: running.rotate_worksheets(
+        step=command.step, user=command.user, seen=command.get_int("seen")
+    ),
+    "roles": lambda command: running.distribute_roles(step=command.step, user=command.user),
 }

@@ -1,4 +1,4 @@
-"""Template context of a step, shared by the participants' pages, the projection and the dashboards."""
+"""Template context of a workshop step, shared by the participants' pages, the projector screen and the dashboards."""
 
 from typing import Any
 from uuid import uuid4
@@ -51,8 +51,8 @@ def build_room_context(board: Board, step: Step | None) -> dict[str, Any]:
     return context
 
 
-def build_lead_context(board: Board, step: Step) -> dict[str, Any]:
-    """Return the room context plus what a facilitator or a rapporteur needs to run the step."""
+def build_dashboard_context(board: Board, step: Step) -> dict[str, Any]:
+    """Return the step's context and attendance, plus what a facilitator or a rapporteur needs to run the step."""
     context = build_room_context(board, step)
     table: Table | None = context["table"]
     current = board.find_step(table.step) if table else board.current

@@ -111,9 +111,11 @@ HANDLERS: dict[str, commands.Handler] = commands.HANDLERS | {
     "become": _convert_card,
     "hand-over": _hand_over,
     "share": _add_cofacilitator,
-    "unshare": lambda one: steps_workshop.remove_cofacilitator(
-        workshop=one.workshop, user=_get_user(one), other_id=one.get_int("user")
+    "unshare": lambda command: steps_workshop.remove_cofacilitator(
+        workshop=command.workshop, user=_get_user(command), other_id=command.get_int("user")
     ),
-    "reorder": lambda one: editing.move_step(step=one.step, user=_get_user(one), position=one.get_int("position")),
-    "seat": lambda one: tables_actions.distribute_seats(breakout=one.step, user=_get_user(one)),
+    "reorder": lambda command: editing.move_step(
+        step=command.step, user=_get_user(command), position=command.get_int("position")
+    ),
+    "seat": lambda command: tables_actions.distribute_seats(breakout=command.step, user=_get_user(command)),
 }

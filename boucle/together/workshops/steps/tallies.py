@@ -1,4 +1,4 @@
-"""Count a step's dots, consent answers or placements, with the consultations' engine."""
+"""Count the votes of a workshop step: dots, answers to proposals (consent), or positions on two axes."""
 
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
@@ -21,7 +21,7 @@ POLL_OPTIONS = {
 
 @dataclass
 class Tally:
-    """The votes on one card in one step. A group also gets the votes that its cards received before being grouped."""
+    """The votes on one card in one step. If the card is a group, the votes on its member cards are included."""
 
     card: Card
     marks: list[Mark]

@@ -103,7 +103,11 @@ def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
     board = load_board(workshop)
     step = _select_step(request, board)
     context: dict[str, Any] = {
-        **(steps_context.build_lead_context(board, step) if step else steps_context.build_room_context(board, None)),
+        **(
+            steps_context.build_dashboard_context(board, step)
+            if step
+            else steps_context.build_room_context(board, None)
+        ),
         "commands": reverse("workshops:lead", args=[reference]),
         "is_facilitator": True,
         "unsent_emails": emails.list_unsent_emails(workshop),

@@ -1,4 +1,4 @@
-"""Create and edit tables, seat participants, and record each table's summary."""
+"""Create and edit the tables (small groups) of a breakout step, seat participants, and record each table's summary."""
 
 from collections import Counter
 from dataclasses import dataclass
@@ -22,7 +22,7 @@ MAX_TABLES = 40
 
 @dataclass(frozen=True)
 class TableDetails:
-    """A table's settings. Its topic is an earlier card, or else a new `question`."""
+    """A table's settings. The table discusses either `topic`, a card of an earlier step, or a new `question`."""
 
     name: str
     host: str = ""
@@ -70,7 +70,7 @@ def _save_question(table: Table, question: str) -> Card:
 @transaction.atomic
 def delete_table(*, table: Table, user: User) -> None:
     workshop = base.lock_workshop(table.breakout.workshop, user)
-    editing.check_empty(Q(step__table=table))
+    editing.check_no_cards_or_votes(Q(step__table=table))
     table.delete()
     base.reload_pages(workshop)
 
@@ -94,7 +94,10 @@ def distribute_seats(*, breakout: Step, user: User) -> None:
 
 
 def seat_remaining(breakout: Step) -> None:
-    """Seat each unseated participant at the emptiest table. People are sorted by role, so that roles are mixed."""
+    """Seat each unseated participant at the emptiest table.
+
+    They are taken in order of role, which spreads each role out.
+    """
     base.lock_step(breakout)
     tables = list(breakout.tables.all())
     if not tables:

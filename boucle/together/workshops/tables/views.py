@@ -98,7 +98,7 @@ def rapporteur_dashboard(request: HttpRequest, code: str) -> HttpResponseBase:
     steps = {step.number: step for step in board.list_steps(table.pk)}
     step = steps.get(parse_int(request.GET.get("step"), 0), steps[table.step])
     limit_to_table(board, step)
-    context = steps_context.build_lead_context(board, step) | {
+    context = steps_context.build_dashboard_context(board, step) | {
         "commands": reverse("workshops:rapporteur", args=[workshop.code])
     }
     return page_cache.mark_private(render(request, "workshops/tables/rapporteur.html", context))

@@ -1,4 +1,4 @@
-"""Create, edit, move and group cards, broadcasting each change to open pages."""
+"""Create, edit, move and group a workshop's cards (its sticky notes), broadcasting each change to open pages."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -39,7 +39,7 @@ def create_card(
     author: Participant | None = None,
     form_key: UUID | None = None,
 ) -> Card:
-    """Create a card, once per `form_key`.
+    """Create a card. A second call with the same `form_key` returns the first card.
 
     Raise NotAllowedError if the text is empty or too long, or the step accepts no cards.
     """
@@ -78,8 +78,8 @@ def clean_card_text(text: str) -> str:
         raise NotAllowedError(_("Write something on the card."))
     if len(cleaned) > MAX_CARD_LENGTH:
         raise NotAllowedError(
-            _("A card is limited to %(most)d characters, and this one has %(number)d: split it in two.")
-            % {"most": MAX_CARD_LENGTH, "number": len(cleaned)}
+            _("A card is limited to %(limit)d characters, and this one has %(number)d: split it in two.")
+            % {"limit": MAX_CARD_LENGTH, "number": len(cleaned)}
         )
     return cleaned
 
@@ -92,7 +92,10 @@ def _get_valid_lane(step: Step, lane: int) -> int:
 def create_cards_from_paper(
     *, step: Step, user: rules.Leader, text: str, place: Place | None = None, form_key: UUID | None = None
 ) -> list[Card]:
-    """Create a card per non-empty line, once per `form_key`. The step need not have begun."""
+    """Create a card from each non-empty line, to transcribe paper notes. The step need not have begun.
+
+    A second call with the same `form_key` creates no duplicates.
+    """
     rules.check_lead(step, user)
     rules.check_step_type(step, *TYPES_WITH_OWN_CARDS)
     lines = [line for line in core_text.clean(text).split("\n") if line.strip()]
@@ -138,7 +141,10 @@ def update_card_text(*, card: Card, user: rules.Leader, text: str) -> None:
 
 @transaction.atomic
 def move_card(*, card: Card, user: rules.Leader, place: Place, seen_lane: int) -> None:
-    """Move a card to another column or grid cell. Raise NotAllowedError if someone else moved it meanwhile."""
+    """Move a card to another column or grid cell.
+
+    `seen_lane` is the column in which the user saw the card. Raise NotAllowedError if someone else has moved it since.
+    """
     locked = _lock_for_leader(card, user)
     if locked.lane not in (seen_lane, place.lane):
         name = locked.step.lanes[locked.lane] if locked.lane < len(locked.step.lanes) else ""
@@ -151,6 +157,7 @@ def move_card(*, card: Card, user: rules.Leader, place: Place, seen_lane: int) -
 
 @transaction.atomic
 def set_aside(*, card: Card, user: rules.Leader, reason: str = "", is_aside: bool = True) -> None:
+    """Hide a card, with a reason, or show it again if `is_aside` is false."""
     _save_and_broadcast(
         _lock_for_leader(card, user), is_aside=is_aside, reason=core_text.clean_line(reason)[:300] if is_aside else ""
     )
@@ -202,7 +209,10 @@ def ungroup_card(*, card: Card, user: rules.Leader) -> None:
 
 
 def find_earlier_card(step: Step, card_id: int) -> Card | None:
-    """Return a card of another step, or None. That step must have begun, or come before `step` in the programme."""
+    """Return the card if it belongs to another step that has begun or that comes before `step`.
+
+    Otherwise return None.
+    """
     if not card_id:
         return None
     earlier = Q(step__began_at__isnull=False) | Q(step__table=step.table_id, step__position__lt=step.position)

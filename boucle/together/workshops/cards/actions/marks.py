@@ -24,7 +24,10 @@ MAX_NETWORK_DELAY = timedelta(seconds=4)  # tolerance when comparing the times o
 
 @transaction.atomic
 def place_dots(*, step: Step, participant: Participant, dots: Mapping[int, int]) -> None:
-    """Replace a participant's ballot with `dots`, by card id. Raise NotAllowedError if it is invalid."""
+    """Replace a participant's dot vote.
+
+    `dots` maps card ids to numbers of dots. Raise NotAllowedError if it is invalid.
+    """
     step, board = _lock_vote(step, participant, StepType.DOTS)
     ballot: Counter[str] = Counter()
     for card_id, number in dots.items():
@@ -97,9 +100,9 @@ def save_placement(board: Board, step: Step, participant: Participant, card_id: 
     _replace_mark(board, step, participant, card_id, x=x, y=y)
 
 
-def _lock_vote(step: Step, participant: Participant, way: StepType) -> tuple[Step, Board]:
+def _lock_vote(step: Step, participant: Participant, step_type: StepType) -> tuple[Step, Board]:
     locked = base.lock_step(step)  # so that no answer arrives after the close
-    rules.check_accepts_vote(locked, participant, way)
+    rules.check_accepts_vote(locked, participant, step_type)
     return locked, load_board(locked.workshop, locked)
 
 
@@ -118,7 +121,7 @@ def _replace_mark(board: Board, step: Step, participant: Participant, card_id: i
 
 
 def _delete_earlier(marks: QuerySet[Mark]) -> None:
-    """Delete the marks that a new answer replaces.
+    """Delete the marks (stored votes) that a new answer replaces.
 
     Raise NotAllowedError if the new answer was queued offline and is older than those marks.
     """

@@ -34,8 +34,7 @@ class PaperAnswer:
 def record_paper_ballot(*, step: Step, user: rules.Leader, nickname: str, answers: Mapping[int, PaperAnswer]) -> None:
     """Record one person's answers by card id, even after the vote has closed.
 
-    If the nickname was entered before, the new answers replace the old ones for the same cards. Answers on other cards
-    are kept.
+    If a paper ballot was already entered under this nickname, only its answers on the same cards are replaced.
     """
     locked = base.lock_step(step, user)
     rules.check_step_type(locked, StepType.CONSENT, StepType.PLANE)
@@ -43,13 +42,13 @@ def record_paper_ballot(*, step: Step, user: rules.Leader, nickname: str, answer
     if not answers:
         raise NotAllowedError(_("Enter at least one answer."))
     voter, board = _get_or_create_voter(locked.workshop, nickname), load_board(locked.workshop, locked)
-    for card_id, one in answers.items():
+    for card_id, entry in answers.items():
         if locked.way == StepType.PLANE:
-            if one.x is None or one.y is None:
+            if entry.x is None or entry.y is None:
                 raise NotAllowedError(_("Enter a number from 0 to 100 for both axes."))
-            marks.save_placement(board, locked, voter, card_id, one.x, one.y)
-        elif one.answer is not None and one.answer in ConsentAnswer.values:
-            marks.save_answer(board, locked, voter, card_id, ConsentAnswer(one.answer), one.reason)
+            marks.save_placement(board, locked, voter, card_id, entry.x, entry.y)
+        elif entry.answer is not None and entry.answer in ConsentAnswer.values:
+            marks.save_answer(board, locked, voter, card_id, ConsentAnswer(entry.answer), entry.reason)
         else:
             raise NotAllowedError(_("Choose an answer for each reason entered."))
     if locked.closed_at is not None:

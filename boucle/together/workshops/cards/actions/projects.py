@@ -27,10 +27,10 @@ DUE_TIME = time(18)
 
 @dataclass(frozen=True)
 class SheetEdit:
-    """One person's edit of a project sheet.
+    """One person's edit of a project sheet (a card with a project's details).
 
-    `seen` holds the values that the form showed before the edit. `card` is the sheet to edit, an earlier card to start
-    a sheet from, or None for a blank sheet.
+    `fields` has the submitted values, and `seen` the values that the form showed before the edit. `card` is the sheet
+    to edit, an earlier card to start a sheet from, or None for a blank sheet.
     """
 
     fields: Mapping[str, str]  # title, carrier, due_on (ISO 8601) and the PROJECT_FIELDS
@@ -99,7 +99,7 @@ def _save_project_sheet(step: Step, edit: SheetEdit, author: Participant | None)
 
 
 def _find_sheet(step: Step, card: Card | None) -> Card | None:
-    """Return the project sheet for `card`, or None. This is `card` itself, or a sheet that was started from it."""
+    """Return `card` if it is a sheet of this step, or else the sheet that was started from `card`, or None."""
     if card is None:
         return None
     sheets = step.cards.select_related("task")

@@ -18,7 +18,10 @@ from boucle.together.workshops.models import Card
 def save_model_sheet(
     *, card: Card, user: User, name: str, texts: Sequence[tuple[str, str]], quotes: Sequence[Quote]
 ) -> None:
-    """Save a model's name, texts and quotes. `texts` holds one (original, edited) pair per criterion."""
+    """Save a model's name, texts and quotes, merging the texts with any simultaneous edit.
+
+    `texts` has one pair per comparison criterion: (the text that the form showed, the text that was submitted).
+    """
     locked = cards.lock_card(card)
     rules.check_lead(locked.step, user)
     rules.check_step_type(locked.step, StepType.MODELS)

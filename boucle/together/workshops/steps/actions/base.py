@@ -9,7 +9,7 @@ from boucle.together.workshops.models import Step, Workshop
 def lock_workshop(workshop: Workshop, user: User) -> Workshop:
     """Reload and lock the workshop.
 
-    Raise ForbiddenError unless the user facilitates it, NotAllowedError if it has ended.
+    Raise ForbiddenError if the user is not one of its facilitators, and NotAllowedError if it has ended.
     """
     rules.check_facilitate(workshop, user)
     locked = (
@@ -20,7 +20,7 @@ def lock_workshop(workshop: Workshop, user: User) -> Workshop:
 
 
 def lock_step(step: Step, leader: rules.Leader | None = None) -> Step:
-    """Reload and lock the step, checking that `leader`, if given, may lead it."""
+    """Reload and lock the step. If `leader` is given, raise unless they are a facilitator or the table's rapporteur."""
     steps = Step.objects.select_for_update(of=("self",))
     locked = steps.select_related("workshop__contribution", "table__breakout").get(pk=step.pk)
     if leader is not None:

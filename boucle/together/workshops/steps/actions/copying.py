@@ -23,7 +23,7 @@ PHOTO_FIELDS = ("key", "image", "description", "width", "height")
 
 @transaction.atomic
 def copy_workshop(*, workshop: Workshop, user: User, form_key: UUID | None = None) -> Workshop:
-    """Copy the programme, tables, model sheets and cards prepared before the opening, but nothing from participants."""
+    """Create a workshop with the same steps, tables and prepared cards. Nothing that participants wrote is copied."""
     rules.check_facilitate(workshop, user)
     original = workshop.contribution
     copy = steps_workshop.create_workshop(

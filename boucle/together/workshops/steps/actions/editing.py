@@ -1,4 +1,4 @@
-"""Edit a programme: add formats and steps, change, reorder and delete them."""
+"""Edit a workshop's programme: add steps singly or from a preset format, then change, reorder or delete them."""
 
 from typing import Any
 
@@ -44,13 +44,16 @@ def add_format(*, workshop: Workshop, user: User, format_code: str) -> Step:
 
 @transaction.atomic
 def add_step(*, workshop: Workshop, user: User, kind: str, table: Table | None = None) -> Step:
-    """Append a preset step. If its type takes input cards, its source is the latest suitable step."""
+    """Append the preset step `kind` to the plenary's programme, or to a table's.
+
+    If the step works on existing cards, it takes them from the latest suitable step.
+    """
     locked = base.lock_workshop(workshop, user)
-    way = STEP_KINDS[kind].way
-    if table is not None and way in PLENARY_TYPES:
+    step_type = STEP_KINDS[kind].way
+    if table is not None and step_type in PLENARY_TYPES:
         raise NotAllowedError(_("This step is only possible in plenary."))
     steps = locked.steps.filter(table=table).exclude(way__in=[StepType.TALK, StepType.ROLES])
-    if way in (StepType.PLANE, StepType.GRID):
+    if step_type in (StepType.PLANE, StepType.GRID):
         steps = steps.exclude(way=StepType.GRID)  # compare the models, not another grid's comments
     if kind in ("plane", "models") and locked.steps.filter(way=StepType.MODELS).exists():
         steps = steps.filter(way=StepType.MODELS)
@@ -121,7 +124,8 @@ def update_step(*, step: Step, user: User, **fields: Any) -> Step:
 def _update_lanes(step: Step, lanes: list[str]) -> None:
     """Rename or reorder a step's columns, keeping each card in its column.
 
-    Changing the criteria of model sheets also changes the grids that have the same criteria.
+    In a step of model sheets, the columns are comparison criteria, so the grid steps with the same criteria are updated
+    too. In a role assignment step, the columns are roles, so the players' roles are updated.
     """
     moves = _match_lanes(step.lanes, lanes)
     if step.way == StepType.ROLES:
@@ -148,8 +152,9 @@ def _update_lanes(step: Step, lanes: list[str]) -> None:
 
 
 def _match_lanes(old: list[str], new: list[str]) -> dict[int, int]:
-    """Map old column indexes to new ones. Columns are matched by name. The rest count as renamed and are matched in
-    order.
+    """Map old column indexes to new ones.
+
+    Columns are matched by name first. The unmatched columns are taken to be renamed, and are paired in order.
     """
     moves = {index: new.index(name) for index, name in enumerate(old) if name in new}
     gone = [index for index in range(len(old)) if index not in moves]
@@ -158,7 +163,7 @@ def _match_lanes(old: list[str], new: list[str]) -> dict[int, int]:
 
 @transaction.atomic
 def move_step(*, step: Step, user: User, position: int) -> None:
-    """Move a step within its programme. Raise NotAllowedError if a step would come before one of its source steps."""
+    """Move a step to `position`. Raise NotAllowedError if a step would come before one whose cards it uses."""
     workshop = base.lock_workshop(step.workshop, user)
     steps = list(workshop.steps.filter(table=step.table_id))
     steps.insert(max(position - 1, 0), steps.pop(steps.index(step)))
@@ -180,7 +185,7 @@ def delete_step(*, step: Step, user: User) -> None:
         raise NotAllowedError(_("This step has begun and cannot be deleted, but you can skip it."))
     if locked.table is not None and locked.table.steps.count() == 1:
         raise NotAllowedError(_("A table needs at least one step."))
-    check_empty(Q(step=locked) | Q(step__table__breakout=locked))
+    check_no_cards_or_votes(Q(step=locked) | Q(step__table__breakout=locked))
     for other in workshop.steps.exclude(other_sources=[]):
         other.other_sources = [number for number in other.other_sources if number != locked.number]
         other.save(update_fields=["other_sources"])
@@ -189,7 +194,7 @@ def delete_step(*, step: Step, user: User) -> None:
     _save_positions(list(workshop.steps.filter(table=step.table_id)))
 
 
-def check_empty(steps: Q) -> None:
+def check_no_cards_or_votes(steps: Q) -> None:
     # A breakout step's cards are only table topics, so they do not count.
     cards = Card.objects.filter(steps, is_aside=False).exclude(step__way=StepType.BREAKOUT)
     if cards.exists() or Mark.objects.filter(steps).exists():

@@ -101,7 +101,8 @@ def reveal_next_event(*, step: Step, user: rules.Leader) -> None:
 def pass_turn(*, step: Step, user: rules.Leader, seen: int) -> None:
     """Give the floor to the person who has spoken least.
 
-    `seen` is the number of turns that the page showed. If it is out of date, as after a double click, nothing happens.
+    `seen` is the number of turns that the user's page showed. If that number is out of date, as after a double click,
+    nothing happens.
     """
     locked, people = _lock_with_people(step, user, StepType.TURNS)
     speakers = locked.progress.get("speakers", [])
@@ -114,10 +115,10 @@ def pass_turn(*, step: Step, user: rules.Leader, seen: int) -> None:
 
 @transaction.atomic
 def rotate_worksheets(*, step: Step, user: rules.Leader, seen: int) -> None:
-    """Pass each brainwriting worksheet to the next person.
+    """Pass each person's worksheet of ideas to the next person, in a brainwriting step.
 
-    `seen` is the number of rotations that the page showed. If it is out of date, as after a double click, nothing
-    happens.
+    `seen` is the number of rotations that the user's page showed. If that number is out of date, as after a double
+    click, nothing happens.
     """
     locked, people = _lock_with_people(step, user, StepType.ROTATION)
     if seen != locked.progress.get("rotations", 0):
@@ -140,9 +141,9 @@ def distribute_roles(*, step: Step, user: rules.Leader) -> None:
     base.reload_step_pages(locked)
 
 
-def _lock_with_people(step: Step, user: rules.Leader, way: StepType) -> tuple[Step, list[Participant]]:
+def _lock_with_people(step: Step, user: rules.Leader, step_type: StepType) -> tuple[Step, list[Participant]]:
     locked = base.lock_step(step, user)
-    rules.check_step_type(locked, way)
+    rules.check_step_type(locked, step_type)
     rules.check_accepts_input(locked)
     people = load_board(locked.workshop).list_present(locked.table_id)
     if not people:

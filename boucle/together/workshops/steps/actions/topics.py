@@ -1,4 +1,7 @@
-"""Give each parallel table one of a vote's winning cards as its topic. Reassign topics if the vote is corrected."""
+"""Give each table of a breakout step a topic: one of the cards that won the preceding vote.
+
+Topics are reassigned if the vote's result is corrected.
+"""
 
 from django.utils.translation import gettext as _
 

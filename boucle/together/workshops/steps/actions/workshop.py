@@ -47,9 +47,10 @@ def create_workshop(
     where: str = "",
     form_key: UUID | None = None,
 ) -> Workshop:
-    """Create a draft workshop with the steps of the format `chain`, if any, once per `form_key`.
+    """Create a draft workshop. A second call with the same `form_key` returns the first workshop.
 
-    Raise ForbiddenError unless the user coordinates the territory, NotAllowedError without a title.
+    `chain` is the code of the preset format that provides the steps, or "" for no steps. Raise ForbiddenError unless
+    the user coordinates the territory, and NotAllowedError if the title is empty.
     """
     accounts_rules.check_coordinate(user, territory.pk)
     if not core_text.clean_line(title):
@@ -98,7 +99,10 @@ def generate_unique_code() -> str:
 
 @transaction.atomic
 def go_to_step(*, workshop: Workshop, user: User, number: int) -> Workshop:
-    """Make a plenary step current and restart its timer, closing open votes and opening the workshop if needed."""
+    """Make a plenary step the current step, and restart its timer.
+
+    Any open vote is closed. A workshop that is still in preparation is opened and published.
+    """
     locked = base.lock_workshop(workshop, user)
     step = locked.steps.filter(number=number, table=None).first()
     if step is None:
@@ -201,7 +205,6 @@ def _email_dashboard_link(workshop: Workshop, user: User) -> None:
 
 
 def _reload_and_invalidate_pages(workshop: Workshop) -> None:
-    """Reload open pages, and invalidate cached ones."""
     base.reload_pages(workshop)
     territories_actions.bump_revision(territory_id=workshop.contribution.territory_id)
 
