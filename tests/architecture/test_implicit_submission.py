@@ -24,7 +24,7 @@ EXCEPTIONS = {
     "moderation/situation_new.html",
     "watch/checking/decide.html",
     "watch/checking/panel.html",
-    "watch/log/one.html",
+    "watch/log/entry.html",
 }
 
 

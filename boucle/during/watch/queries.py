@@ -1,4 +1,4 @@
-"""Queries on rooms and their seats."""
+"""Queries on crisis rooms, their situations, and who holds which role (a seat)."""
 
 from django.db.models import F
 

@@ -7,9 +7,9 @@ from boucle.foundation.accounts.enums import Right
 
 
 def check_enter(room: Room, user: accounts_queries.AnyUser) -> None:
-    """Raise PermissionDenied unless the user may see every theme of the territory.
+    """Raise PermissionDenied unless the user may read the room and write to its log.
 
-    Such members read everything in the room and write to its log.
+    This needs the right to see every theme of the territory.
     """
     accounts_rules.check_right(user, Right.SEE, territory_id=room.situation.territory_id, theme_id=None)
 

@@ -1,4 +1,4 @@
-"""Access check, layout and tabs shared by a room's pages, and the list of rooms."""
+"""The access check and page context shared by a crisis room's views, the list of rooms, and the choice of a role."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -56,7 +56,7 @@ def room_view(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpRespon
 
 
 def get_room_context(request: HttpRequest, number: int) -> RoomContext:
-    """Return the room of the situation whose id is `number`, with the user and their seat.
+    """Return the room of the situation whose id is `number`, with the user and the role that they hold.
 
     The room is created if needed. Raises Http404 or PermissionDenied.
     """
@@ -101,7 +101,7 @@ def render_room(
         "place": room.situation.territory,
         "seat": ctx.seat,
         "is_exercise": queries.is_exercise(room),
-        "can_tell": SimpleLazyObject(lambda: rules.can_publish(room, ctx.user)),
+        "can_publish": SimpleLazyObject(lambda: rules.can_publish(room, ctx.user)),
         "live": reverse("live:follow", args=[live_queries.sign_ticket(room.channel, is_short_lived=True)]),
         "after": ctx.last_event_id,
     }
@@ -112,12 +112,12 @@ def render_room(
 @room_view
 def room_list(request: HttpRequest) -> HttpResponseBase:
     """List the crisis rooms of the user's territories and of those inside them."""
-    places = queries.list_visible_territories(request.user)
-    if not places:
+    territories = queries.list_visible_territories(request.user)
+    if not territories:
         raise PermissionDenied(accounts_rules.DENIED_MESSAGES[Right.SEE])
-    layout.set_page_context(request, places[0], None)
-    situations = queries.list_situations(places)
-    watched = dict.fromkeys([*places, *(each.territory for each in situations if not each.is_closed)])
+    layout.set_page_context(request, territories[0], None)
+    situations = queries.list_situations(territories)
+    watched = dict.fromkeys([*territories, *(each.territory for each in situations if not each.is_closed)])
     return render(request, "watch/rooms.html", {"places": list(watched), "situations": situations})
 
 

@@ -65,7 +65,7 @@ def test_an_entry_settled_by_mistake_is_reopened(crew: Crew) -> None:
 def test_each_role_finds_what_it_has_still_to_tick(crew: Crew) -> None:
     line = write(crew, "Couper l’eau rue Pasteur", asked_roles=["mayor", "press"])
     Tick.objects.create(entry=line, role="mayor", at=clock.now(), by=crew.mayor)
-    assert queries.load_handover(crew.room).asked == [queries.PendingTick(line, ["press"])]
+    assert queries.load_handover(crew.room).asked == [queries.PendingAcknowledgement(line, ["press"])]
 
 
 def test_a_shift_finds_late_tasks_and_signals_that_somebody_checks(crew: Crew) -> None:

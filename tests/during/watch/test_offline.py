@@ -41,7 +41,7 @@ def import_file(crew: Crew, text: str = KEPT) -> list[importer.RowResult]:
 
 def test_offline_entries_are_imported_once_with_their_time_and_author(crew: Crew) -> None:
     brought = import_file(crew)
-    assert [(one.number, one.is_duplicate, bool(one.refusal)) for one in brought] == [
+    assert [(one.number, one.is_duplicate, bool(one.error)) for one in brought] == [
         (1, False, False),
         (None, False, True),
         (2, False, False),
@@ -126,7 +126,7 @@ def test_an_exported_log_keeps_its_order_strikes_links_and_authors_on_another_si
     other = watch.crew()
     entries.create_entry(room=other.room, draft=entries.EntryDraft("Déjà là"))
     for _attempt in range(2):
-        assert [row.refusal for row in import_file(other, exported) if row.refusal] == []
+        assert [row.error for row in import_file(other, exported) if row.error] == []
     found = list(other.room.entries.order_by("number"))[-4:]
     assert [each.text for each in found] == ["Le pont tient-il ?", "Un enfant se noie", "Il tient", "Un chien"]
     assert (found[1].strike.reason, found[1].strike.correction, found[2].settles) == ("Faux", found[3], found[0])

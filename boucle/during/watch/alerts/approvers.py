@@ -29,7 +29,7 @@ class Approver:
 
 
 def list_approvers(room: Room, *, uid: UUID, writer_id: int) -> list[Approver]:
-    """Return the members who may approve the draft `uid`, each with the email that asked for their approval, if any."""
+    """Return the members who may approve the draft `uid`, each with the approval request emailed to them."""
     users = list(select_approvers(room, writer_id))
     emails = {
         email.user_id: email
@@ -63,7 +63,7 @@ def log_override(
 ) -> LogEntry:
     """Log that a user approved their own draft, although a second person should normally do so.
 
-    The entry stays among the open items until the caller settles it with another entry.
+    The entry is a decision, so it is listed as open until the caller logs another entry that settles (resolves) it.
     """
     draft = entries.EntryDraft(
         text, kind=EntryKind.DECISION, sender=str(user), reason=reason, settles=settles, is_follow_up=True

@@ -1,4 +1,4 @@
-"""Alerts and warnings for the banner on every public page, cached per territory revision."""
+"""Alerts and warnings for the banner on every public page, cached until the territory's public data changes."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -85,6 +85,7 @@ def _select_recently_closed(place: Territory) -> QuerySet[Situation]:
 
 @territories_queries.cache_by_revision
 def _get_recent_ends(place: Territory) -> tuple[tuple[PublicAlert, ...], tuple[Situation, ...]]:
+    """Return (recent alert cancellations, recently closed crises). Skip a crisis that continues under its name."""
     cancels = queries.select_public(place).filter(_match_recent_cancel())
     namesakes = Situation.objects.running().filter(territory=OuterRef("territory"), name=OuterRef("name"))
     return tuple(cancels), tuple(_select_recently_closed(place).exclude(Exists(namesakes)).distinct())
@@ -104,5 +105,5 @@ def _get_warnings(place: Territory) -> tuple[ExternalAlert, ...]:
 
 @territories_queries.cache_by_revision
 def _get_cached_alerts(place: Territory) -> tuple[PublicAlert, ...]:
-    """Return the alerts from a per-revision cache. Sending, updating or cancelling an alert bumps the revision."""
+    """Return the alerts to show. Sending, updating or cancelling an alert invalidates this cache."""
     return tuple(alert for alert in queries.list_shown(place) if alert.type != CapMessageType.CANCEL)

@@ -39,7 +39,7 @@ class Change:
 
 def list_changes(alert: PublicAlert) -> list[Change]:
     """Return the changes to show next to a published alert, whose own text cannot be edited."""
-    if alert.type == CapMessageType.CANCEL or not getattr(alert, "may_be_outdated", True):  # see `list_shown`
+    if alert.type == CapMessageType.CANCEL or not getattr(alert, "may_be_outdated", True):  # set by `list_shown`
         return []
     return [each for each in _get_changes(alert.room.situation.territory, alert) if each.at <= clock.now()]
 
@@ -72,6 +72,7 @@ def _get_changes(territory: Territory, alert: PublicAlert) -> tuple[Change, ...]
 
 
 def _list_zone_closures(territory: Territory, alert: PublicAlert) -> list[tuple[str, str, datetime | None]]:
+    """Return (zone kind, place name, end time) for each place that the alert names and that lies in a zone."""
     zones = Zone.objects.filter(
         Q(ended_at=None) | Q(ended_at__gte=_get_first_written_at(alert)),
         territories_queries.match_within([territory.pk], "room__situation__territory"),
@@ -83,7 +84,7 @@ def _list_zone_closures(territory: Territory, alert: PublicAlert) -> list[tuple[
 def _list_road_notices(territory: Territory, alert: PublicAlert) -> list[tuple[str, str, datetime | None]]:
     """Return (kind, street, end time) for each road closure that the alert names and that has no zone on the map.
 
-    These closures are public notices, published from a verified signal.
+    Such a closure exists only as a public notice, which staff published after verifying residents' reports.
     """
     notices = Notice.objects.filter(
         Q(pk__in=Notice.objects.published().values("pk")) | Q(until__range=(_get_first_written_at(alert), clock.now())),

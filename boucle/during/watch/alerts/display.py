@@ -31,9 +31,9 @@ class AlertText:
     headline: str
     description: str
     steps: Sequence[str]
-    until: str
-    speaker: str
-    address: str
+    until: str  # the expiry, as a sentence
+    speaker: str  # the name of the issuing territory
+    address: str  # the URL of the public alerts page
     exercise: str
     untranslated_steps: int  # how many steps are untranslated; an untranslated custom headline counts as one
     streets: Sequence[str] = ()  # street names, or a description of the circle around an address
@@ -74,6 +74,8 @@ class AlertText:
 
 @dataclass(frozen=True)
 class LocalizedAlert:
+    """An alert with its texts, the reader's language first. `is_lapsed`: it expired but was never lifted."""
+
     alert: PublicAlert
     is_lapsed: bool = False
 

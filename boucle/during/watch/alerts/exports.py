@@ -80,20 +80,20 @@ def _build_area(alert: PublicAlert) -> cap_xml.Area:
         return cap_xml.Area(description, polygons=[alert.polygon])
     territory = alert.room.situation.territory
     communes = list(alert.communes.all())
-    members = communes or list(territories_queries.list_communes(territory))
+    covered = communes or list(territories_queries.list_communes(territory))
     codes = [
         (GEOCODE_NAMES[each.country], each.code.removeprefix("BE-"))
-        for each in members
+        for each in covered
         if each.country in GEOCODE_NAMES
     ]
     own_outline = {} if communes else Outline.objects.in_bulk([territory.pk])
-    outlines = own_outline or Outline.objects.in_bulk([commune.pk for commune in members])
+    outlines = own_outline or Outline.objects.in_bulk([commune.pk for commune in covered])
     return cap_xml.Area(
         description,
         polygons=areas.format_polygons([outline.geometry for outline in outlines.values()]),
         circles=[]
         if own_outline
-        else [_format_commune_circle(commune) for commune in members if _is_point_only(commune, outlines)],
+        else [_format_commune_circle(commune) for commune in covered if _is_point_only(commune, outlines)],
         codes=codes if len(codes) <= MAX_GEOCODES else (),
     )
 

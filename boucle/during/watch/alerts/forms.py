@@ -41,7 +41,7 @@ class PresetStepsField(forms.MultipleChoiceField):
 
 class AlertForm(forms.Form):
     uid = forms.UUIDField(widget=forms.HiddenInput, required=False)
-    seen = forms.CharField(widget=forms.HiddenInput, required=False, max_length=40)
+    seen = forms.CharField(widget=forms.HiddenInput, required=False, max_length=40)  # the draft's `written_at`
     event = forms.ChoiceField(label=gettext_lazy("Event"))
     headline = LineField(
         label=gettext_lazy("Title: the danger and the place"),
@@ -138,8 +138,8 @@ class AlertForm(forms.Form):
         field.choices = choices
 
     def add_communes_field(self) -> None:
-        members = list(territories_queries.list_communes(self.place)[: MAX_COMMUNE_CHECKBOXES + 1])
-        if len(members) > MAX_COMMUNE_CHECKBOXES:
+        communes = list(territories_queries.list_communes(self.place)[: MAX_COMMUNE_CHECKBOXES + 1])
+        if len(communes) > MAX_COMMUNE_CHECKBOXES:
             self.fields["communes"] = TextField(
                 label=_("Only in these communes"),
                 help_text=_("Their names, separated by commas."),
@@ -147,10 +147,10 @@ class AlertForm(forms.Form):
                 required=False,
                 widget=forms.Textarea(attrs={"rows": 2}),
             )
-        elif len(members) > 1:
+        elif len(communes) > 1:
             self.fields["communes"] = forms.MultipleChoiceField(
                 label=_("Only in these communes"),
-                choices=[(each.code, each.name) for each in members],
+                choices=[(each.code, each.name) for each in communes],
                 widget=forms.CheckboxSelectMultiple,
                 required=False,
             )
@@ -187,7 +187,7 @@ class AlertForm(forms.Form):
             self.add_error("steps", _("Nobody remembers more than eight steps: keep the most useful ones."))
         self.reject_blanks()
         data.update(dict.fromkeys(initial_data.list_stale_translations(self.initial, data), ""))
-        data["circle"], data["members"] = None, []
+        data["circle"], data["covered_communes"] = None, []
         data["streets"] = [
             name for each in re.split(r"[\n;,]", data.get("streets") or "") if (name := text.clean_line(each))
         ]
@@ -200,7 +200,7 @@ class AlertForm(forms.Form):
         elif data.get("point"):
             self.validate_circle(data)
         else:
-            data["members"] = self.resolve_communes(data.get("communes") or ())
+            data["covered_communes"] = self.resolve_communes(data.get("communes") or ())
         self.reject_unnamed_area(data)
         return data
 
@@ -224,14 +224,14 @@ class AlertForm(forms.Form):
         except ValueError:
             self.add_error(
                 "polygon",
-                _("An area needs from 3 to %(most)d corners that are not in a line.") % {"most": areas.MAX_POINTS},
+                _("An area needs from 3 to %(limit)d corners that are not in a line.") % {"limit": areas.MAX_POINTS},
             )
             return
-        data["polygon"], data["members"] = (
+        data["polygon"], data["covered_communes"] = (
             areas.format_ring(polygon),
             queries.list_communes_in_polygon(self.place, polygon),
         )
-        if not data["members"]:
+        if not data["covered_communes"]:
             self.add_error("polygon", _("This place is outside %(place)s.") % {"place": self.place.name})
 
     def validate_circle(self, data: dict[str, Any]) -> None:
@@ -244,7 +244,7 @@ class AlertForm(forms.Form):
             self.add_error("point", _("This place is outside %(place)s.") % {"place": self.place.name})
         else:
             data["circle"] = areas.Circle(*point, data.get("radius") or 1)
-            data["members"] = queries.list_communes_in_circle(self.place, data["circle"])
+            data["covered_communes"] = queries.list_communes_in_circle(self.place, data["circle"])
 
     def resolve_communes(self, value: str | Sequence[str]) -> list[Territory]:
         if not isinstance(value, str):
@@ -270,7 +270,7 @@ class AlertForm(forms.Form):
             steps=data["ready"],
             begins_at=data["begins_at"] or clock.now(),
             expires_at=data["expires_at"],
-            communes=data["members"],
+            communes=data["covered_communes"],
             circle=str(data["circle"] or ""),
             centre="" if points.parse_point(data["point"]) else data["point"],
             **{name: data[name] for name in ("urgency", "severity", "certainty", "polygon", "streets", "is_silent")},
@@ -292,7 +292,9 @@ class AlertForm(forms.Form):
     def build_text(self, language: str, headline: str, steps: str, description: str) -> dict[str, Any]:
         data = self.cleaned_data
         event = phrases.get_event_label(data["event"], language)
-        default = initial_data.build_default_headline(event, data["streets"], data["members"], self.place, language)
+        default = initial_data.build_default_headline(
+            event, data["streets"], data["covered_communes"], self.place, language
+        )
         return {
             "language": language,
             "event": event,
@@ -309,9 +311,9 @@ class AlertForm(forms.Form):
 
 
 class ApprovalForm(forms.Form):
-    seen = forms.DateTimeField()  # when the draft that the approver read was written
+    seen = forms.DateTimeField()  # the draft's `written_at`, to detect an edit made while the approver was reading
     override_reason = TextField(required=False)
 
 
-def _split_steps(data: str) -> list[str]:
-    return [line for each in data.splitlines() if (line := BULLET.sub("", text.clean_line(each)))]
+def _split_steps(value: str) -> list[str]:
+    return [line for each in value.splitlines() if (line := BULLET.sub("", text.clean_line(each)))]

@@ -61,9 +61,9 @@ def build_blank_initial(room: Room) -> dict[str, Any]:
 
 
 def with_open_shelters(room: Room, initial: dict[str, Any]) -> dict[str, Any]:
-    """Add the shelters that are open and have room to the instructions in the form's initial data.
+    """Return the form's initial data with one instruction per shelter that is open and not full.
 
-    Shelters named by an earlier alert are removed first.
+    Shelter instructions copied from an earlier alert are removed first.
     """
     shelters = [each for each in shelters_queries.select_shelters(room).filter(closed_at=None) if not each.is_full]
     names = [", ".join(filter(None, [each.name, each.address])) for each in shelters[:MAX_SHELTERS]]
@@ -104,6 +104,7 @@ def build_preset_initial(room: Room, message: PresetMessage) -> dict[str, Any]:
 
 
 def _split_message(text: str, suffix: str) -> dict[str, str]:
+    """Split a preset message into the form's headline and steps fields. `suffix` is "" or a language, as in "_nl"."""
     sentences = SENTENCE_BREAK.split(text.strip())
     cut = min(HEADLINE_SENTENCES, len(sentences) - 1)  # the form requires at least one step
     return {f"headline{suffix}": " ".join(sentences[:cut]), f"steps{suffix}": "\n".join(sentences[cut:])}
@@ -184,10 +185,10 @@ def build_update_initial(alert: PublicAlert) -> dict[str, Any]:
 
 
 def build_all_clear_texts(alert: PublicAlert) -> list[dict[str, Any]]:
-    """Build the texts of the message that ends an alert.
+    """Build the texts of the message that ends an alert, one per language.
 
-    They name the alert's event and place rather than quote its headline, which may say "Evacuate". The headline is
-    quoted only to distinguish the alert from another one in force for the same event.
+    Each text names the alert's event and place, because the original headline may say "Evacuate". That headline is
+    quoted only if another alert is in force for the same event, so that readers can tell which one has ended.
     """
     place, communes = alert.room.situation.territory, list(alert.communes.all())
     others = (

@@ -1,4 +1,8 @@
-"""Open items about publications: drafts to approve, disputed denials, and anything still in force after closing."""
+"""List the publications that need staff action ("open items").
+
+They are drafts to approve, denials of rumours that are now in doubt, and alerts or notices still in force after their
+situation closed.
+"""
 
 from datetime import timedelta
 
@@ -63,7 +67,7 @@ def list_item_sources() -> list[ItemSource]:
 def _build_outlasting_alert_source() -> ItemSource:
     """Build the `ItemSource` of alerts that are still in force after their situation closed.
 
-    The log of a closed situation gets no reminder to renew an alert. This open item serves as the reminder.
+    Renewal reminders normally go in the log, but not after closing. These items replace the reminders.
     """
     now = clock.now()
     alerts = PublicAlert.objects.filter(

@@ -41,7 +41,7 @@ def _select_room_alerts(room: Room) -> QuerySet[PublicAlert]:
 
 
 def list_overlapping(alert: PublicAlert) -> dict[PublicAlert, bool]:
-    """Map each other alert shown in this alert's area to whether the two conflict.
+    """Return {other alert: whether it conflicts} for the alerts shown in this alert's area.
 
     Two alerts conflict if one says to evacuate and the other says to shelter.
     """
@@ -171,7 +171,7 @@ def list_predecessors(alert: PublicAlert) -> Sequence[PublicAlert]:
 
 
 def is_in_force(alert: PublicAlert) -> bool:
-    """Return whether a sent alert still applies. The alert must have the `is_followed` annotation."""
+    """Return whether a sent alert still applies. Load the alert with `list_room_alerts` or `find_alert`."""
     is_followed = getattr(alert, "is_followed", False)
     is_published = alert.sent_at is not None and alert.type != CapMessageType.CANCEL
     return is_published and not is_followed and alert.expires_at > clock.now()
@@ -180,7 +180,7 @@ def is_in_force(alert: PublicAlert) -> bool:
 def is_lapsed(alert: PublicAlert) -> bool:
     """Return whether an alert of an open situation expired without being renewed or lifted.
 
-    The alert must have the `is_followed` annotation.
+    A renewal is detected through the `is_followed` annotation, which `list_room_alerts` and `find_alert` add.
     """
     is_published = alert.sent_at is not None and alert.type != CapMessageType.CANCEL
     is_latest = is_published and not getattr(alert, "is_followed", False)
@@ -201,8 +201,8 @@ def build_reminder_uid(alert: PublicAlert) -> UUID:
 
 
 def list_communes_in_circle(territory: Territory, circle: areas.Circle) -> list[Territory]:
-    members = list(territories_queries.list_communes(territory))
-    outline_by_id = Outline.objects.in_bulk([member.pk for member in members])
+    communes = list(territories_queries.list_communes(territory))
+    outline_by_id = Outline.objects.in_bulk([each.pk for each in communes])
     metres = circle.kilometres * 1000
 
     def intersects(commune: Territory) -> bool:
@@ -211,12 +211,12 @@ def list_communes_in_circle(territory: Territory, circle: areas.Circle) -> list[
         distance = tiles.distance_metres(circle.lat, circle.lon, commune.lat or 0, commune.lon or 0)
         return distance <= metres + territories_queries.estimate_reach(commune.radius)
 
-    return [member for member in members if intersects(member)]
+    return [each for each in communes if intersects(each)]
 
 
 def list_communes_in_polygon(territory: Territory, polygon: shapely.Polygon) -> list[Territory]:
-    members = list(territories_queries.list_communes(territory))
-    outline_by_id, geometry = Outline.objects.in_bulk([member.pk for member in members]), outlines.to_geojson(polygon)
+    communes = list(territories_queries.list_communes(territory))
+    outline_by_id, geometry = Outline.objects.in_bulk([each.pk for each in communes]), outlines.to_geojson(polygon)
 
     def intersects(commune: Territory) -> bool:
         if commune.pk in outline_by_id:
@@ -224,4 +224,4 @@ def list_communes_in_polygon(territory: Territory, polygon: shapely.Polygon) -> 
         distance = outlines.distance_to_border(geometry, commune.lat or 0, commune.lon or 0)
         return distance <= territories_queries.estimate_reach(commune.radius)
 
-    return [member for member in members if intersects(member)]
+    return [each for each in communes if intersects(each)]

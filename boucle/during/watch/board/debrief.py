@@ -31,8 +31,8 @@ def build_delay_context(room: Room) -> dict[str, Any]:
     return {
         "delays": _build_delays_figure(measured) if measured else None,
         "lines": _build_activity_figure(timestamps) if len(timestamps) > 1 else None,
-        "silence": delays.find_longest_gap(timestamps),
-        "left": _list_unfinished(room),
+        "longest_gap": delays.find_longest_gap(timestamps),
+        "unfinished": _list_unfinished(room),
     }
 
 
@@ -88,6 +88,7 @@ def _build_activity_figure(timestamps: list[datetime]) -> Figure:
 
 
 def _list_unfinished(room: Room) -> list[tuple[int, Any, str]]:
+    """Return (count, label, URL) for the unverified signals and for the open log entries, omitting zero counts."""
     entry_count = handover_queries.select_open_entries(room).count()
     waiting = Q(rung__in=(VerificationLevel.REPORTED, VerificationLevel.CHECKING)) & queue.OPEN
     signals = room.signals.filter(waiting).count()

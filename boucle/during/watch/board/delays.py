@@ -1,4 +1,4 @@
-"""Measure a crisis's delays (signal to verification, question to answer) and the gaps in its log."""
+"""Measure how long each step of a crisis took, such as verifying a report, and find the gaps in its log."""
 
 import itertools
 from collections.abc import Iterable
@@ -69,6 +69,7 @@ def _get_first_check_times(room: Room, targets: Iterable[str]) -> dict[int, date
 
 
 def _get_question_times(room: Room) -> tuple[dict[int, datetime], dict[int, datetime]]:
+    """Return two maps by question id: when each question was asked, and when it was first answered."""
     asked = room.entries.filter(kind=EntryKind.QUESTION, strike=None)
     answers = LogEntry.objects.filter(settles__in=asked, strike=None).order_by().values_list("settles")
     return dict(asked.values_list("pk", "happened_at")), dict(answers.annotate(Min("happened_at")))
@@ -77,7 +78,7 @@ def _get_question_times(room: Room) -> tuple[dict[int, datetime], dict[int, date
 def _get_logging_times(room: Room) -> tuple[dict[int, datetime], dict[int, datetime]]:
     """Return two maps by entry id: when each event happened, and when it was logged.
 
-    Only entries written by a member count, excluding corrections and entries about a signal.
+    Only entries written by a member count. Corrections and entries linked to a signal are left out.
     """
     entries = (
         room.entries.exclude(written_by=None)

@@ -24,7 +24,7 @@ MAX_ENTRIES = 12
 class Change:
     count: int
     what: Any
-    address: str
+    url: str
 
 
 def list_changes(room: Room) -> list[Change]:

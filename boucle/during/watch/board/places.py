@@ -1,4 +1,4 @@
-"""Build the dashboard's map, which shows a room's zones, signals, tasks, shelters and needs."""
+"""Build the dashboard's map: a room's zones, signals (grouped reports of one event), tasks, shelters and needs."""
 
 from dataclasses import dataclass, replace
 from typing import Any
@@ -165,8 +165,8 @@ def _select_tasks(room: Room) -> QuerySet[Any]:
 
 
 def _list_task_places(room: Room) -> list[Place]:
-    placed = _select_tasks(room).filter(point_lat__isnull=False)
-    rows = placed.values_list("uid", "title", "point_lat", "point_lon")[:MAX_SIGNALS]
+    located = _select_tasks(room).filter(point_lat__isnull=False)
+    rows = located.values_list("uid", "title", "point_lat", "point_lon")[:MAX_SIGNALS]
     return [
         Place("task", _("open task"), title, reverse("tasks:task", args=[uid]), lat, lon)
         for uid, title, lat, lon in rows
@@ -199,6 +199,7 @@ def _list_need_places(room: Room, shortages: list[board_queries.Shortage]) -> li
 
 
 def list_published_coordinates(room: Room) -> list[Point]:
+    """Return the positions of the situation's published contributions, such as help points, without notices."""
     rows = Contribution.objects.filter(situation=room.situation, state=State.PUBLISHED, lat__isnull=False)
     open_rows = rows.exclude(registry.match_hidden()).exclude(kind="notice").order_by(F("verified_at").desc(), "-pk")
     points = open_rows.values_list("lat", "lon")[:MAX_HELP_POINTS]

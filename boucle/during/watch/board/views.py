@@ -28,7 +28,7 @@ MAX_EMERGENCIES_ON_TOP = 2  # as many as fit on a phone without scrolling
 @require_safe
 @room_view
 def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Show a room's dashboard. With `part`, return only the fragment that an open page reloads after an event."""
+    """Show a room's dashboard. With `?part`, return only the fragment that the browser reloads on a live update."""
     ctx = get_room_context(request, number)
     room = ctx.room
     if "part" in request.GET:

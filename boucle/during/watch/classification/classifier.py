@@ -25,18 +25,18 @@ MAX_PLACE_NAMES = 4  # looked up among the addresses
 
 @dataclass(frozen=True)
 class Classification:
-    reading: MessageCategory
+    reading: MessageCategory  # the category, named after the model field that stores it
     topic: Topic
     urgency: Urgency
-    certainty: float  # 0 to 1: margin over the next best type
+    certainty: float  # 0 to 1: margin over the next best category
     is_borderline: bool = False  # the danger detector nearly flagged it
 
     def as_emergency(self) -> "Classification":
         """Return a copy with the highest urgency. An offer or noise becomes a request."""
-        reading = (
+        category = (
             MessageCategory.REQUEST if self.reading in (MessageCategory.OFFER, MessageCategory.NOISE) else self.reading
         )
-        return replace(self, reading=reading, urgency=Urgency.HIGH)
+        return replace(self, reading=category, urgency=Urgency.HIGH)
 
 
 @dataclass(frozen=True)
@@ -50,11 +50,11 @@ class GeocodedPlace:
 
 
 def classify_with_danger(messages: Sequence[str]) -> list[Classification]:
-    """Classify texts, in order. Only the danger detector assigns the highest urgency."""
+    """Classify texts and run the danger detector on each. Only the detector can assign the highest urgency."""
     pairs = zip(classify_texts(messages), map(detector.grade_text, messages), strict=True)
     return [
-        reading.as_emergency() if grade == Grade.DANGER else replace(reading, is_borderline=grade == Grade.BORDERLINE)
-        for reading, grade in pairs
+        result.as_emergency() if grade == Grade.DANGER else replace(result, is_borderline=grade == Grade.BORDERLINE)
+        for result, grade in pairs
     ]
 
 
@@ -62,22 +62,22 @@ def classify_texts(messages: Sequence[str]) -> list[Classification]:
     """Classify texts without running the danger detector, which is slow."""
     weights = load_bundled_model()
     probabilities = weights.predict_cautiously(messages)
-    column = {question: place for place, question in enumerate(weights.classes)}
-    readings = probabilities[:, [column[reading] for reading in READINGS]]
-    ranked = np.sort(readings, axis=1)
+    column = {label: index for index, label in enumerate(weights.classes)}
+    categories = probabilities[:, [column[category] for category in READINGS]]
+    ranked = np.sort(categories, axis=1)
     certainties = ranked[:, -1] - ranked[:, -2]
     topics = probabilities[:, [column[topic] for topic in TOPICS]]
-    is_high, is_soon = (probabilities[:, column[question]] > THRESHOLD for question in ("high", "soon"))
+    is_high, is_soon = (probabilities[:, column[label]] > THRESHOLD for label in ("high", "soon"))
     urgencies = np.where(is_high | is_soon, Urgency.SOON, Urgency.LOW)
     return [
         Classification(
-            READINGS[reading],
+            READINGS[category],
             TOPICS[topic] if topic_score > THRESHOLD else Topic.OTHER,
             Urgency(urgency),
             round(certainty, 3),
         )
-        for reading, topic, topic_score, urgency, certainty in zip(
-            readings.argmax(axis=1).tolist(),
+        for category, topic, topic_score, urgency, certainty in zip(
+            categories.argmax(axis=1).tolist(),
             topics.argmax(axis=1).tolist(),
             topics.max(axis=1).tolist(),
             urgencies.tolist(),
@@ -95,11 +95,11 @@ def load_bundled_model() -> linear_model.LinearModel:
 def geocode_text(text: str, territory: Territory) -> GeocodedPlace | None:
     """Return the place that a message names, or None if it names none or is ambiguous.
 
-    It tries coordinates, then addresses, landmarks and communes. Street addresses are found only if the territory's
-    addresses have been loaded.
+    Coordinates are tried first, then addresses, landmarks and communes. Street addresses are found only if the
+    territory's addresses have been loaded.
     """
-    for written in place_names.extract_coordinates(text):
-        if point := points.parse_point(written):
+    for coordinates in place_names.extract_coordinates(text):
+        if point := points.parse_point(coordinates):
             return GeocodedPlace(f"{point[0]:.5f}, {point[1]:.5f}", *point, is_exact=True)
     candidates = place_names.extract_commune_names(text)
     communes = _match_communes(candidates, territory)
@@ -135,9 +135,9 @@ def _match_communes(candidates: list[str], territory: Territory) -> list[Territo
     return list(Territory.objects.filter(pk__in={row[0] for row in longest}, level=Level.COMMUNE).order_by("pk"))
 
 
-def _find_best_address(written: list[str], territory: Territory) -> geocoder.Address | None:
+def _find_best_address(candidates: list[str], territory: Territory) -> geocoder.Address | None:
     best: geocoder.Address | None = None
-    for line in written:
+    for line in candidates:
         found = geocoder.geocode(line, inside=territory).only
         if found and (best is None or found.score > best.score):
             best = found

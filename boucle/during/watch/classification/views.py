@@ -31,8 +31,8 @@ def classifier_quality(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def _build_score_figure(key: str, title: str, scores: dict[str, dict[str, float]]) -> Figure:
-    scores = {question: score for question, score in scores.items() if question in CLASS_LABELS}
-    names = [str(CLASS_LABELS[question]) for question in scores]
+    scores = {label: score for label, score in scores.items() if label in CLASS_LABELS}
+    names = [str(CLASS_LABELS[label]) for label in scores]
     recall, precision, f1 = (
         [round(100 * score[measure]) for score in scores.values()] for measure in ("recall", "precision", "f1")
     )

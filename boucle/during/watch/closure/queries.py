@@ -20,8 +20,8 @@ FROZEN_KINDS = ("alert", "situation_report", "log_entry", "recipient", "worsenin
 
 @dataclass(frozen=True)
 class Inventory:
-    staying: list[ItemGroup]
-    frozen: list[ItemGroup]
+    staying: list[ItemGroup]  # can still be resolved after closing
+    frozen: list[ItemGroup]  # cannot be resolved after closing
     task_groups: list[ItemGroup]
     tasks: list[Task]
     alerts: list[PublicAlert]
@@ -43,7 +43,7 @@ class Inventory:
 
     @property
     def urgent_count(self) -> int:
-        # Skip tasks: a task is urgent only because its signal is.
+        # Skip tasks: an urgent task comes from an urgent signal, which is already counted.
         return sum(group.urgent_count for group in self.groups if group.kind != "task")
 
     @property

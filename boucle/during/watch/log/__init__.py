@@ -1,1 +1,1 @@
-"""The room's log: entries that are written, struck out, acknowledged and settled, and shift handovers."""
+"""The room's log: writing, correcting, acknowledging and resolving entries, and shift handovers."""

@@ -46,7 +46,7 @@ def prefetch_annotations(entries: QuerySet[LogEntry]) -> QuerySet[LogEntry]:
 
 
 def build_display_entries(entries: Iterable[LogEntry], role: str = "") -> list[DisplayEntry]:
-    """Prepare entries from `prefetch_annotations` for display to a viewer who has this `role`."""
+    """Prepare entries for a viewer who has this `role`. Load the entries with `prefetch_annotations`."""
     return [build_display_entry(entry, role) for entry in entries]
 
 

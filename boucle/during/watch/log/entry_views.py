@@ -44,7 +44,7 @@ def _get_entry_or_404(ctx: RoomContext, line: int) -> LogEntry:
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def entry_detail(request: HttpRequest, number: int, line: int) -> HttpResponseBase:
-    """Show a log entry. A POST strikes it out and, with `corrected`, replaces it."""
+    """Show a log entry, or strike it out on POST. If `corrected` is posted, a new entry replaces it."""
     ctx = get_room_context(request, number)
     entry = _get_entry_or_404(ctx, line)
     form = EntryForm(form_actions.get_post_data(request), initial=_build_correction_initial(entry), room=ctx.room)
@@ -96,7 +96,7 @@ def _render_entry(
         "error_message": error_message,
         "why": request.POST.get("why", ""),
     }
-    return render_room(request, ctx, "watch/log/one.html", context, status=status)
+    return render_room(request, ctx, "watch/log/entry.html", context, status=status)
 
 
 @require_POST

@@ -1,4 +1,4 @@
-"""Stream filtered log entries as CSV or JSON. Both formats mark an exercise."""
+"""Stream filtered log entries as CSV or JSON. The export of an exercise is labelled as such."""
 
 from collections.abc import Iterator
 from datetime import datetime

@@ -104,11 +104,11 @@ def _build_asked_role_filter(role: str) -> Q:
 
 def _search_entries(entries: QuerySet[LogEntry], terms: str) -> QuerySet[LogEntry]:
     searched = Concat("text", Value(" "), "sender", Value(" "), "recipient", output_field=TextField())
-    entries = entries.alias(said=searched)
+    entries = entries.alias(searched=searched)
     for word in text.fold(terms).split():
         pattern = "".join(map(_build_char_pattern, word))
         ligature = _build_char_pattern("o") + _build_char_pattern("e")
-        entries = entries.filter(said__iregex=pattern.replace(ligature, f"(?:{ligature}|[œŒ])"))
+        entries = entries.filter(searched__iregex=pattern.replace(ligature, f"(?:{ligature}|[œŒ])"))
     return entries
 
 

@@ -26,7 +26,7 @@ class RolesField(forms.Field):
         if value is None or value == "":
             return []
         if not isinstance(value, list) or len(value) > MAX_ROLES:
-            raise forms.ValidationError(_("Choose the roles one by one, %(most)d at most.") % {"most": MAX_ROLES})
+            raise forms.ValidationError(_("Choose the roles one by one, %(limit)d at most.") % {"limit": MAX_ROLES})
         return list(dict.fromkeys(name for each in value if (name := text.clean_line(str(each))[:60])))
 
 

@@ -1,7 +1,7 @@
 """Render and cache the log page's entries and filters.
 
-The cache matters because every open page reloads after an acknowledgement or a correction. Its key includes the room's
-latest event number, which changes with the log.
+The cache matters because every open page reloads after an acknowledgement or a correction. The cache key includes the
+id of the room's latest live update, so any change to the log invalidates it.
 """
 
 from collections.abc import Sequence
@@ -36,7 +36,7 @@ CHOICES = {"kinds": EntryKind.choices, "directions": Direction.choices, "channel
 @dataclass(frozen=True)
 class ListingKey:
     room: Room
-    after: int  # latest event number
+    after: int  # id of the room's latest live update
     is_closed: bool
     query: str
     role: str
@@ -91,6 +91,7 @@ def render_listing(key: ListingKey) -> Listing:
 
 
 def _list_quick_filters(room: Room, role: str, log_filter: LogFilter) -> list[tuple[Any, str, bool]]:
+    """Return (label, query string, is active) for each filter shortcut."""
     choices: list[tuple[Any, dict[str, str]]] = [
         (_("Everything"), {}),
         (_("Urgent"), {"urgent": "1"}),

@@ -1,4 +1,4 @@
-"""Signal receivers that write the events of other apps to the room's log."""
+"""Django signal receivers that write the events of other apps to the room's log."""
 
 from typing import Any
 
@@ -35,7 +35,10 @@ def log_action(*, situation: Situation, text: str, user: User | None, **kwargs: 
 
 
 def log_task_step(*, task: Task, source: str, user: User | None, note: str, **kwargs: Any) -> None:
-    """Log a task's new status or assignee. After closing, only the tasks of a signal are still logged."""
+    """Log a task's new status or assignee. `source` is its previous status.
+
+    Once the situation is closed, a task is logged only if it is linked to a `Signal` (a reported event).
+    """
     if task.situation is None:
         return
     # Lists show only the start of an entry, and the note matters more than the title.
@@ -48,16 +51,16 @@ def log_task_step(*, task: Task, source: str, user: User | None, note: str, **kw
     entries.create_entry(room=signal.room if signal else actions.get_or_create_room(task.situation), draft=draft)
 
 
-def _format_task_step(task: Task, source: str) -> str:
+def _format_task_step(task: Task, previous_status: str) -> str:
     if task.is_refused:
         return _("Task returned by %(to)s, to be reassigned: %(title)s. %(note)s")
-    if task.standing == source == TaskStatus.DONE:
+    if task.standing == previous_status == TaskStatus.DONE:
         return _("Note on a finished task: %(title)s. %(note)s")
     if task.standing == TaskStatus.DONE:
         return _("Task done: %(title)s. %(note)s")
     if task.standing == TaskStatus.DROPPED:
         return _("Task cancelled: %(title)s. %(note)s")
-    if task.standing == source:
+    if task.standing == previous_status:
         return _("Task assigned to %(to)s: %(title)s")
     if task.standing == TaskStatus.UNDER_WAY:
         return _("Task started: %(title)s")

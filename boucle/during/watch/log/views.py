@@ -31,10 +31,10 @@ EXPORTERS = {"csv": (exports.stream_csv, csv_writer.CONTENT_TYPE), "json": (expo
 def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """List the latest log entries and add one. `format` selects CSV, JSON or the print view."""
     ctx = get_room_context(request, number)
-    wanted = request.GET.get("format", "")
-    if wanted in EXPORTERS and (log_filter := LogFilter(request.GET)).is_valid():
-        return _stream_export(ctx, log_filter, wanted)
-    if wanted == "print":
+    output_format = request.GET.get("format", "")
+    if output_format in EXPORTERS and (log_filter := LogFilter(request.GET)).is_valid():
+        return _stream_export(ctx, log_filter, output_format)
+    if output_format == "print":
         return _render_print_view(request, ctx, LogFilter(request.GET))
     if request.method != "POST":
         return _serve_cached_page(request, ctx)
@@ -56,8 +56,8 @@ def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
 
 def _serve_cached_page(request: HttpRequest, ctx: RoomContext) -> HttpResponse:
     """Serve the session's cached log page, rendering it again if it is stale. The caller checks permissions."""
-    wanted, initial = listing.build_cache_key(ctx, request.GET), _build_initial(request)
-    cached = listing.get_session_cache_slot(wanted, request.headers.get("Cookie", ""), tuple(ctx.room.roles))
+    key, initial = listing.build_cache_key(ctx, request.GET), _build_initial(request)
+    cached = listing.get_session_cache_slot(key, request.headers.get("Cookie", ""), tuple(ctx.room.roles))
     uid, can_cache = str(initial["uid"]).encode(), "CSRF_COOKIE" in request.META and not get_messages(request)
     if can_cache and cached.parts_around_uid:
         return HttpResponse(uid.join(cached.parts_around_uid))
@@ -91,29 +91,29 @@ def _render_print_view(request: HttpRequest, ctx: RoomContext, log_filter: LogFi
     context = {
         "now": clock.now(),
         "lines": display.build_display_entries(reversed(entries[:PRINT_PAGE_SIZE])),
-        "most": PRINT_PAGE_SIZE,
+        "limit": PRINT_PAGE_SIZE,
         "older": log_filter.build_query_string(before=entries[PRINT_PAGE_SIZE - 1].number, format="print")
         if len(entries) > PRINT_PAGE_SIZE
         else "",
         "back": log_filter.build_query_string(),
     }
-    return render_room(request, ctx, "watch/log/paper.html", context, status=400 if log_filter.errors else 200)
+    return render_room(request, ctx, "watch/log/print.html", context, status=400 if log_filter.errors else 200)
 
 
-def _stream_export(ctx: RoomContext, log_filter: LogFilter, wanted: str) -> HttpResponseBase:
-    write, content_type = EXPORTERS[wanted]
-    response = StreamingHttpResponse(write(ctx.room, log_filter.select_entries(ctx.room)), content_type=content_type)
-    name = exports.build_filename(ctx.room, wanted)
+def _stream_export(ctx: RoomContext, log_filter: LogFilter, extension: str) -> HttpResponseBase:
+    stream, content_type = EXPORTERS[extension]
+    response = StreamingHttpResponse(stream(ctx.room, log_filter.select_entries(ctx.room)), content_type=content_type)
+    name = exports.build_filename(ctx.room, extension)
     return downloads.as_file(response, name)
 
 
 @require_POST
 @never_cache
 def sync_entries(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Save log entries queued by a page of an earlier release.
+    """Save the log entries queued offline by a page of an earlier release.
 
-    Each is handled separately: an invalid one does not affect the others, and a resent one keeps its number. A
-    signed-out user gets 401, and the browser keeps its queue.
+    An invalid entry does not affect the others, and a resent entry keeps its number. A signed-out user gets 401, and
+    the browser keeps its queue.
     """
     if not request.user.is_authenticated:
         return _build_problem_response(401, _("Sign in again: your entries are kept on this device."))
@@ -125,7 +125,9 @@ def sync_entries(request: HttpRequest, number: int) -> HttpResponseBase:
     if not isinstance(payload, list):
         return _build_problem_response(400, _("These are not log entries."))
     if len(payload) > MAX_SYNC_ENTRIES:
-        return _build_problem_response(413, _("Send at most %(most)d entries at a time.") % {"most": MAX_SYNC_ENTRIES})
+        return _build_problem_response(
+            413, _("Send at most %(limit)d entries at a time.") % {"limit": MAX_SYNC_ENTRIES}
+        )
     return JsonResponse({"lines": [_sync_entry(ctx, each) for each in payload]})
 
 

@@ -1,4 +1,4 @@
-"""Records which staff were notified about an unattended open item."""
+"""Record which staff were notified about an open item (anything awaiting action) that nobody attended to."""
 
 from datetime import datetime
 
@@ -29,7 +29,8 @@ class Escalation(models.Model):
     def still_applies_to(self, item: OpenItem) -> bool:
         """Return whether this escalation still applies.
 
-        The escalation stops applying when the item becomes urgent, or gets a later `unattended_since`.
+        It does not if the item has since become urgent, or has a later `unattended_since`: notifications then start
+        again.
         """
         is_newer = item.unattended_since is not None and item.unattended_since > self.unattended_since
         return not is_newer and self.is_urgent >= item.is_urgent

@@ -27,9 +27,10 @@ class LogEntry(models.Model):
     text = models.TextField(max_length=4000)
     priority = models.PositiveSmallIntegerField(choices=Priority.choices, default=Priority.NORMAL)
     reason = models.CharField(max_length=1000, blank=True)  # decisions only
-    rests_on = models.CharField(max_length=500, blank=True)  # decisions only: "line 12, signal 4"
+    rests_on = models.CharField(max_length=500, blank=True)  # a decision's basis: "line 12, signal 4"
     due_at = models.DateTimeField(null=True, blank=True)  # when an open entry must be reviewed
-    asked_roles = models.JSONField(default=list)  # roles that must tick it
+    asked_roles = models.JSONField(default=list)  # roles that must acknowledge it
+    # The decision, promise or question that this entry resolves.
     settles = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="settled_by")
     signal = models.ForeignKey(Signal, models.PROTECT, null=True, blank=True, related_name="entries")
     role = models.CharField(max_length=60, blank=True)  # the author's

@@ -19,7 +19,7 @@ class NeighbourSite(models.Model):
     source = models.OneToOneField(Source, models.SET_NULL, null=True, blank=True, related_name="neighbour_site")
     datasets = models.JSONField(default=dict, blank=True)  # the rows of the last complete download
     read_at = models.DateTimeField(null=True, blank=True)
-    next_at = models.DateTimeField()
+    next_at = models.DateTimeField()  # next download
     error = models.CharField(max_length=40, blank=True)  # code of the last download's error
 
     class Meta:
@@ -55,13 +55,16 @@ class ResourceRequest(models.Model):
 
 
 class RequestStep(models.Model):
-    """A step of a request. A request has at most one step of each kind, so a message received twice is ignored."""
+    """A change in a request's state, such as accepted or returned.
+
+    A request has at most one step of each kind, so a message received twice is ignored.
+    """
 
     request = models.ForeignKey(ResourceRequest, models.CASCADE, related_name="steps")
     kind = models.CharField(max_length=10, choices=RequestStepKind.choices)
     quantity = models.PositiveIntegerField(null=True, blank=True)
     note = models.CharField(max_length=500, blank=True)
-    is_local = models.BooleanField()
+    is_local = models.BooleanField()  # taken on this site rather than on the neighbour's
     at = models.DateTimeField()
     # When to try sending again; None if acknowledged, or if the other site sent it.
     next_at = models.DateTimeField(null=True, blank=True)

@@ -1,4 +1,4 @@
-"""Situation reports, their readers, and public alerts."""
+"""Situation reports, their email recipients, and public alerts."""
 
 from django.conf import settings
 from django.db import models
@@ -72,6 +72,8 @@ class SituationReport(models.Model):
 
 
 class Reader(models.Model):
+    """A recipient of a territory's situation reports. `function` is a job title."""
+
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")
     function = models.CharField(max_length=120)
     contact = models.OneToOneField(Contact, models.CASCADE, related_name="+")

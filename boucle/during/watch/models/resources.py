@@ -11,8 +11,8 @@ from boucle.foundation.tasks.models import Task
 class Resource(models.Model):
     """A piece of equipment or a team that a crisis can use.
 
-    A resource listed in a plan gets its row on first use. That row has no room and is shared by all real crises. A
-    resource that is used in an exercise or added by hand belongs to one room.
+    A resource listed in a plan (`means` for equipment, `reserve` for a team) gets its row on first use. Real crises
+    share that row, so its `room` is null. A resource used in an exercise or added by hand belongs to one room.
     """
 
     room = models.ForeignKey(Room, models.CASCADE, null=True, blank=True, related_name="resources")

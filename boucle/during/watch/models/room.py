@@ -1,4 +1,4 @@
-"""Crisis rooms, their seats and their field staff."""
+"""Crisis rooms, who holds which role in them, and their field staff."""
 
 from django.conf import settings
 from django.db import models
@@ -16,7 +16,7 @@ class Room(models.Model):
     situation = models.OneToOneField(Situation, models.PROTECT, primary_key=True, related_name="room")
     last_line = models.PositiveIntegerField(default=0)  # number of the latest log entry
     last_report = models.PositiveIntegerField(default=0)  # number of the latest signed situation report
-    roles = models.JSONField(default=list)  # roles that can be asked to tick an entry: "Mayor", "Rescue"
+    roles = models.JSONField(default=list)  # roles that can be asked to acknowledge an entry: "Mayor", "Rescue"
     # The secret in the field staff's link; empty if there is no link.
     join_key = models.CharField(max_length=64, blank=True, default="")
     field_phone = models.CharField(max_length=30, blank=True, default="")  # where field staff reach the crisis cell
@@ -58,7 +58,7 @@ class Seat(models.Model):
 
 
 class FieldMember(models.Model):
-    """A field worker who has no account and joined through the room's link. The row is deleted with their contact."""
+    """A field worker who has no account and joined through the room's link. Deleting `contact` deletes this row."""
 
     room = models.ForeignKey(Room, models.CASCADE, related_name="field_members")
     contact = models.OneToOneField(Contact, models.CASCADE, related_name="field_member")

@@ -15,8 +15,8 @@ class Shelter(models.Model):
     room = models.ForeignKey(Room, models.CASCADE, related_name="shelters")
     # The room's territory, or a territory inside it.
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
-    refuge = models.ForeignKey(Refuge, models.SET_NULL, null=True, blank=True, related_name="+")
-    # Null in an exercise.
+    refuge = models.ForeignKey(Refuge, models.SET_NULL, null=True, blank=True, related_name="+")  # its entry in a plan
+    # The shelter's public page. Null in an exercise.
     fiche = models.OneToOneField(Contribution, models.SET_NULL, null=True, blank=True, related_name="+")
     name = models.CharField(max_length=160)
     address = models.CharField(max_length=200, blank=True)
@@ -51,11 +51,11 @@ class Shelter(models.Model):
 
 
 class Household(models.Model):
-    """One stay of a household in a shelter. The purge empties its personal fields and keeps the figures."""
+    """One stay of a household in a shelter. `purge_registers` later erases its personal fields."""
 
     shelter = models.ForeignKey(Shelter, models.CASCADE, related_name="households")
     name = models.CharField(max_length=120, blank=True)
-    name_key = models.TextField(blank=True)  # the name's folded words, sorted
+    name_key = models.TextField(blank=True)  # the name's words, sorted, without case or accents
     size = models.PositiveSmallIntegerField()
     phone = models.CharField(max_length=60, blank=True)
     address = models.CharField(max_length=200, blank=True)

@@ -1,4 +1,4 @@
-"""Messages, the signals that group them, verification history and public notices."""
+"""Incoming messages, signals (groups of messages about one event), verification history and public notices."""
 
 from functools import cached_property
 
@@ -23,6 +23,7 @@ class Signal(models.Model):
     room = models.ForeignKey(Room, models.PROTECT, related_name="signals")
     title = models.CharField(max_length=160)
     topic = models.CharField(max_length=8, choices=Topic.choices, default=Topic.OTHER)
+    # The category.
     reading = models.CharField(max_length=7, choices=MessageCategory.choices, default=MessageCategory.RUMOUR)
     urgency = models.PositiveSmallIntegerField(choices=Urgency.choices, default=Urgency.LOW)
     is_sorted = models.BooleanField(default=False)  # classified by a person rather than the classifier
@@ -30,6 +31,7 @@ class Signal(models.Model):
     place = models.CharField(max_length=200, blank=True)
     lat = models.FloatField(null=True, blank=True)
     lon = models.FloatField(null=True, blank=True)
+    # The verification level.
     rung = models.CharField(max_length=9, choices=VerificationLevel.choices, default=VerificationLevel.REPORTED)
     holder = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")  # who is verifying it
     held_until = models.DateTimeField(null=True, blank=True)
@@ -91,7 +93,7 @@ class Signal(models.Model):
 
 
 class Message(models.Model):
-    """One incoming report. `author` is a digest, used to recognise repeat authors."""
+    """One incoming report. `author` is a hash of the sender's identity, used to recognise repeat senders."""
 
     room = models.ForeignKey(Room, models.PROTECT, related_name="messages")
     signal = models.ForeignKey(Signal, models.PROTECT, related_name="messages")
@@ -106,7 +108,7 @@ class Message(models.Model):
     place = models.CharField(max_length=200, blank=True)  # as entered in the place field
     lat = models.FloatField(null=True, blank=True)  # house or street level, never a commune centre
     lon = models.FloatField(null=True, blank=True)
-    said_at = models.DateTimeField()
+    said_at = models.DateTimeField()  # when its author sent it
     received_at = models.DateTimeField()
     # The original message, if this one is a duplicate.
     copies = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+")
@@ -148,7 +150,7 @@ class SimilarityKey(models.Model):
 
 
 class Check(models.Model):
-    """One change of a signal's verification level. Rows are never updated."""
+    """One change of a signal's verification level, from `source` to `target`. Rows are never updated."""
 
     signal = models.ForeignKey(Signal, models.PROTECT, related_name="checks")
     source = models.CharField(max_length=9, choices=VerificationLevel.choices, blank=True)
@@ -210,7 +212,7 @@ class Notice(models.Model):
 
     @cached_property
     def is_disputed(self) -> bool:
-        """Whether this notice denies a signal that is no longer marked as denied."""
+        """Whether this notice denies a rumour although staff have since withdrawn their "denied" verdict."""
         return self.is_denial and self.signal is not None and self.signal.rung != VerificationLevel.DENIED
 
     @property

@@ -1,4 +1,4 @@
-"""Watched sources, their warnings and water heights, and the proposals to activate a scenario."""
+"""Polled external sources, their warnings and river heights, and the proposals to activate a plan's scenario."""
 
 from django.conf import settings
 from django.db import models
@@ -15,14 +15,14 @@ USER = settings.AUTH_USER_MODEL
 
 class Source(models.Model):
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
-    variety = models.CharField(max_length=8, choices=SourceType.choices)
+    variety = models.CharField(max_length=8, choices=SourceType.choices)  # the type
     name = models.CharField(max_length=120)
     address = models.URLField(max_length=500)
     query = models.CharField(max_length=120, blank=True)  # Mastodon: hashtag without #, or account; gauge: station code
     is_on = models.BooleanField(default=True)
     next_at = models.DateTimeField()
     read_at = models.DateTimeField(null=True, blank=True)
-    news_at = models.DateTimeField(null=True, blank=True)
+    news_at = models.DateTimeField(null=True, blank=True)  # when a poll last found something new
     etag = models.CharField(max_length=200, blank=True)
     modified = models.CharField(max_length=60, blank=True)  # Last-Modified header
     cursor = models.CharField(max_length=200, blank=True)  # latest item fetched
@@ -119,7 +119,10 @@ class ServiceQuota(models.Model):
 
 
 class Proposal(models.Model):
-    """A proposal to activate a scenario whose trigger was met. A member must accept or decline it."""
+    """A proposal to activate a plan's scenario because its trigger, such as a river height, was reached.
+
+    A member must accept or decline the proposal.
+    """
 
     scenario = models.ForeignKey(Scenario, models.CASCADE, related_name="+")
     trigger = models.ForeignKey(Trigger, models.SET_NULL, null=True, related_name="+")

@@ -16,7 +16,7 @@ USER = settings.AUTH_USER_MODEL
 class AlertSubscriber(models.Model):
     """A phone number, email address or browser that receives alerts for one street address.
 
-    It is personal data, kept until the subscriber leaves or staff remove it.
+    The row is personal data, kept until the subscriber unsubscribes or is removed by staff.
     """
 
     # The subscriber's commune, if it is known.

@@ -9,7 +9,7 @@ from boucle.during.watch.models.signals import Notice
 
 
 class Zone(models.Model):
-    """A part of the territory that the crisis affects. Its `notice` is what the public sees."""
+    """A part of the territory that the crisis affects. `notice` is its public announcement."""
 
     uid = models.UUIDField(unique=True)  # idempotency key
     room = models.ForeignKey(Room, models.CASCADE, related_name="zones")

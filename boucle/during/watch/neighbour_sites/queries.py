@@ -34,9 +34,10 @@ def list_alerts(sites: list[NeighbourSite]) -> list[sources_queries.LocalizedAle
 
 
 def select_requests(territory: Territory, room: Room | None) -> QuerySet[ResourceRequest]:
-    """Select a territory's requests or, if `room` is given, that room's requests.
+    """Select a territory's resource requests.
 
-    A room also gets the requests that have no room yet. Exercises and real crises are never mixed.
+    With `room`, keep that room's requests and the requests that have no room yet. An exercise never gets a real
+    request, nor a real crisis an exercise request.
     """
     requests = ResourceRequest.objects.filter(neighbour__territory=territory)
     if room is not None:
@@ -45,6 +46,7 @@ def select_requests(territory: Territory, room: Room | None) -> QuerySet[Resourc
 
 
 def list_next_kinds(request: ResourceRequest) -> list[Kind]:
+    """Return the steps that this site may take next on a request, such as accepting or withdrawing it."""
     done = {step.kind for step in request.steps.all()}
     kinds = [Kind.ACCEPTED, Kind.REFUSED] if request.is_incoming and request.state == Kind.ASKED else []
     if Kind.ACCEPTED in done and Kind.RETURNED not in done:

@@ -33,7 +33,7 @@ from boucle.foundation.territories.models import Territory
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def site_list(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Show a territory's neighbouring sites and all its requests; POST answers one."""
+    """Show a territory's neighbouring sites and its resource requests. A POST answers a request."""
     territory = get_object_or_404(Territory, slug=slug)
     accounts_rules.check_right(request.user, Right.SEE, territory_id=territory.pk, theme_id=None)
     layout.set_page_context(request, territory, None)

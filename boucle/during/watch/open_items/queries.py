@@ -1,4 +1,4 @@
-"""Query the open items for the dashboard, the handover, the staff home and the closing page."""
+"""Query the open items (anything awaiting staff action) for the dashboard, handover, staff home and closing page."""
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
@@ -108,9 +108,7 @@ def list_open_items(
 ) -> list[ItemGroup]:
     """Return the open items grouped by kind. Groups that contain emergencies come first.
 
-    Without `situation`, all items are listed except those of exercises. A real, open `situation` lists its own items,
-    plus the real items in its territory that are urgent, match `ItemSource.shared` or belong to no open situation.
-    If `user` is given, only the territories where that user sees every theme are included.
+    With `user`, only the territories where that user sees every theme count. See `_select_rows` for `situation`.
     """
     territory_ids = None if user is None else list_visible_territory_ids(user)
     if territory_ids == []:
@@ -156,7 +154,10 @@ def count_emergencies(groups: Iterable[ItemGroup]) -> ScopedCount:
 
 
 def _list_nonempty_sources(kind: str) -> list[ItemSource]:
-    """Return the sources that have at least one item on the site. Skipping the others saves milliseconds each."""
+    """Return the item source named `kind` or, if `kind` is empty, every source that has an item.
+
+    Skipping an empty source saves a few milliseconds.
+    """
     candidates = _list_sources()
     if kind:
         return [source for source in candidates if source.kind == kind]
@@ -193,6 +194,11 @@ def list_unattended(*, urgent_only: bool = False) -> Iterator[tuple[ItemSource, 
 
 
 def _select_rows(source: ItemSource, situation: Situation | None, territory_ids: list[int] | None) -> QuerySet[Any]:
+    """Select a source's rows for `situation` or, without a situation, all its rows except those of exercises.
+
+    An exercise or a closed situation gets only its own rows. A real, open situation also gets some other real rows of
+    its territory: emergencies, rows that match `ItemSource.shared`, and rows that belong to no open situation.
+    """
     path = source.situation_field
     has_none = Q(**{f"{path}__isnull": True})
     is_real = Q(**{f"{path}__nature__in": PUBLIC_NATURES})

@@ -1,4 +1,4 @@
-"""The open items of the crisis room itself: signals, tasks and log entries."""
+"""List the crisis room's own items that await action: signals (reported events), tasks and log entries."""
 
 from datetime import timedelta
 from typing import Any

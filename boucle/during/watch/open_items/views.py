@@ -28,10 +28,10 @@ PAGE_SIZE = 50
 @room_view
 def open_item_list(request: HttpRequest) -> HttpResponseBase:
     """List the open items that the member may see, optionally for one situation or kind."""
-    places = watch_queries.list_visible_territories(request.user)
-    if not places:
+    territories = watch_queries.list_visible_territories(request.user)
+    if not territories:
         raise PermissionDenied(DENIED_MESSAGES[Right.SEE])
-    layout.set_page_context(request, places[0], None)
+    layout.set_page_context(request, territories[0], None)
     if "part" in request.GET:
         return render(request, "watch/open_items/summary.html", load_summary(request.user))
     number = parse_int(request.GET.get("situation"), None)
@@ -64,7 +64,7 @@ def load_summary(user: accounts_queries.AnyUser) -> dict[str, Any]:
 
 
 def build_real_crisis_warning(user: accounts_queries.AnyUser) -> dict[str, Any]:
-    """Return the context of the "real crisis" warning, which is shown on the staff pages of an exercise."""
+    """Return the template context of the banner that tells an exercise's staff about real crises under way."""
     summary = load_summary(user)
     return {
         "situations": [each for each in summary["situations"] if each.nature == Nature.REAL],

@@ -14,8 +14,8 @@ from boucle.during.watch.verification.queries import DECIDED_LEVELS
 def get_quotable_text(entry: LogEntry) -> str:
     """Return the text of a log entry that a report may quote, or "" if the entry contains personal data.
 
-    An entry about a signal may contain a resident's words or a verifier's note. It is replaced by a description of the
-    signal, with the verification level that the signal had when the entry was written.
+    An entry about a signal (a reported event) may contain a resident's words or a verifier's note. For such an entry,
+    return a neutral summary instead: the signal's number, subject, and verification level at the time.
     """
     if privacy.is_publication(entry):
         return entry.text
@@ -43,9 +43,10 @@ def load_marked_texts(report: SituationReport) -> dict[str, sections.SectionText
 
 
 def mark_outdated(room: Room, text: str) -> str:
-    """Add a warning after each outdated citation that does not have one yet.
+    """Add a warning after each outdated log citation, such as "(line 12)", unless it already has one.
 
-    A citation is outdated if its entry was struck out, or if the verdict on the entry's signal was later reversed.
+    A citation is outdated if its entry was struck out, or if staff later reversed their verdict on the event that the
+    entry is about.
     """
     cited = {int(found["number"]) for found in sections.CITATION.finditer(text)}
     if not cited:

@@ -12,9 +12,9 @@ def hash_text(text: str) -> str:
 
 
 def merge_edit(base: str, submitted: str, current: str) -> tuple[str, bool]:
-    """Merge an edit with a concurrent one, and return the text and whether both versions had to be combined.
+    """Merge an edit with a concurrent edit, and return (merged text, whether the two conflicted).
 
-    `base` is the hash of the text from which `submitted` was edited.
+    `base` is the hash of the text from which `submitted` was edited. `current` is the text now stored.
     """
     if submitted == current or hash_text(current) == base:
         return submitted, False
@@ -34,6 +34,7 @@ def _merge_lines(first: str, second: str) -> str:
 
 
 def is_correction(before: str, after: str) -> bool:
+    """Return whether `after` is a light edit of `before`: at least half of its words are unchanged."""
     old, new = before.split(), after.split()
     unchanged = sum(block.size for block in SequenceMatcher(None, old, new, autojunk=False).get_matching_blocks())
     return bool(new) and unchanged >= MIN_UNCHANGED_SHARE * len(new)
@@ -43,10 +44,11 @@ def find_main_author(texts: Sequence[tuple[int, str]], default: int) -> int:
     word_counts: dict[int, int] = {}
     for author, text in texts:
         word_counts[author] = word_counts.get(author, 0) + len(text.split())
-    most = max(word_counts.values(), default=0)
-    return next((author for author, count in word_counts.items() if count == most), default) if most else default
+    highest = max(word_counts.values(), default=0)
+    return next((author for author, count in word_counts.items() if count == highest), default) if highest else default
 
 
 def rank_changes(before: Mapping[str, float], now: Mapping[str, float]) -> list[str]:
+    """Return the names of the figures that changed, largest relative change first."""
     changes = {name: abs(value - before[name]) / max(before[name], 1) for name, value in now.items() if name in before}
     return sorted((name for name, change in changes.items() if change), key=lambda name: -changes[name])

@@ -1,4 +1,4 @@
-"""Compute, store and compare a report's figures; each links to the page that lists its rows."""
+"""Compute, store and compare a situation report's figures. Each figure links to a page that lists what it counts."""
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import asdict, dataclass, field
@@ -179,7 +179,7 @@ def _build_people_figures(room: Room, evacuated: int | None) -> Iterator[Figure]
 
 
 def build_open_item_figures(room: Room) -> Iterator[Figure]:
-    """Yield the figures on people still waiting, counted as on the dashboard."""
+    """Yield the counts of open emergencies, requests for help and welfare calls, as the dashboard counts them."""
     groups = {group.kind: group for group in list_open_items(situation=room.situation, limit=0)}
     page = f"{reverse('watch:open_items')}?situation={room.pk}"
     # Log entries and alerts are responses to an emergency, so counting them would count that emergency twice.
@@ -240,9 +240,9 @@ def _build_task_figures(room: Room, since: datetime, now: datetime) -> Iterator[
 
 
 def select_fiches(room: Room) -> QuerySet[Contribution]:
-    """Select the situation's fiches, leaving out notices, residents' reports and needs.
+    """Select the situation's fiches (contributions with a public page), except notices, reports and needs.
 
-    Residents' reports are counted as signals, and needs have their own figure.
+    Residents' reports and needs are left out because other figures count them.
     """
     return room.situation.contributions.exclude(registry.match_hidden()).exclude(kind="notice")
 
@@ -323,6 +323,7 @@ def list_people_figures(rows: Iterable[ComparedFigure]) -> list[ComparedFigure]:
 
 
 def list_highlights(rows: Iterable[ComparedFigure], limit: int = MAX_HIGHLIGHTS) -> list[ComparedFigure]:
+    """Return the figures that changed most since the last report or, if none changed, the first non-zero ones."""
     known = {row.figure.name: row for row in rows if row.figure.group not in ("more", "topics", PEOPLE)}
     if (new := known.get("signals.reported")) and new.value == known["signals.unheld"].value:
         del known["signals.unheld"]  # redundant

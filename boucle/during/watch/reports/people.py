@@ -72,15 +72,15 @@ def count_sheltered(room: Room, shelters: Iterable[Shelter]) -> ScopedCount:
 
 
 def select_latest_callees(room: Room) -> QuerySet[Callee]:
-    """Select one callee per person in the crisis's welfare calls, from that person's latest campaign."""
+    """Select one `Callee` row per person in the crisis's welfare calls: the row of their latest call campaign."""
     callees = Callee.objects.filter(campaign__situation=room.pk)
     return callees.exclude(Exists(callees.filter(contact=OuterRef("contact"), campaign__gt=OuterRef("campaign"))))
 
 
 def _count_requests(room: Room) -> tuple[ScopedCount, ScopedCount]:
-    """Return two counts: the unmet requests for help, and the open signals that may turn out to be such requests."""
+    """Return (unmet requests for help, open signals that may turn out to be requests for help)."""
     situation = room.situation
-    # An alarming note is also a signal, which must not count a second time.
+    # An alarming note in a shelter's register also creates a signal. Do not count both.
     notes = [build_note_message_id(household) for household in select_open(situation, "shelter_need")]
     is_new = ~Q(pk__in=Message.objects.filter(external_id__in=notes).values("signal"))
     unmet = count_open(situation, "need") + count_open(situation, "shelter_need")

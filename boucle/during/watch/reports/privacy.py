@@ -53,7 +53,7 @@ def is_publication(entry: LogEntry) -> bool:
 
 
 def can_share_title(signal: Signal, origins: Iterable[str] = PUBLIC_ORIGINS) -> bool:
-    """Return whether the signal's title may be shown outside the room.
+    """Return whether the title of a signal (a group of messages about one event) may be shown outside the room.
 
     The signal must not be a request for help, its title must hold no personal data, and all its messages must come from
     `origins`.
@@ -96,7 +96,7 @@ def _iter_private_texts(room: Room) -> Iterator[str]:
 
 
 def _iter_public_texts(room: Room) -> Iterator[str]:
-    """Yield the texts that are already public: the room's publications, and the measures of published sections."""
+    """Yield the texts that are already public: the room's publications, and tasks copied from a published plan."""
     yield from room.entries.filter(IS_PUBLICATION).values_list("text", flat=True)
     measures = room.situation.tasks.filter(origin__state=State.PUBLISHED, origin__kind="section")
     yield from (f"{title} ({role})" for title, role in measures.values_list("title", "role"))

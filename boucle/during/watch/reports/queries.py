@@ -70,15 +70,16 @@ def get_pending_step(report: SituationReport) -> PendingStep:
 
 
 def format_member(room: Room, user: User, at: datetime) -> str:
+    """Return "Name (role)", with the role that the user held at time `at`."""
     seats = Seat.objects.filter(room=room, user=user, since__lte=at).order_by("-since")
     role = seats.filter(Q(until=None) | Q(until__gte=at)).values_list("role", flat=True).first()
     return f"{user.name} ({role})" if role else user.name
 
 
 def list_suggested_entries(report: SituationReport) -> list[LogEntry]:
-    """Return the period's log entries that the report does not quote yet, in order.
+    """Return the log entries of the report's period that it does not quote yet, oldest first.
 
-    If there are too many, decisions, urgent entries, confirmations and publications are kept before other notes.
+    If there are too many, decisions, urgent entries, confirmations and publications take priority over other notes.
     """
     full_text = "\n".join(each.text for each in sections.load_texts(report).values())
     is_notable = Q(kind=EntryKind.DECISION) | Q(priority=Priority.URGENT) | Q(direction=Direction.OUT)
@@ -97,7 +98,10 @@ def list_suggested_entries(report: SituationReport) -> list[LogEntry]:
 
 
 def _keep_latest_per_signal(entries: list[LogEntry]) -> list[LogEntry]:
-    """Replace the entries about each signal with that signal's latest entry, which gives its current status."""
+    """Replace the log entries about each signal (a reported event) with the latest one, which has its status.
+
+    Decisions and publications are always kept.
+    """
     plain = LogEntry.objects.filter(signal__in={each.signal_id for each in entries} - {None}, strike=None)
     plain = plain.exclude(kind=EntryKind.DECISION).exclude(privacy.IS_PUBLICATION).select_related("signal")
     by_id = {each.pk: each for each in plain.order_by("number")}

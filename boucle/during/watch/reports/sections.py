@@ -94,7 +94,7 @@ def apply_edit(current: SectionText, text: str, *, user: int, is_read: bool) -> 
 
 
 def find_main_writer(section_texts: Mapping[str, SectionText], default: int) -> int:
-    """Return the id of the member who wrote most of the report's new text. That member should not sign the report."""
+    """Return the id of the member who wrote most of the report's new text, and who therefore should not sign it."""
     texts = [(each.by, each.text) for each in section_texts.values() if each.by is not None and not each.since]
     return engine.find_main_author(texts, default)
 

@@ -66,8 +66,8 @@ def _lock_stock(room: Room, stock: Stock) -> Stock:
 def commit(*, room: Room, user: User, stock: Stock, draft: CommitmentDraft) -> list[Commitment]:
     """Commit units of a resource, or mark them out of service. Raises NotAllowedError if too few are available.
 
-    Returns the earlier commitments that the new one may duplicate: those for the same task and place. If the resource's
-    quantity is unknown, all its earlier commitments are returned.
+    Returns the earlier commitments that may be duplicates, so that the view can warn the user. They have the same task
+    and place or, if the resource's quantity is unknown, any task and place.
     """
     rules.check_enter(room, user)
     room = actions.lock_room(room)
@@ -82,13 +82,15 @@ def commit(*, room: Room, user: User, stock: Stock, draft: CommitmentDraft) -> l
         holders = [f"{queries.describe(each, room)}." for each in stock.commitments]
         raise NotAllowedError(" ".join([shortage, *holders, _("Ask for fewer, or have some released first.")]))
     place = draft.place or (draft.task.place if draft.task else "")
-    made = Commitment.objects.create(
+    commitment = Commitment.objects.create(
         resource=stock.resource, room=room, place=place, since=clock.now(), form_key=key, **fields
     )
-    line = f"{stock.source.name} – {queries.describe(made, room)}"
+    line = f"{stock.source.name} – {queries.describe(commitment, room)}"
     entries.create_entry(room=room, draft=entries.EntryDraft(line), user=user)
     return [
-        each for each in stock.commitments if stock.quantity is None or (each.task, each.place) == (made.task, place)
+        each
+        for each in stock.commitments
+        if stock.quantity is None or (each.task, each.place) == (commitment.task, place)
     ]
 
 
@@ -103,9 +105,9 @@ def can_release(commitment: Commitment, room: Room, user: User) -> bool:
 
 @transaction.atomic
 def release(*, room: Room, user: User, commitment: Commitment, is_broken: bool = False) -> None:
-    """End a commitment, making its units available again or, if `is_broken`, out of service.
+    """End a commitment: its units become available again or, if `is_broken`, out of service.
 
-    If another crisis had committed them, both logs record it.
+    If the commitment belongs to another crisis, the release is logged in both crises.
     """
     rules.check_enter(room, user)
     if not can_release(commitment, room, user):

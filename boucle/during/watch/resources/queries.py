@@ -20,7 +20,8 @@ from boucle.foundation.territories.queries import match_containing, match_within
 class Stock:
     """A resource and its current commitments.
 
-    `entry` is its entry in a plan, if any. `resource` is None until that entry is first used.
+    `entry` is the plan's equipment or team, if the resource comes from a plan. `resource` is None until a crisis first
+    uses `entry`.
     """
 
     entry: Means | Reserve | None

@@ -19,7 +19,7 @@ from boucle.foundation.lifecycle.views import form_actions
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def resource_list(request: HttpRequest, number: int) -> HttpResponseBase:
-    """List equipment and teams; add, commit or release one. `?resource=` shows the form that commits it."""
+    """List, add, commit and release equipment and teams. `?resource=<key>` shows the form to commit a resource."""
     ctx = get_room_context(request, number)
     room, post, stocks = ctx.room, request.POST, queries.list_stocks(ctx.room)
     if "release" in post or "broken" in post:

@@ -54,7 +54,7 @@ def select_real_shelters(territory: Territory) -> QuerySet[Shelter]:
 def list_public_shelters(territory: Territory) -> list[PublicShelter]:
     """Return the open shelters, even if their crisis is closed.
 
-    Those with free places come first, then those in the territory itself.
+    Full shelters come last. Otherwise, the territory's own shelters come before those of other territories.
     """
     shelters = select_real_shelters(territory).filter(closed_at=None).select_related("fiche")
     return [
@@ -99,11 +99,11 @@ def list_unopened_refuges(room: Room) -> list[Refuge]:
     refuges = presets.select_usable_entries(Refuge, room.situation.territory).select_related("section__plan")
     candidates = list(refuges.annotate(is_public=ExpressionWrapper(presets.IS_PUBLIC, BooleanField())))
     shelters = list(select_shelters(room).select_related("refuge__section")) if candidates else []
-    first_plans: dict[tuple[str, int], int] = {}  # by name and town
+    first_plan_ids: dict[tuple[str, int], int] = {}  # by name and town
     unique = [
         each
         for each in candidates
-        if first_plans.setdefault((build_name_key(each.name), each.section.plan.territory_id), each.section.plan_id)
+        if first_plan_ids.setdefault((build_name_key(each.name), each.section.plan.territory_id), each.section.plan_id)
         == each.section.plan_id
     ]
     return [refuge for refuge in unique if not any(is_same_place(shelter, refuge) for shelter in shelters)]
@@ -135,7 +135,8 @@ def build_name_key(name: str) -> str:
 def find_duplicate_shelter(shelter: Shelter) -> Shelter | None:
     """Return another open shelter that seems to be the same place.
 
-    It comes from the same plan entry, or has the same name and commune and no conflicting address.
+    Two shelters match if they come from the same plan entry, or have the same name and commune and no conflicting
+    address.
     """
     for other in select_shelters(shelter.room).filter(closed_at=None).exclude(pk=shelter.pk):
         addresses = {build_name_key(each.address) for each in (shelter, other) if each.address}
@@ -181,7 +182,7 @@ def build_note_message_id(household: Household) -> str:
 
 
 def list_signal_households(signal: Signal) -> list[Household]:
-    """Return the households whose current note is one of the signal's messages."""
+    """Return the households whose alarming check-in note is a message of this signal (a reported event)."""
     ids = set(signal.messages.filter(external_id__startswith=MESSAGE_PREFIX).values_list("external_id", flat=True))
     needy = Household.objects.filter(shelter__room=signal.room_id).exclude(needs="")
     return [each for each in needy if build_note_message_id(each) in ids] if ids else []

@@ -1,1 +1,1 @@
-"""Incoming messages, their grouping into signals, and the triage queue."""
+"""Incoming messages, their grouping into signals (one per reported event), and the triage queue."""

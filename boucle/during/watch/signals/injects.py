@@ -1,4 +1,4 @@
-"""Ingest an exercise's injects like any other message."""
+"""Ingest an exercise's injects (scripted events) like any other incoming message."""
 
 from typing import Any
 

@@ -1,4 +1,7 @@
-"""Query the triage queue. Emergencies come first, then unread signals, then the rest, with dismissed ones last."""
+"""Query the triage queue of signals (groups of messages about one event).
+
+Emergencies come first, then unread signals, then the rest. Dismissed signals come last.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -41,12 +44,12 @@ CLAIM_LABELS = {"nobody": _("nobody"), "me": _("me"), "somebody": _("somebody")}
 
 @dataclass(frozen=True)
 class Filters:
-    reading: str = ""
+    reading: str = ""  # a MessageCategory
     topic: str = ""
     urgency: str = ""
-    rung: str = ""
+    rung: str = ""  # a VerificationLevel
     origin: str = ""
-    held: str = ""
+    held: str = ""  # who is verifying the signal: a key of CLAIM_LABELS
     words: str = ""
     is_over: bool = False  # show ended signals
 
@@ -80,7 +83,7 @@ class QueuePage:
     rows: list[Signal] = field(default_factory=list)
     counts: dict[str, int] = field(default_factory=dict)
     count: int = 0
-    unheld: int = 0
+    unheld: int = 0  # unverified signals that nobody has claimed
     page: int = 1
     pages: int = 1
 

@@ -15,14 +15,14 @@ def find_territory(number: str) -> Territory | None:
     if subscriber := subscribers.select_related("territory").last():
         return subscriber.territory
     candidates = _list_candidates(phones.get_index_key(number))
-    matches = [pk for pk, country, written in candidates if phones.is_same_number(written, number, country)]
+    matches = [pk for pk, country, stored_number in candidates if phones.is_same_number(stored_number, number, country)]
     return Territory.objects.filter(pk__in=matches).first()
 
 
 def _list_candidates(key: str) -> Iterator[tuple[int, str, str]]:
-    """Yield (territory id, country, phone number as written) for the people indexed under the phone search key `key`.
+    """Yield (territory id, country, phone number as stored) for each person whose number may match.
 
-    They come from the register of vulnerable people and from the plans' directories.
+    `key` comes from `phones.get_index_key`. The register of vulnerable people and the plans' directories are searched.
     """
     registered = RegisteredPerson.objects.filter(phone_keys__key=key)
     for pk, country, numbers in registered.values_list("territory", "territory__country", "phones"):

@@ -1,4 +1,4 @@
-"""The stored index of a room's signals. It extracts features and loads the candidates for grouping."""
+"""Load the signals (groups of messages about one event) that a new message may join, and build a signal's title."""
 
 import re
 from collections import defaultdict
@@ -44,17 +44,17 @@ def _load_members(signals: grouping.SignalIndex, signal_ids: Collection[int]) ->
         .order_by("id")
         .values_list("id", "signal", "text", "origin", "place", "lat", "lon", "signal__reading", "is_urgent")
     )
-    for message, signal, text, origin, place, lat, lon, reading, is_urgent in rows:
-        features = extract_features(text, origin, place, lat, lon, reading, is_urgent=is_urgent)
+    for message, signal, text, origin, place, lat, lon, category, is_urgent in rows:
+        features = extract_features(text, origin, place, lat, lon, category, is_urgent=is_urgent)
         signals.members[signal].append(grouping.Member(message, features))
 
 
-def extract_message_features(message: Message, reading: str = "") -> TextFeatures:
-    return extract_features(message.text, message.origin, message.place, message.lat, message.lon, reading)
+def extract_message_features(message: Message, category: str = "") -> TextFeatures:
+    return extract_features(message.text, message.origin, message.place, message.lat, message.lon, category)
 
 
 def extract_features(
-    text: str, origin: str, place: str, lat: float | None, lon: float | None, reading: str, *, is_urgent: bool = False
+    text: str, origin: str, place: str, lat: float | None, lon: float | None, category: str, *, is_urgent: bool = False
 ) -> TextFeatures:
     """Return the features by which a message is compared with others.
 
@@ -62,7 +62,7 @@ def extract_features(
     would otherwise make different calls look like duplicates.
     """
     point = None if lat is None or lon is None else (lat, lon)
-    features = tokenizer.extract_features(text, point, place=place, is_request=reading == MessageCategory.REQUEST)
+    features = tokenizer.extract_features(text, point, place=place, is_request=category == MessageCategory.REQUEST)
     features = replace(features, is_urgent=is_urgent and origin not in (Origin.WATCHED, Origin.INJECT))
     return replace(features, shingles=frozenset()) if origin in TRANSCRIBED_ORIGINS else features
 

@@ -1,4 +1,4 @@
-"""Find similar signals that staff may want to merge. They are not similar enough to be merged automatically."""
+"""Suggest signals (groups of messages) that may be the same event, but are too different to merge automatically."""
 
 from boucle.during.watch.models import Signal
 from boucle.during.watch.signals import similarity_index

@@ -1,4 +1,7 @@
-"""Clients of Vigicrues, Hub'Eau and Ecowatt. They write nothing, and call only the URLs in `presets`."""
+"""HTTP clients of Vigicrues (floods), Hub'Eau (river gauges) and Ecowatt (power grid).
+
+They write nothing, and call only the URLs in `presets`.
+"""
 
 import base64
 from datetime import datetime
@@ -49,7 +52,7 @@ def fetch_heights(station: str, since: datetime) -> dict[datetime, int]:
 
 
 def fetch_grid_periods() -> list[ecowatt.Period]:
-    """Fetch Ecowatt's periods. The caller must have claimed the `ServiceQuota` first.
+    """Fetch Ecowatt's warning periods. The API is rate-limited: the caller must first reserve its `ServiceQuota`.
 
     A new access token is requested each time, so that none has to be stored.
     """

@@ -121,9 +121,9 @@ def fetch_feed(source: Source) -> FetchResult:
 
 
 def fetch_posts(source: Source) -> FetchResult:
-    """Fetch the posts that follow the source's cursor. Without a cursor, fetch the latest page.
+    """Fetch the Mastodon posts that follow `source.cursor`. Without a cursor, fetch the latest page.
 
-    The cursor is the id of the last post read. For an account, the account's id and a space come first.
+    The cursor is "<last post id>" for a hashtag, and "<account id> <last post id>" for an account.
     """
     timeline = mastodon.Timeline(source.address, source.query)
     account, _, after = source.cursor.rpartition(" ")
@@ -156,7 +156,8 @@ def post_id_sort_key(number: str) -> tuple[int, str]:
 def fetch_alerts(source: Source, known: Mapping[str, str], is_wanted: Callable[[Entry], bool]) -> FetchResult:
     """Fetch a source's CAP alerts.
 
-    An entry is skipped if `is_wanted` rejects it, or if `known` already holds this version of its URL.
+    A feed entry is skipped if `is_wanted` rejects it, or if it has not changed. `known` maps each URL already fetched
+    to a hash of its entries.
     """
     response = _fetch_if_changed(source)
     if response.status == 304:

@@ -81,8 +81,9 @@ def list_warnings(territory: Territory) -> list[ExternalAlert]:
     """Return the official warnings in force for a territory.
 
     They come from the sources of this territory, of its ancestors and of its descendants. An ancestor's warning is
-    listed only if its area may touch this territory. Orange and red warnings come first. Among these, the territory's
-    own come before a neighbour's.
+    listed only if its area may touch this territory.
+
+    Orange and red warnings come before the others. In each of the two groups, neighbouring areas come last.
     """
     found = select_warnings(territory).order_by("is_inside", "pk")
     distinct = {(each.sender, each.subject or each.identifier): each for each in found}
@@ -143,10 +144,10 @@ def get_public_url(source: Source) -> str:
 
 
 def list_sources(territory: Territory) -> list[Source]:
-    """Return a territory's sources, with their number of messages (`brought`) and of alerts in force (`warnings`)."""
+    """Return a territory's sources, annotated with `message_count` and `warnings` (the number of alerts in force)."""
     in_force = Q(alerts__is_here=True, alerts__is_over=False)
     counted = Source.objects.filter(territory=territory).annotate(
-        brought=Count("messages", distinct=True), warnings=Count("alerts", filter=in_force, distinct=True)
+        message_count=Count("messages", distinct=True), warnings=Count("alerts", filter=in_force, distinct=True)
     )
     return list(counted.order_by("-is_on", "name", "id"))
 

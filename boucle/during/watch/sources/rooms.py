@@ -1,4 +1,4 @@
-"""Find the room that receives a territory's incoming items. It is the room of the latest real situation."""
+"""Find the crisis room that receives a territory's feed items: the room of its latest open, real situation."""
 
 from django.db.models import QuerySet
 

@@ -67,10 +67,10 @@ def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "stale": [source for source in coverage.get_coverage(territory).failing if source.read_at],
         "form": SourceUrlForm(),
         "can_change": accounts_rules.can(user, Right.DECIDE, territory_id=territory.pk, theme_id=None),
-        "ready": presets.list_unused_presets(territory, sources),
+        "presets": presets.list_unused_presets(territory, sources),
         "has_gauges": presets.has_gauges(territory),
         "credentials_help": error_messages.format_error("no credentials"),
-        "is_lived": list_open_situations().filter(territory=territory).exists(),
+        "has_open_situation": list_open_situations().filter(territory=territory).exists(),
     }
     return render(request, "watch/sources/sources.html", context)
 
@@ -91,10 +91,10 @@ def preview_source(request: HttpRequest, slug: str) -> HttpResponseBase:
     context: dict[str, Any] = {"place": territory, "form": form, "found": found}
     if found is not None:
         initial = {name: getattr(found, name) for name in ("name", "address", "variety", "query")}
-        context |= {"kept": SourceForm(initial=initial), "variety": found.variety.label}
+        context |= {"source_form": SourceForm(initial=initial), "variety": found.variety.label}
         context["is_unclear"] = found.variety == SourceType.FEED and not found.samples
     return render(
-        request, "watch/sources/found.html", context, status=200 if found else form_actions.get_form_status(form)
+        request, "watch/sources/preview.html", context, status=200 if found else form_actions.get_form_status(form)
     )
 
 
@@ -113,8 +113,8 @@ def create_source(request: HttpRequest, slug: str) -> HttpResponseBase:
     if form_actions.run_form_action(form, add):
         messages.success(request, _("It is now being followed."))
         return redirect("watch:sources", territory.slug)
-    context = {"place": territory, "form": SourceUrlForm(), "kept": form, "found": None}
-    return render(request, "watch/sources/found.html", context, status=form_actions.get_form_status(form))
+    context = {"place": territory, "form": SourceUrlForm(), "source_form": form, "found": None}
+    return render(request, "watch/sources/preview.html", context, status=form_actions.get_form_status(form))
 
 
 @require_POST
@@ -136,7 +136,7 @@ def enable_preset(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_POST
 @room_view
 def update_source(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Enable, disable or remove a source (`do` is on, off or remove). An enabled source is polled at once."""
+    """Enable, disable or remove a source, as the POST field `do` says. An enabled source is polled at once."""
     source = Source.objects.select_related("territory").filter(pk=number).first()
     if source is None:
         raise Http404
@@ -161,7 +161,7 @@ def import_messages(request: HttpRequest, slug: str) -> HttpResponseBase:
     form = MessageImportForm(territory, form_actions.get_post_data(request), request.FILES or None)
     result: dict[str, Any] = {}
     if form_actions.run_form_action(form, lambda: result.update(_import_upload(form, user))):
-        return render(request, "watch/sources/brought.html", {"place": territory, **result})
+        return render(request, "watch/sources/import_result.html", {"place": territory, **result})
     return render(
         request,
         "watch/sources/file.html",
@@ -174,7 +174,7 @@ def _import_upload(form: MessageImportForm, user: User) -> dict[str, Any]:
     file, situation = form.cleaned_data["file"], form.cleaned_data["situation"]
     if file.size > MAX_UPLOAD_BYTES:
         raise NotAllowedError(
-            _("The file weighs more than %(most)s MB: cut it in several.") % {"most": MAX_UPLOAD_BYTES // 1024**2}
+            _("The file weighs more than %(limit)s MB: cut it in several.") % {"limit": MAX_UPLOAD_BYTES // 1024**2}
         )
     parsed = file_import.parse_file(file, file.name)
     room = actions.get_or_create_room(situation)
@@ -182,4 +182,4 @@ def _import_upload(form: MessageImportForm, user: User) -> dict[str, Any]:
     count = file_import.import_messages(
         room=room, user=user, role=seat.role if seat else "", name=file.name, drafts=parsed.drafts
     )
-    return {"room": room, "brought": parsed, "count": count, "known": len(parsed.drafts) - count}
+    return {"room": room, "parsed": parsed, "count": count, "known": len(parsed.drafts) - count}

@@ -95,7 +95,7 @@ class Audience:
     """The recipients and texts of an alert.
 
     A cancellation also goes to the areas of the alert's earlier versions, because people there may have been told to
-    leave.
+    evacuate and must learn that it is over.
     """
 
     def __init__(self, alert: PublicAlert) -> None:
@@ -172,7 +172,7 @@ def preview_audience(alert: PublicAlert) -> Preview:
     preview = Preview(
         sms_queries.has_gateway(), sms_queries.get_blocking_error(), streets=dict.fromkeys(alert.streets, 0)
     )
-    seen, callees = set(OptOut.objects.values_list("number", flat=True)), Callees()
+    skipped, callees = set(OptOut.objects.values_list("number", flat=True)), Callees()
     after: int | None = 0
     while after is not None:
         recipients, after = load_subscribers(after)
@@ -182,8 +182,8 @@ def preview_audience(alert: PublicAlert) -> Preview:
                 preview.dropped += any(area.includes(recipient) for area in audience.earlier_areas[:1])
             elif get_channel(recipient, has_gateway=preview.has_gateway) == AlertChannel.CALL:
                 to_call.append(recipient)
-            elif recipient.destination not in seen:
-                seen.add(recipient.destination)
+            elif recipient.destination not in skipped:
+                skipped.add(recipient.destination)
                 _count_recipient(preview, audience, recipient)
         for recipient in callees.add_new(to_call):
             _count_recipient(preview, audience, recipient)

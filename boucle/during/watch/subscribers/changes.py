@@ -1,4 +1,4 @@
-"""Warn when an imported list suggests that a subscription is out of date, or leaves somebody without SMS."""
+"""Compare an imported list of alert subscribers with the stored subscriptions, and warn about the differences."""
 
 import re
 from collections import defaultdict
@@ -46,7 +46,10 @@ def list_warnings(
 def compare_with_stored(
     accepted: Sequence[tuple[parser.ListedPerson, rows.Row]], territory: Territory
 ) -> tuple[dict[int, str], list[str]]:
-    """Return the corrected languages by subscription id, and warnings about them and about the values that stay."""
+    """Return ({subscription id: language to change it to}, warnings).
+
+    The warnings report each language that differs, and the stored landlines and remarks that the file no longer has.
+    """
     listed = defaultdict(list)
     for person, row in accepted:
         for destination in row.destinations:
@@ -57,8 +60,8 @@ def compare_with_stored(
             continue
         person, row = next((each for each in household if each[1].has_language), household[0])
         notes = {}
-        if kept := _list_kept(stored, [each for _person, each in household], territory.country):
-            notes[_("%(name)s (%(source)s): not in this row, and kept on the call list: %(details)s.")] = kept
+        if stored_only := _list_stored_only(stored, [each for _person, each in household], territory.country):
+            notes[_("%(name)s (%(source)s): not in this row, and kept on the call list: %(details)s.")] = stored_only
         if row.language != stored.language:
             if row.has_language and stored.enrolled_by_id:
                 languages[stored.pk] = row.language
@@ -74,11 +77,11 @@ def compare_with_stored(
     return languages, list(dict.fromkeys(warnings))
 
 
-def _list_kept(stored: AlertSubscriber, household: Sequence[rows.Row], country: str) -> list[str]:
-    given = {each for row in household for each in (*row.numbers, *row.remarks)}
+def _list_stored_only(stored: AlertSubscriber, household: Sequence[rows.Row], country: str) -> list[str]:
+    in_file = {each for row in household for each in (*row.numbers, *row.remarks)}
     return [
-        *(phones.format_for_display(each, country) for each in stored.other_numbers if each not in given),
-        *(line for line in stored.remarks.splitlines() if remarks.EARLIER_MARK.sub("", line) not in given),
+        *(phones.format_for_display(each, country) for each in stored.other_numbers if each not in in_file),
+        *(line for line in stored.remarks.splitlines() if remarks.EARLIER_MARK.sub("", line) not in in_file),
     ]
 
 

@@ -20,7 +20,7 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 CODE_VALIDITY = timedelta(days=1)
-DETAILS_KEPT_FOR = timedelta(days=29)  # the SMS queue is purged after that
+DELIVERY_RETENTION = timedelta(days=29)  # the SMS queue is purged after that
 PENDING_SIGNER = tokens.TokenSigner("boucle.alerts.pending", CODE_VALIDITY)
 MANAGE_SIGNER = tokens.TokenSigner("boucle.alerts.manage")
 
@@ -42,10 +42,7 @@ class Delivery:
 
 
 def get_batch(alert_id: int) -> str:
-    """Return the name of the alert's SMS batch.
-
-    The deduplication keys of the alert's emails start with this name and a colon.
-    """
+    """Return the name of the alert's SMS batch, which also prefixes the deduplication keys of its emails."""
     return f"alert:{alert_id}"
 
 
@@ -75,7 +72,7 @@ def load_delivery(alert: PublicAlert) -> Delivery | None:
         ),
         gateway_error=sms_queries.get_blocking_error() if sms[Status.QUEUED] else None,
         is_mail_down=bool(email["queued"]) and messages_queries.is_mail_server_down(),
-        is_purged=clock.now() - alert.sent_at > DETAILS_KEPT_FOR,
+        is_purged=clock.now() - alert.sent_at > DELIVERY_RETENTION,
     )
 
 

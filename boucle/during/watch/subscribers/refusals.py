@@ -1,4 +1,4 @@
-"""Apply a refusal in an imported list to the other rows about the same person or contact details."""
+"""When a row of an imported list refuses alerts, apply that refusal to the other rows for the same person or number."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -14,10 +14,10 @@ Listed = Sequence[tuple[ListedPerson, Row]]
 
 
 class Refusals:
-    """The refusals found in one file.
+    """The refusals of alerts found in one imported file.
 
-    `former` holds the people whom the workbook lists as having left or died. They are not enrolled. Their phone
-    numbers can still be enrolled for somebody else, such as a spouse.
+    `listed` holds the file's ordinary rows. `former` holds the people listed as having left or died: they are not
+    enrolled, but somebody else, such as a spouse, can still be enrolled with the same phone number.
     """
 
     def __init__(self, listed: Listed, former: Listed) -> None:
@@ -28,7 +28,7 @@ class Refusals:
                 self.people[key].append(person)
 
     def find_withdrawal(self, person: ListedPerson, row: Row) -> str:
-        """Return where in the file another row says that this person refuses, or ""."""
+        """Return the location in the file of another row in which this person refuses alerts, or ""."""
         others = (other for key in _list_keys(row) for other in self.people.get(key, ()))
         return next((other.source for other in others if names.is_same(other.name, person.name)), "")
 

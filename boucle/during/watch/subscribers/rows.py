@@ -1,7 +1,7 @@
-"""Read a subscriber's details from a spreadsheet row.
+"""Parse an alert subscriber's details and consent from a spreadsheet row.
 
-The row comes from the parser of the register of vulnerable people. That parser leaves emails and language in
-the row's remarks, and this module extracts them.
+The file is first read by `exchange.register.parser`, which knows names, addresses and phone numbers. That parser puts
+every other cell in `remarks`. This module extracts emails, language and refusals from those remarks.
 """
 
 import re
@@ -47,7 +47,7 @@ class Row:
     has_language: bool = False  # False if `language` is only the default
     refusal: str = ""  # the cell that says that this person wants no alerts
     refused: list[str] = field(default_factory=list)  # the numbers and emails that this row declines
-    withdrawn: list[str] = field(default_factory=list)  # those of them that it declines by a clear no
+    withdrawn: list[str] = field(default_factory=list)  # the part of `refused` that is declined by an explicit no
     remarks: list[str] = field(default_factory=list)  # for whoever phones this person
     problems: list[str] = field(default_factory=list)
 
@@ -126,27 +126,27 @@ def _apply_consent(row: Row, answers: dict[str, str]) -> None:
         row.problems.append(_("the row says “%(words)s”") % {"words": quoted})
 
 
-def describe_column(header: str, reading: str) -> str:
-    """Return the preview's label for a column, such as "their email address".
+def describe_column(header: str, default: str) -> str:
+    """Return the import preview's label for a column, such as "their email address".
 
-    `reading` is the label that the register's parser gave it. Only the label "a remark" is ever replaced.
+    `default` is the label from `exchange.register.parser`. It is refined only if it is the catch-all "a remark".
     """
     column = _normalize(header)
-    if reading != _("a remark") or columns.THIRD_PARTY.search(column):
-        return reading
-    readings = {
+    if default != _("a remark") or columns.THIRD_PARTY.search(column):
+        return default
+    labels_by_pattern = {
         consent.OPT_OUT_COLUMN: _("refusal: anything but a no keeps the person out"),
         columns.EMAIL_COLUMN: _("their email address"),
         LANGUAGE_COLUMN: _("the language of their alerts"),
         parser.BIRTH_DATE_COLUMN: str(columns.ROLE_LABELS["ignored"]),
     }
-    return next((label for pattern, label in readings.items() if pattern.search(column)), reading)
+    return next((label for pattern, label in labels_by_pattern.items() if pattern.search(column)), default)
 
 
 def _is_remark(column: str, value: str, country: str) -> bool:
     """Return whether to keep a cell as a remark for the staff who phone this person.
 
-    Birth dates are not kept, nor are the language, email address and opt-out answer, which the import uses itself.
+    Birth dates are dropped. So are the language, email address and opt-out answer, which the import already uses.
     """
     if columns.THIRD_PARTY.search(column) or phones.to_e164(value, country):
         return True

@@ -36,7 +36,8 @@ def list_key_words(street: str) -> list[str]:
 def is_in_street(address_words: list[str], key_words: list[str]) -> bool:
     """Return whether the address contains the last distinctive word of a street's name, allowing for typos.
 
-    The other words are not required, because people write "rue Dormoy" for "rue Marx Dormoy".
+    `key_words` comes from `list_key_words`. Only the last one is required, because people write "rue Dormoy" for "rue
+    Marx Dormoy".
     """
     return any(fuzz.ratio(key, word) >= MIN_WORD_SIMILARITY for key in key_words[-1:] for word in address_words)
 

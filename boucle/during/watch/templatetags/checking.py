@@ -1,4 +1,4 @@
-"""Template tags for the verification panel of a signal's page."""
+"""Template tags for the panel in which staff verify a signal (a group of messages about one event)."""
 
 from django import template
 

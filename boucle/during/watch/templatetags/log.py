@@ -1,4 +1,4 @@
-"""Template filter that links the entry and signal numbers cited in a log entry."""
+"""Template filter that turns references in a log entry, such as "line 12" or "signal 4", into links."""
 
 import re
 
@@ -21,7 +21,7 @@ NUMBER = re.compile(r"\d+")
 
 @register.filter
 def link_numbers(text: str, room: int) -> SafeString:
-    """Link the entry and signal numbers cited in a text. `room` is the id of their room."""
+    """Link the references such as "line 12" or "signal 4" in a text. `room` is the id of the crisis room."""
 
     def link(found: re.Match[str]) -> str:
         route = "watch:line" if found[1].lower().startswith("li") else "watch:signal"

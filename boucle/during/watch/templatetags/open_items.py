@@ -1,4 +1,4 @@
-"""Template tags that show open items. Apps that cannot import `watch` use them, for example on the staff home."""
+"""Template tags that show open items (anything awaiting staff action) in apps that cannot import `watch`."""
 
 from typing import Any
 

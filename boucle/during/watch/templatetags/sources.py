@@ -12,7 +12,7 @@ register = template.Library()
 
 @register.inclusion_tag("watch/sources/offer.html")
 def offer_sources(user: User) -> dict[str, Any]:
-    """Return the warnings and source status of the member's watched territories. Also list the unwatched ones."""
+    """Show the official warnings of the member's territories, and offer sources for the territories that have none."""
     watched = [
         (place, queries.list_alerts_in_force(place), coverage.get_coverage(place))
         for place in queries.list_watched_territories(user)

@@ -69,9 +69,9 @@ def signal_messages(task: Task) -> dict[str, list[str]]:
 
 @register.simple_tag
 def list_field_deliveries(task: Task, reader: User) -> list[tuple[Contact, OutgoingSms | None]]:
-    """Return the task's assignees who have no email, each with their latest SMS about the task.
+    """Return (contact, latest SMS about the task) for each assignee who has no email.
 
-    The access is logged.
+    Also log that `reader` saw these contact details.
     """
     contacts = list(Contact.objects.filter(entrusted__task=task, email=""))
     if not contacts:
@@ -85,16 +85,17 @@ def list_field_deliveries(task: Task, reader: User) -> list[tuple[Contact, Outgo
 
 @register.inclusion_tag("watch/shelters/callees.html")
 def sheltered_callees(campaign: Campaign, shown: Callee | Iterable[Callee]) -> dict[str, dict[Callee, Household]]:
-    """Point out the unreached callees on this page who seem to be in a shelter."""
+    """Show which people on this page of a welfare call list are not known to be safe but seem to be in a shelter."""
     callees = [shown] if isinstance(shown, Callee) else shown
     return {"stays": vulnerable.find_current_stays((each for each in callees if not each.is_safe), campaign.territory)}
 
 
 @register.simple_tag
 def last_override_reason(room: Room, user: User) -> str:
-    """Return a default reason for a user who approves their own alert.
+    """Return the text that prefills the reason when a user approves their own alert.
 
-    This is their latest reason in this crisis. If they have given none and nobody else can approve, the text says so.
+    It is the user's latest such reason in this crisis. Failing that, it is "No other member can approve" if that is
+    true, and otherwise "".
     """
     alerts = PublicAlert.objects.filter(room=room, approved_by=user).exclude(override_reason="").order_by("-sent_at")
     last = alerts.values_list("override_reason", flat=True).first()

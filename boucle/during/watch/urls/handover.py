@@ -1,4 +1,4 @@
-"""Routes for shift handover and offline logging."""
+"""Routes for shift handover and for log entries written offline."""
 
 from django.urls import URLPattern, path
 

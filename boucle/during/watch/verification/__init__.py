@@ -1,1 +1,1 @@
-"""Verification of signals, from reported to confirmed or denied, and the public notices that result."""
+"""Verify signals (groups of messages about one event) as true or false, and publish the verdicts as notices."""

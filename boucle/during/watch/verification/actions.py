@@ -1,6 +1,6 @@
-"""Change a signal's verification level: claim, release, confirm, deny or retract.
+"""Verify a signal (a group of messages about one event): claim it, release it, confirm, deny or retract.
 
-Each change creates a `Check` and a log entry. Lock the room first, then the signal.
+A claim shows colleagues who is verifying the signal. Each change creates a `Check` (a history row) and a log entry.
 """
 
 from collections.abc import Collection, Iterable
@@ -39,7 +39,7 @@ class Evidence:
     contradicted: Collection[Notice] = ()  # the public denials that are suspended if the signal is confirmed
 
     @property
-    def words(self) -> str:
+    def full_note(self) -> str:
         note = core_text.clean_line(self.note)
         if self.first_hand:
             note = _("%(who)s: %(words)s") % {"who": FirstHand(self.first_hand).label, "words": note}
@@ -84,7 +84,8 @@ def confirm_signal(
 ) -> Signal:
     """Confirm the signal. Raises NotAllowedError without two independent sources or a first-hand one.
 
-    `answer` is a message to its reporters. `seen` identifies the last `Check` that the form showed.
+    `answer` is added to the email sent to the people who reported it. `seen` is the id of the last `Check` when the
+    form was opened, to detect a concurrent change.
     """
     return _decide_signal(signal, VerificationLevel.CONFIRMED, user, evidence, role=role, answer=answer, seen=seen)
 
@@ -127,7 +128,7 @@ def _decide_signal(
     if evidence.fact:
         locked.title = evidence.fact
         locked.save(update_fields=["title"])
-    _set_level(locked, level, user=user, role=role, note=evidence.words, messages=sorted(origin_by_message))
+    _set_level(locked, level, user=user, role=role, note=evidence.full_note, messages=sorted(origin_by_message))
     notifications.notify_reporters(signal=locked, answer=answer)
     if level == VerificationLevel.CONFIRMED:
         _reopen_similar(contradictions.list_opposite_notices(locked) | dict.fromkeys(evidence.contradicted, True))
@@ -149,9 +150,9 @@ def _check_evidence(
 
 @transaction.atomic
 def retract_decision(*, signal: Signal, user: User, reason: str, role: str = "") -> Signal:
-    """Retract the decision on a signal, along with its notices. The user then holds the claim on the signal.
+    """Undo a signal's "confirmed" or "denied" verdict, withdraw its public notices, and claim it for the user.
 
-    Raises NotAllowedError without a reason, or if nothing was decided.
+    Raises NotAllowedError without a reason, or if there is no verdict.
     """
     locked = locks.lock_signal(signal, user)
     if locked.rung not in queries.DECIDED_LEVELS:
@@ -192,7 +193,7 @@ def reopen_denials_of_zone(zone: Zone) -> None:
 
 
 def reopen_denials_of_messages(room: Room, messages: Collection[Message]) -> None:
-    """Reopen the denied signals that these messages resemble, even if they were grouped elsewhere."""
+    """Reopen the denied signals that these messages resemble, even if the messages joined another signal."""
     if messages:
         _reopen_similar(contradictions.list_message_denials(room, messages))
 

@@ -1,4 +1,4 @@
-"""Form for the evidence behind a decision on a signal."""
+"""Form for the evidence with which staff confirm or deny a signal (a reported event)."""
 
 from typing import Any
 
@@ -45,12 +45,12 @@ class DecisionForm(forms.Form):
         required=False,
         widget=textarea(2),
     )
-    seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
+    seen = forms.IntegerField(widget=forms.HiddenInput, required=False)  # the signal's last `Check` id
 
     def __init__(
         self,
         *args: Any,
-        said: list[MessageOption],
+        message_options: list[MessageOption],
         has_reporters: bool,
         is_denial: bool,
         is_rumour: bool,
@@ -59,10 +59,9 @@ class DecisionForm(forms.Form):
     ) -> None:
         super().__init__(*args, **options)
         self.fields["note"].is_conditional = True  # type: ignore[attr-defined]  # read by site/field.html
-        self.said = said
         messages = self.fields["messages"]
         assert isinstance(messages, forms.MultipleChoiceField)
-        messages.choices = [(str(option.message.pk), "") for option in said]
+        messages.choices = [(str(option.message.pk), "") for option in message_options]
         if not has_reporters:
             del self.fields["answer"]
         if is_denial or not is_rumour:

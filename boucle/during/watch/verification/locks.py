@@ -1,4 +1,4 @@
-"""Lock a signal for changing or publishing. The room is always locked first, to avoid deadlocks."""
+"""Lock a `Signal` row before changing it. Its room is always locked first, to avoid deadlocks."""
 
 from boucle.during.watch import actions, rules
 from boucle.during.watch.models import Signal

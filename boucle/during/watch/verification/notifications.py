@@ -1,4 +1,4 @@
-"""Email the outcome of a verification to the signal's reporters."""
+"""Email residents the verdict (true or false) on the event that they reported."""
 
 from django.db.models import Q, QuerySet
 
@@ -17,7 +17,7 @@ MAX_ANSWER_LENGTH = 500
 def notify_reporters(*, signal: Signal, answer: str = "") -> int:
     """Email the verdict on a signal to the reporters who have not had it yet, and return how many.
 
-    A retraction goes only to those who were sent the decision. Nothing is sent in an exercise.
+    If the verdict was retracted, only the reporters who had received it are told. Nothing is sent in an exercise.
     """
     if queries.is_exercise(signal.room):
         return 0

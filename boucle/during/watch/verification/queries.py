@@ -1,4 +1,4 @@
-"""A signal's verification state and independent sources."""
+"""Query the verification state and the independent sources of a signal (a group of messages about one event)."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass

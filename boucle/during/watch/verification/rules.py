@@ -1,4 +1,4 @@
-"""Preconditions for claiming and deciding a signal."""
+"""Preconditions for claiming, confirming or denying a signal (a group of messages about one event)."""
 
 from collections.abc import Collection
 

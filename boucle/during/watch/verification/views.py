@@ -1,4 +1,4 @@
-"""Staff views to claim and decide a signal, and to publish its notice."""
+"""Staff views to verify a signal (a group of messages about one event), and to publish the verdict as a notice."""
 
 from typing import Any
 
@@ -25,7 +25,7 @@ from boucle.foundation.lifecycle.views import form_actions
 @require_POST
 @room_view
 def claim_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
-    """Claim a signal for verification. With `over`, take over somebody else's claim."""
+    """Claim a signal, to show that the user is verifying it. The POST field `over` takes over a colleague's claim."""
     ctx = get_room_context(request, number)
     found = get_signal_or_404(request, ctx, signal)
     form_actions.run_with_message(
@@ -73,7 +73,7 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
     last = found.checks.order_by("-id").values_list("id", flat=True).first() or 0
     form = DecisionForm(
         form_actions.get_post_data(request),
-        said=message_options,
+        message_options=message_options,
         is_denial=rung == VerificationLevel.DENIED,
         is_rumour=engine.is_hearsay(found.title) or found.checks.filter(target=VerificationLevel.DENIED).exists(),
         has_reporters=notifications.has_reporters(found),
@@ -92,7 +92,7 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
     context: dict[str, Any] = {
         "signal": found,
         "form": form,
-        "said": message_options,
+        "message_options": message_options,
         "last_message": last_message,
         "is_true": rung == VerificationLevel.CONFIRMED,
         "is_held": queries.is_claimed(found) and found.holder_id != ctx.user.pk,
@@ -102,16 +102,17 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
 
 
 def _redirect_after_decision(ctx: RoomContext, signal: Signal, level: str) -> HttpResponseBase:
-    """Redirect to the notice form if the public needs to be told of the decision, and otherwise to the signal.
+    """Redirect to the form for a public notice if one is needed and the user may publish, otherwise to the signal.
 
-    The public needs to be told if the signal is or was denied, or if a public notice says the opposite. A user who may
-    not publish always goes to the signal.
+    A notice is needed if the signal is or was denied, or if an existing notice says the opposite.
     """
     signal.refresh_from_db(fields=["rung"])
-    is_awaited = level == VerificationLevel.DENIED or signal.notices.filter(is_denial=True).exists()
+    needs_notice = level == VerificationLevel.DENIED or signal.notices.filter(is_denial=True).exists()
     opposite = contradictions.list_opposite_notices(signal, ctx.user)
-    is_awaited = is_awaited or any(opposite[each] or contradictions.was_suspended_by(each, signal) for each in opposite)
-    can_publish = is_awaited and watch_rules.can_publish(ctx.room, ctx.user)
+    needs_notice = needs_notice or any(
+        opposite[each] or contradictions.was_suspended_by(each, signal) for each in opposite
+    )
+    can_publish = needs_notice and watch_rules.can_publish(ctx.room, ctx.user)
     return redirect("watch:write_notice" if can_publish else "watch:signal", ctx.room.pk, signal.pk)
 
 

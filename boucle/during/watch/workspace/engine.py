@@ -40,13 +40,13 @@ NAMED_STREET = re.compile(
 
 
 def matches(act: Act, title: str, name: str = "") -> bool:
-    """Return whether a task's title describes this act, by containing one of its verbs and one of its nouns.
+    """Return whether a task's title describes this act: it must contain one of the act's verbs and one of its nouns.
 
-    The words of each act are in `PATTERNS`. `name`, the name of the shelter or street concerned, can replace the noun.
+    The words are in `PATTERNS`. `name` is the shelter or street concerned; a title that contains it needs no noun.
     """
-    verb, thing = PATTERNS[act]
+    verb, noun = PATTERNS[act]
     folded = fold(title)
     is_named = bool(name) and fold(name) in folded
     if act == Act.ROAD and name and not is_named and (street := NAMED_STREET.search(title)):
         return fold(street[1]) in fold(name) and bool(re.search(rf"\b(?:{verb})", folded))
-    return bool(re.search(rf"\b(?:{verb})", folded) and (is_named or re.search(rf"\b(?:{thing})", folded)))
+    return bool(re.search(rf"\b(?:{verb})", folded) and (is_named or re.search(rf"\b(?:{noun})", folded)))

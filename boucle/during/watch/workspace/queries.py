@@ -55,9 +55,10 @@ def list_roles(room: Room) -> list[str]:
 
 
 def list_task_messages(task: Task) -> list[str]:
-    """Return the texts of the messages behind an open task, urgent ones first. Unread messages are left out.
+    """Return the texts of the incoming messages that led to an open task, urgent ones first.
 
-    The texts are not stored in the task, so that erasing a resident's report leaves no copy.
+    Messages that staff have not read are left out. The texts are not copied into the task, so that erasing a resident's
+    report leaves no trace.
     """
     messages = Message.objects.filter(signal__tasks=task, is_unread=False, copies=None).order_by("-is_urgent", "pk")
     texts = messages.values_list("text", flat=True)[:MAX_TASK_MESSAGES] if task.is_open else ()

@@ -81,10 +81,9 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
 
 
 def can_be_published(zone: Zone) -> bool:
-    """Return whether a notice can be published for the zone now.
+    """Return whether a public notice can be published for the zone now.
 
-    A service that is down never gets a notice, because it may be a sensitive site. Staff inform the public with an
-    alert instead.
+    A service outage never gets a notice, because the service may be a sensitive site. Staff use an alert instead.
     """
     return zone.kind in TOPICS and zone.notice_id is None and zone.ended_at is None and not is_exercise(zone.room)
 
@@ -127,14 +126,15 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
     zone.ended_at = clock.now()
     zone.save(update_fields=["ended_at"])
     invalidate_pages(zone.room.situation)  # an alert may name it, even if it has no notice
-    outdated.review_after_zone(zone)
+    outdated.review_after_zone_end(zone)
 
 
 @transaction.atomic
 def start_calls(*, impact: Impact, script: str, with_unlocated: bool) -> Campaign:
-    """Start welfare calls to the registered people in the zone. If they have started, add the missing people.
+    """Start a campaign of welfare calls to the vulnerable people in the zone, or add new people to its campaign.
 
-    Anybody who is waiting for a call in another campaign of the crisis stays there, with their notes.
+    `with_unlocated` adds the people whose address could not be located. Anybody who is waiting for a call in another
+    campaign of the crisis stays in that campaign.
     """
     zone, people = impact.zone, impact.people.inside + (impact.people.unlocated if with_unlocated else [])
     situation = _lock_open_zone(zone).situation

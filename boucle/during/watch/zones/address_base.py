@@ -1,4 +1,4 @@
-"""Query the address base for a zone's streets and houses, and locate written addresses."""
+"""Query the address base (the imported streets and house numbers) for zones, and geocode addresses in bulk."""
 
 from collections import Counter, defaultdict
 from string import ascii_lowercase
@@ -54,7 +54,7 @@ def trace_streets(territory: Territory, box: tiles.Box) -> list[StreetLine]:
 
 
 def locate_streets(territory: Territory, names: list[str]) -> tuple[engine.Shape | None, list[str]]:
-    """Return one shape with the houses of the named streets. Also return the names that are unknown or ambiguous."""
+    """Return (the houses of the named streets as one shape, the names that are unknown or ambiguous)."""
     points, unknown = [], []
     for name in names if geocoder.has_addresses(territory) else ():
         found = geocoder.geocode(name, inside=territory).only

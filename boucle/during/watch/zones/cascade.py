@@ -1,4 +1,4 @@
-"""Compute which services a zone stops. The domino engine then finds the services that fail as a result."""
+"""Compute which services a zone stops, and which other services then fail because they depend on them."""
 
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -76,8 +76,8 @@ def compute_cascade(zone: Zone, user: User) -> Cascade:
     return cascade
 
 
-def _count_minutes(origin: datetime, moment: datetime) -> int:
-    return int((moment - origin).total_seconds() // 60)
+def _count_minutes(origin: datetime, at: datetime) -> int:
+    return int((at - origin).total_seconds() // 60)
 
 
 def _list_outages(town: inventory_queries.Town, zone: Zone, origin: datetime) -> list[tuple[int, int]]:
@@ -96,7 +96,10 @@ def _list_outages(town: inventory_queries.Town, zone: Zone, origin: datetime) ->
 def _find_first_losses(
     town: inventory_queries.Town, outages: list[tuple[int, int]], horizon: int
 ) -> dict[int, tuple[int, int]]:
-    """Simulate the outages, and map each failing service's row to the minute and the cause of its first failure."""
+    """Simulate the outages, and return {service index: (minute of its first failure, index of the cause)}.
+
+    Indexes refer to `town.services`. The simulation ends after `horizon` minutes.
+    """
     if not outages:
         return {}
     rows, starts = zip(*outages, strict=True)

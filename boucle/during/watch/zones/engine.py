@@ -20,9 +20,9 @@ Shape = Any  # shapely has no type hints
 
 
 def parse_drawing(text: str, *, is_line: bool) -> tuple[Shape, bool]:
-    """Parse "lat,lon lat,lon…" into a shape. Also return whether its outline crosses itself.
+    """Parse "lat,lon lat,lon…" and return (shape, whether its outline crosses itself).
 
-    A crossing outline keeps every part that it encloses. Raise ValueError if the drawing is invalid.
+    If the outline crosses itself, the shape covers every enclosed part. Raises ValueError if the drawing is invalid.
     """
     points = [(float(lon), float(lat)) for lat, lon in (pair.split(",") for pair in text.split())]
     is_on_earth = all(abs(lat) <= 85 and abs(lon) <= 180 for lon, lat in points)

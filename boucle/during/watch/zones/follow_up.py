@@ -1,4 +1,4 @@
-"""The tasks and the alert that a zone's impact suggests."""
+"""Suggest tasks and prefill an alert for a zone, such as a closed road or a flooded area."""
 
 from datetime import datetime, timedelta
 from typing import Any

@@ -51,8 +51,8 @@ class ZoneForm(KeyedForm):
         self.warnings: list[str] = []
 
     def clean_streets(self) -> list[str]:
-        given = [*self.cleaned_data.get("known", ()), *re.split(r"[\n;]", self.cleaned_data["streets"])]
-        lines = (text.clean_line(line)[:200] for line in given)
+        entered = [*self.cleaned_data.get("known", ()), *re.split(r"[\n;]", self.cleaned_data["streets"])]
+        lines = (text.clean_line(line)[:200] for line in entered)
         if self.territory.level == Level.COMMUNE:  # in a wider territory, a comma separates the street from its commune
             lines = (part.strip() for line in lines for part in line.split(","))
         names = (personal_data.strip_house_number(line) for line in lines if re.search(r"[^\W\d]", line))
@@ -67,8 +67,8 @@ class ZoneForm(KeyedForm):
             data["shape"] = self._parse_drawing(data["drawing"], is_line=data["kind"] == ZoneKind.ROAD)
             if not names:
                 counts = address_base.count_addresses(self.territory, engine.add_margin(data["shape"]))
-                most = 1 if data["kind"] == ZoneKind.ROAD else MAX_NAMED_STREETS
-                nearest = ", ".join(name for name, _count in counts.most_common(most))
+                limit = 1 if data["kind"] == ZoneKind.ROAD else MAX_NAMED_STREETS
+                nearest = ", ".join(name for name, _count in counts.most_common(limit))
                 names = [_("around %(streets)s") % {"streets": nearest}] if nearest else []
         else:
             data["shape"], unknown = address_base.locate_streets(self.territory, names)

@@ -101,7 +101,10 @@ class Impact:
 
     @cached_property
     def subscribers(self) -> Group[str]:
-        """The subscribers' distinct numbers, emails and devices. Each is in the zone if any of its addresses is."""
+        """The distinct numbers, emails and devices subscribed to alerts.
+
+        One that is subscribed for several street addresses is inside the zone if any of those addresses is.
+        """
         related = Q(territory__in=_select_inside([self.territory])) | Q(territory__in=_select_around([self.territory]))
         rows = AlertSubscriber.objects.filter(related, confirmed_at__isnull=False).order_by()
         verdicts: list[tuple[str, bool | None]] = []
@@ -123,8 +126,8 @@ class Impact:
     def _verdict_by_territory(self) -> dict[int, bool | None]:
         """Map territory ids to whether a service outage affects them.
 
-        The affected communes map to True. The wider territories around them map to None (unknown), because data held at
-        that level does not say which commune it is in.
+        The affected communes map to True. The territories that enclose them map to None (unknown): a person recorded
+        only under a province may or may not live in an affected commune.
         """
         around = dict.fromkeys(_select_around(self.communes))
         return around | dict.fromkeys(_select_inside(self.communes), True)

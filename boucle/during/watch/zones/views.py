@@ -105,16 +105,18 @@ def _build_impact_context(ctx: RoomContext, impact: Impact) -> dict[str, Any]:
     if not queries.is_exercise(ctx.room):
         actions.log_register_access(impact=impact)
     drafts = follow_up.list_task_drafts(impact, "")
-    given = set(Task.objects.filter(form_key__in=[each.form_key for each in drafts]).values_list("form_key", flat=True))
+    existing_keys = set(
+        Task.objects.filter(form_key__in=[each.form_key for each in drafts]).values_list("form_key", flat=True)
+    )
     return {
         "impact": impact,
         "is_outage": impact.zone.kind == ZoneKind.OUTAGE,
         "address_count": impact.addresses.total() if impact.addresses is not None else None,
         "failures": impact.cascade.failures[:MAX_FAILURES],
         "horizon": cascade.HORIZON_HOURS,
-        "drafts": [draft for draft in drafts if draft.form_key not in given],
+        "drafts": [draft for draft in drafts if draft.form_key not in existing_keys],
         "roles": workspace_queries.list_roles(ctx.room),
-        "can_give_tasks": accounts_rules.can_coordinate(ctx.user, impact.territory.pk),
+        "can_assign": accounts_rules.can_coordinate(ctx.user, impact.territory.pk),
         "can_be_published": actions.can_be_published(impact.zone),
         "map": places.build_zone_map(impact.zone),
     }

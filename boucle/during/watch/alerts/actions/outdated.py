@@ -31,7 +31,7 @@ def review_after_shelter_change(shelter: Shelter) -> None:
                 _ask_for_update(alert, shelter)
 
 
-def review_after_zone(zone: Zone) -> None:
+def review_after_zone_end(zone: Zone) -> None:
     """Ask staff to update the alerts in force that name this ended zone or one of its streets."""
     for alert in filter(queries.is_in_force, queries.list_room_alerts(zone.room)):
         text = alert.texts[0]
@@ -43,7 +43,10 @@ def review_after_zone(zone: Zone) -> None:
 
 
 def review_diverging_versions(room: Room) -> None:
-    """Ask staff to review an alert that was changed both on the site and on the standby laptop."""
+    """Ask staff to review an alert that was changed both on the site and on the standby laptop.
+
+    The standby laptop runs a copy of the site during an outage, and its changes are merged back afterwards.
+    """
     latest = room.alerts.filter(~Exists(queries.SENT_SUCCESSORS), sent_at__isnull=False, follows__isnull=False)
     versions = Counter(map(queries.find_first_version, latest))
     for alert in filter(queries.is_in_force, latest):
@@ -56,6 +59,7 @@ def review_diverging_versions(room: Room) -> None:
 
 
 def list_open_questions(alert: PublicAlert) -> list[LogEntry]:
+    """Return the unresolved log entries that ask staff to update this alert."""
     shelters = named_shelters.list_named(alert)
     uids = [_build_shelter_uid(alert, each, is_closed=is_closed) for each in shelters for is_closed in (True, False)]
     uids += [_build_zone_uid(alert, pk) for pk in alert.room.zones.exclude(ended_at=None).values_list("pk", flat=True)]

@@ -99,7 +99,10 @@ def create_alert(
 
 @transaction.atomic
 def update_alert(*, alert: PublicAlert, user: User, draft: AlertDraft, seen: datetime | None) -> PublicAlert:
-    """Edit a draft; the last editor becomes its writer. `seen` is the `written_at` that the form showed."""
+    """Edit a draft, and make the user its writer.
+
+    `seen` is the draft's `written_at` when the form was opened. Raises StaleAlertError if the draft has changed since.
+    """
     rules.check_enter(alert.room, user)
     return _request_approval(_save_draft(_lock_draft(alert, seen), user, draft))
 
@@ -190,7 +193,10 @@ def _request_approval(alert: PublicAlert) -> PublicAlert:
 
 
 def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
-    """Log that the alert was published. If it replaces another alert, settle that alert's renewal reminder."""
+    """Log that the alert was published, and resolve the reminders about the alert that it replaces.
+
+    A first alert is also recorded as evidence on the task of alerting the public.
+    """
     settled = queries.find_reminder(alert.follows) if alert.follows else None
     if alert.override_reason:
         text = _("Published without a second approval: %(what)s") % {"what": alert.texts[0]["headline"]}
@@ -272,6 +278,7 @@ def _get_cap_status(room: Room) -> CapStatus:
 
 
 def _lock_draft(alert: PublicAlert, seen: datetime | None) -> PublicAlert:
+    """Lock the room and reload the draft. Raise if it was deleted, sent, or edited after the time `seen`."""
     room = actions.lock_room(alert.room)
     locked = PublicAlert.objects.select_related("follows").filter(pk=alert.pk).first()
     if locked is None:

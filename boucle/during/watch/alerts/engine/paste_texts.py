@@ -18,8 +18,8 @@ class AlertParts:
     headline: str
     steps: Sequence[str]
     until: str
-    address: str
-    speaker: str
+    address: str  # the URL of the public alerts page
+    speaker: str  # the name of the issuing territory
     exercise: str = ""
     streets: str = ""
 
@@ -31,6 +31,7 @@ class Paste:
 
     @property
     def seconds(self) -> int:
+        """Return how long the text takes to read aloud."""
         return round(len(self.text.split()) * 60 / WORDS_PER_MINUTE)
 
 

@@ -33,6 +33,7 @@ def get_language_name(code: str) -> str:
 
 
 def list_presets(group: str, language: str) -> list[tuple[str, str]]:
+    """Return (code, label) for each phrase of `group`, which is "events" or "steps" (instructions)."""
     return [(code, each.get(language) or each["en"]) for code, each in load_phrases()[group].items()]
 
 

@@ -29,7 +29,7 @@ def public_alert_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "place": territory,
         "alerts": [display.localize_for_public(alert) for alert in current if alert.type != CapMessageType.CANCEL],
         "ends": [display.LocalizedAlert(alert) for alert in current if alert.type == CapMessageType.CANCEL],
-        "outside": sources_queries.list_alerts_in_force(territory),
+        "official_warnings": sources_queries.list_alerts_in_force(territory),
         "coverage": coverage.get_coverage(territory),
         "official_sites": OFFICIAL_SITES.get(territory.country, []),
         "crises": [each for each in situations_queries.list_overlapping(territory) if each.nature == Nature.REAL],

@@ -38,7 +38,7 @@ def alert_list(request: HttpRequest, number: int) -> HttpResponseBase:
         "in_force": [alert for alert in alerts if queries.is_shown(alert)],
         "drafts": [alert for alert in alerts if alert.sent_at is None],
         "over": [alert for alert in alerts if alert.sent_at and not queries.is_shown(alert)],
-        "messages_ready": initial_data.list_preset_messages(ctx.room),
+        "preset_messages": initial_data.list_preset_messages(ctx.room),
     }
     return render_room(request, ctx, "watch/alerts/alerts.html", context)
 
@@ -48,8 +48,8 @@ def alert_list(request: HttpRequest, number: int) -> HttpResponseBase:
 def create_alert(request: HttpRequest, number: int) -> HttpResponseBase:
     """Draft an alert.
 
-    `?ready=` starts from a plan's preset message, and `?zone=` from a zone. `?after=` updates an earlier alert, or
-    cancels it with `end`.
+    `?ready=<key>` starts from a plan's preset message, and `?zone=<id>` from a zone. `?after=<id>` updates an earlier
+    alert, and `?after=<id>&end` cancels it.
     """
     ctx = get_room_context(request, number)
     follows = _get_followed_alert(request, ctx)

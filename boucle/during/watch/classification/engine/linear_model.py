@@ -1,4 +1,4 @@
-"""Inference with the quantised linear model; per-word sums are cached."""
+"""Run, save and load the message classifier, a linear model whose weights are stored as 8-bit integers."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field

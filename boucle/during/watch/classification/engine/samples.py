@@ -1,6 +1,7 @@
-"""Parse labelled training messages from three CSV layouts.
+"""Parse labelled training messages from CSV files, and group near-duplicates.
 
-A file may have no labels for some classes. Its rows are not used to train those classes.
+Three layouts are accepted: Boucle's own, Munro's disaster messages and CrisisLexT26. A file that has no labels for a
+class is not used to train that class.
 """
 
 import re
@@ -53,7 +54,7 @@ def _parse_row(row: Mapping[str, str]) -> Sample:
     if "texte" in row:
         kind = TWEET_CLASSES.get(row["type_information"], "")
         return Sample(
-            row["texte"], {reading: reading == kind for reading in READINGS if kind}, TWEET_WEIGHT, is_direct=False
+            row["texte"], {category: category == kind for category in READINGS if kind}, TWEET_WEIGHT, is_direct=False
         )
     labels = {label: any(row[column] == "1" for column in columns) for label, columns in MUNRO_COLUMNS.items()}
     is_direct = row["genre"] == "direct"
@@ -61,7 +62,7 @@ def _parse_row(row: Mapping[str, str]) -> Sample:
 
 
 def _parse_native_row(row: Mapping[str, str]) -> Sample:
-    labels = {reading: reading == row["reading"] for reading in READINGS}
+    labels = {category: category == row["reading"] for category in READINGS}
     if row.get("topic"):
         labels |= {topic: topic in row["topic"].split("|") for topic in TOPICS}
     if row.get("urgency"):

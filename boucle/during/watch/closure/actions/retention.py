@@ -11,7 +11,7 @@ from boucle.foundation.lifecycle.models import Contact
 
 @transaction.atomic
 def update_retention_holds() -> int:
-    """Keep residents' contact details from being purged while their reports are unresolved.
+    """Suspend the purge of residents' contact details while their reports are unresolved.
 
     This applies to closed situations. Once a report is resolved, its contact gets a purge date again. Returns how many
     contacts changed.

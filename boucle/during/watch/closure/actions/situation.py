@@ -26,7 +26,7 @@ from boucle.foundation.tasks import actions as tasks_actions
 
 @dataclass(frozen=True)
 class ClosingChoices:
-    """The items to end at closing. They are listed one by one, so that an item created after the preview stays open."""
+    """The items to end at closing. Explicit ids ensure that an item created after the preview stays open."""
 
     alert_ids: frozenset[int] = frozenset()
     notice_ids: frozenset[int] = frozenset()
@@ -37,7 +37,7 @@ class ClosingChoices:
 
 @transaction.atomic
 def close_situation(*, situation: Situation, user: User, choices: ClosingChoices | None = None) -> Situation:
-    """Close the situation if it is open. A background job then archives its fiches (`close.process_closing`)."""
+    """Close the situation if it is open. `close.process_closing` archives its public pages afterwards."""
     accounts_rules.check_coordinate(user, situation.territory_id)
     room, choices = actions.lock_room(actions.get_or_create_room(situation)), choices or ClosingChoices()
     if room.situation.is_closed:
@@ -54,7 +54,7 @@ def close_situation(*, situation: Situation, user: User, choices: ClosingChoices
 
 @transaction.atomic
 def reopen_situation(*, situation: Situation, user: User) -> Situation:
-    """Reopen the situation if it is closed. A background job then restores its fiches (`reopen.restore_fiches`)."""
+    """Reopen the situation if it is closed. `reopen.restore_fiches` restores its public pages afterwards."""
     accounts_rules.check_coordinate(user, situation.territory_id)
     room = actions.lock_room(actions.get_or_create_room(situation))
     if not room.situation.is_closed:
@@ -66,14 +66,15 @@ def reopen_situation(*, situation: Situation, user: User) -> Situation:
 
 
 def with_matched_offers(situation: Situation, choices: ClosingChoices) -> HandOver:
+    """Return the contributions chosen to outlive the closing, plus the offers of help that have an active match."""
     chosen = choices.hand_over
     return replace(chosen, contribution_ids=chosen.contribution_ids | queries.list_matched_offer_ids(situation))
 
 
 def without_settled_questions(inventory: queries.Inventory, choices: ClosingChoices) -> queries.Inventory:
-    """Return the inventory without the log entries that ask staff to update or renew the alerts chosen to be ended.
+    """Return the inventory without the reminders about the alerts that the coordinator chose to end.
 
-    Ending those alerts settles these entries, so the preview must not count them as left open.
+    Ending an alert resolves its reminders in the log, so the closing preview must not count them as left open.
     """
     count = sum(
         len(outdated.list_open_questions(alert)) + (alerts_queries.find_reminder(alert) is not None)

@@ -73,7 +73,7 @@ def restore_strike(*, entry: LogEntry, user: User, reason: str, correction: LogE
 
 @transaction.atomic
 def acknowledge_entry(*, entry: LogEntry, user: User, role: str) -> Tick:
-    """Acknowledge an entry for a role; idempotent. Raises NotAllowedError if the role was not asked."""
+    """Acknowledge an entry on behalf of a role; idempotent. The role must be in the entry's `asked_roles`."""
     room = _lock_open_room(entry.room, user)
     asked_role = next((name for name in entry.asked_roles if text.fold(name) == text.fold(role)), "")
     if not asked_role:

@@ -34,10 +34,10 @@ class EntryDraft:
     recipient: str = ""
     priority: Priority = Priority.NORMAL
     reason: str = ""
-    rests_on: str = ""
+    rests_on: str = ""  # the information on which a decision is based
     due_at: datetime | None = None
-    asked_roles: Sequence[str] = ()
-    settles: LogEntry | None = None
+    asked_roles: Sequence[str] = ()  # the roles that must acknowledge the entry
+    settles: LogEntry | None = None  # the open entry that this one resolves
     signal: Signal | None = None
     files: Sequence[Attachment] = ()
     is_follow_up: bool = False  # True: accepted even if the situation is closed
@@ -52,8 +52,8 @@ def build_internal_draft(text: str, **fields: Any) -> EntryDraft:
 def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, role: str = "") -> LogEntry:
     """Append an entry to the log. Idempotent on `draft.uid`. `user` is None for a system entry.
 
-    Raises NotAllowedError if the text is empty or a decision lacks its author or reason. A closed situation accepts
-    only follow-ups to a signal or an alert.
+    Raises NotAllowedError if the text is empty, or if a decision lacks its author or reason. A closed situation accepts
+    only drafts that have a `signal` or `is_follow_up`.
     """
     if user is not None:
         rules.check_enter(room, user)
@@ -112,8 +112,8 @@ def normalize_roles(room: Room, roles: Sequence[str]) -> list[str]:
 def resolve_happened_at(entered: datetime | None, now: datetime) -> datetime:
     """Return the time of an entry's event, which defaults to now and is never in the future.
 
-    A time slightly in the future becomes now. A time further ahead is moved back a day: 23:00 entered at 03:00 means
-    last night.
+    A time 2 to 24 hours ahead is moved back a day: 23:00 entered at 03:00 means last night. Any other future time
+    becomes now.
     """
     if entered is None:
         return now

@@ -1,4 +1,4 @@
-"""Submit a member's log entry. A note that is urgent or suggests danger also becomes a signal, to be followed up."""
+"""Submit a member's log entry. An urgent or alarming note is also added to the incoming messages that staff triage."""
 
 import re
 from dataclasses import replace

@@ -23,16 +23,18 @@ URGENT_WINDOW = timedelta(hours=6)  # older urgent entries are already known, or
 
 
 @dataclass(frozen=True)
-class PendingTick:
+class PendingAcknowledgement:
     line: LogEntry
     roles: list[str]
 
 
 @dataclass(frozen=True)
 class RoleSeats:
+    """A role and its current holders. A seat records that one member holds one role."""
+
     role: str
     seats: list[Seat]
-    left: Seat | None
+    left: Seat | None  # the last holder's seat, if the role is now vacant
 
 
 @dataclass(frozen=True)
@@ -40,7 +42,7 @@ class Handover:
     decisions: list[LogEntry]
     promises: list[LogEntry]
     questions: list[LogEntry]
-    asked: list[PendingTick]
+    asked: list[PendingAcknowledgement]
     urgent: list[LogEntry]
     groups: list[ItemGroup]  # all other open items
     alerts: list[PublicAlert]  # in force
@@ -55,6 +57,7 @@ class Handover:
 
     @property
     def tally(self) -> list[tuple[int, str]]:
+        """Return (count, label) for each type of open item."""
         ticks = len(self.asked)
         counts = [
             (len(self.decisions), ngettext("%(count)s decision", "%(count)s decisions", len(self.decisions))),
@@ -72,15 +75,15 @@ class Handover:
 
 def load_handover(room: Room) -> Handover:
     now = clock.now()
-    lines = list(select_open_entries(room))
-    by_kind = {kind: [entry for entry in lines if entry.kind == kind] for kind in OPEN_ENTRY_KINDS}
+    entries = list(select_open_entries(room))
+    by_kind = {kind: [entry for entry in entries if entry.kind == kind] for kind in OPEN_ENTRY_KINDS}
     done = Task.objects.filter(situation=room.pk, standing=TaskStatus.DONE, ended_at__gte=now - SHIFT)
     return Handover(
         decisions=by_kind[EntryKind.DECISION],
         promises=by_kind[EntryKind.PROMISE],
         questions=by_kind[EntryKind.QUESTION],
         asked=_list_pending_acknowledgements(room),
-        urgent=_list_recent_urgent(room, now, exclude=lines),
+        urgent=_list_recent_urgent(room, now, exclude=entries),
         groups=[group for group in list_open_items(situation=room.situation, limit=10) if group.kind != "log_entry"],
         alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_shown(alert)],
         notices=list(notices_queries.select_in_force().filter(Q(signal__room=room) | Q(zone__room=room))),
@@ -90,38 +93,38 @@ def load_handover(room: Room) -> Handover:
 
 
 def select_open_entries(room: Room) -> QuerySet[LogEntry]:
-    """Return the unsettled entries, sorted by priority, then due date, then age.
+    """Return the unresolved decisions, promises and questions, sorted by priority, then due date, then age.
 
-    An entry is unsettled again if the entry that settled it is struck out.
+    A question reopens if its answer is struck out, and likewise for the other kinds.
     """
     settled = LogEntry.objects.filter(settles=OuterRef("pk"), strike=None)
-    lines = room.entries.filter(~Exists(settled), kind__in=OPEN_ENTRY_KINDS, strike=None)
-    return lines.order_by("-priority", F("due_at").asc(nulls_last=True), "number")
+    entries = room.entries.filter(~Exists(settled), kind__in=OPEN_ENTRY_KINDS, strike=None)
+    return entries.order_by("-priority", F("due_at").asc(nulls_last=True), "number")
 
 
-def _list_pending_acknowledgements(room: Room) -> list[PendingTick]:
+def _list_pending_acknowledgements(room: Room) -> list[PendingAcknowledgement]:
     found = []
     asked = room.entries.filter(strike=None).exclude(asked_roles=[])
     ticked = set(Tick.objects.filter(entry__in=asked).order_by().values_list("entry", "role"))
     for entry in asked.order_by("number"):
         roles = [role for role in entry.asked_roles if (entry.pk, role) not in ticked]
         if roles:
-            found.append(PendingTick(entry, roles))
+            found.append(PendingAcknowledgement(entry, roles))
     return found
 
 
 def _list_recent_urgent(room: Room, now: datetime, *, exclude: Iterable[LogEntry] = ()) -> list[LogEntry]:
-    lines = room.entries.filter(priority=Priority.URGENT, happened_at__gte=now - URGENT_WINDOW, strike=None)
-    return list(lines.exclude(pk__in=[entry.pk for entry in exclude]).order_by("-happened_at", "-number"))
+    entries = room.entries.filter(priority=Priority.URGENT, happened_at__gte=now - URGENT_WINDOW, strike=None)
+    return list(entries.exclude(pk__in=[entry.pk for entry in exclude]).order_by("-happened_at", "-number"))
 
 
 def list_role_seats(room: Room) -> list[RoleSeats]:
     seats: defaultdict[str, list[Seat]] = defaultdict(list)
     for seat in room.seats.select_related("user").order_by("since", "id"):
         seats[seat.role].append(seat)
-    places = []
+    roles = []
     for role in seats:
         current = [seat for seat in seats[role] if seat.until is None]
         last_seat = None if current else max(seats[role], key=lambda seat: (seat.until, seat.pk))
-        places.append(RoleSeats(role, current, last_seat))
-    return sorted(places, key=lambda place: (not place.seats, text.fold(place.role)))
+        roles.append(RoleSeats(role, current, last_seat))
+    return sorted(roles, key=lambda each: (not each.seats, text.fold(each.role)))

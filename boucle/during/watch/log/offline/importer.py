@@ -52,11 +52,11 @@ CHOICES: dict[str, Any] = {"kind": EntryKind, "direction": Direction, "channel":
 
 @dataclass(frozen=True)
 class RowResult:
-    place: int
+    row_number: int  # in the file
     text: str
-    number: int | None = None
+    number: int | None = None  # of the log entry
     is_duplicate: bool = False
-    refusal: str = ""
+    error: str = ""
 
 
 def import_entries(
@@ -71,7 +71,7 @@ def import_entries(
     except errors.TranslatableError as error:
         raise NotAllowedError(_(error.message) % error.values) from error
     if len(rows) > MAX_ROWS:
-        raise NotAllowedError(_("This file has more than %(most)d rows: split it.") % {"most": MAX_ROWS})
+        raise NotAllowedError(_("This file has more than %(limit)d rows: split it.") % {"limit": MAX_ROWS})
     if not any(data.get("text") for _row_number, data in rows):
         raise NotAllowedError(_("This file contains no log entries: it needs a “what” column describing the events."))
     is_numbered = all(data.get("number", "").isdecimal() for _row_number, data in rows)
@@ -106,8 +106,8 @@ def _parse_rows(file: BinaryIO, name: str, notes: list[str]) -> Iterator[tuple[i
         for column, field in columns.items():
             if field and row.cells.get(column):
                 data.setdefault(field, _parse_cell(field, row.cells[column]))
-        if refusal := _find_refusal(row, data, has_date_column="day" in columns.values()):
-            data["refusal"] = refusal
+        if error := _find_row_error(row, data, has_date_column="day" in columns.values()):
+            data["error"] = error
         if data:
             yield row.line, data
     notes += [_(note.message) % note.values for note in table.notes]
@@ -115,7 +115,7 @@ def _parse_rows(file: BinaryIO, name: str, notes: list[str]) -> Iterator[tuple[i
         notes.append(_("Columns not imported: %(names)s.") % {"names": ", ".join(unused)})
 
 
-def _find_refusal(row: files.Row, data: Mapping[str, Any], *, has_date_column: bool) -> str:
+def _find_row_error(row: files.Row, data: Mapping[str, Any], *, has_date_column: bool) -> str:
     if row.problem in ("quote", "cells", "table", "json"):
         return _("This row does not fit the columns: check its separators and quotation marks.")
     is_bare_time = datetimes.TRAILING_TIME.fullmatch(text.fold(data.get("happened_at", "")))
@@ -162,16 +162,16 @@ def _import_row(
     room: Room, row_number: int, data: dict[str, Any], user: User, role: str, *, is_duplicate: bool
 ) -> RowResult:
     excerpt = str(data.get("text", ""))[:160]
-    if "refusal" in data:
-        return RowResult(row_number, excerpt, refusal=data["refusal"])
+    if "error" in data:
+        return RowResult(row_number, excerpt, error=data["error"])
     # The importing user becomes the entry's author, so the original author's name is appended to the role.
     author_role = text.clean_line(", ".join(filter(None, (data.pop("role", ""), data.get("author")))))[:60]
     form = EntryForm(data, room=room)
     if not form.is_valid():
-        return RowResult(row_number, excerpt, refusal=form.format_errors())
+        return RowResult(row_number, excerpt, error=form.format_errors())
     try:
         save = entries.create_entry if data.get("struck") else submit_entry  # a struck entry raises no alarm
         entry = save(room=room, draft=form.build_draft(), user=user, role=author_role or role)
     except NotAllowedError as error:
-        return RowResult(row_number, excerpt, refusal=str(error))
+        return RowResult(row_number, excerpt, error=str(error))
     return RowResult(row_number, excerpt, entry.number, is_duplicate)

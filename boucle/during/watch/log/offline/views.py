@@ -1,4 +1,4 @@
-"""Views to import log entries from a file. Also serves the session status to pages cached by older releases."""
+"""Import log entries from a file, and serve the session status that log pages cached by older releases request."""
 
 import io
 
@@ -45,14 +45,14 @@ def import_entries(request: HttpRequest, number: int) -> HttpResponseBase:
             results = _import_upload(request, ctx, notes)
         except NotAllowedError as error:
             error_message = str(error)
-    rejected = [result for result in results or [] if result.refusal]
+    rejected = [result for result in results or [] if result.error]
     context = {
         "error_message": error_message,
         "summary": _format_import_summary(results) if results else "",
         "refused": rejected,
         "notes": notes,
     }
-    return render_room(request, ctx, "watch/offline/bring.html", context, status=422 if error_message else 200)
+    return render_room(request, ctx, "watch/offline/import.html", context, status=422 if error_message else 200)
 
 
 def _import_upload(request: HttpRequest, ctx: RoomContext, notes: list[str]) -> list[RowResult]:

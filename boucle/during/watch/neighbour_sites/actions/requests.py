@@ -1,4 +1,7 @@
-"""Record and log the steps of resource requests, and deliver this site's steps to the other site."""
+"""Record, log and deliver the steps of resource requests between two Boucle sites.
+
+A step is a change in a request's state: asked, accepted, refused, withdrawn or returned.
+"""
 
 import json
 from dataclasses import asdict, dataclass
@@ -125,10 +128,10 @@ def _log_step(request: ResourceRequest, step: RequestStep, user: User | None, *,
     with translation.override(settings.LANGUAGE_CODE):
         label = f"{step.get_kind_display()} ({step.quantity})" if step.quantity else step.get_kind_display()
         detail = _("Delivered to the other site") if is_receipt else step.note
-        line = " – ".join(filter(None, (queries.describe(request), label, detail)))
+        text = " – ".join(filter(None, (queries.describe(request), label, detail)))
     is_sent, site = step.is_local and not is_receipt, request.neighbour.name
     draft = entries.EntryDraft(
-        line,
+        text,
         uid=uuid5(request.uid, f"{request.pk} {step.kind} {is_receipt}"),
         happened_at=None if is_receipt else step.at,
         direction=Direction.OUT if is_sent else Direction.IN,

@@ -21,9 +21,9 @@ POLL_INTERVAL = timedelta(minutes=5)
 
 @transaction.atomic
 def save_site(*, site: NeighbourSite, user: User) -> None:
-    """Save a new or edited site, and add its alert feed to the watched sources if the site is enabled.
+    """Save a new or edited site and, if the site is enabled, start polling its alert feed.
 
-    If `site.key`, the secret shared with that site, is empty, a new one is generated.
+    An empty `site.key` (the secret that both sites share) is replaced with a new secret.
     """
     sources.check_manage_sources(site.territory, user)
     others = NeighbourSite.objects.filter(territory=site.territory).exclude(pk=site.pk)

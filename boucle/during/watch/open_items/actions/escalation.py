@@ -1,4 +1,8 @@
-"""Notify staff of unattended items. The closest members are told first, then everybody responsible."""
+"""Notify staff of unresolved items that nobody attends to.
+
+The first notification goes to the members on call, or else to those of the nearest territory. Reminders go to everybody
+responsible.
+"""
 
 import hashlib
 from collections import Counter, defaultdict
@@ -48,7 +52,7 @@ def escalate_emergencies() -> int:
 
 
 def escalate_items(*, urgent_only: bool = False) -> int:
-    """Queue one email per member for everything that is due; returns the number of items."""
+    """Notify staff of the items that are due, with one email per member. Return the number of items."""
     with translation.override(settings.LANGUAGE_CODE):
         due = _list_due(urgent_only=urgent_only)
         for start in range(0, len(due), BATCH_SIZE):
@@ -120,10 +124,15 @@ def _cancel_replaced_emails() -> None:
 
 
 def _list_recipients(territory_id: int, is_reminder: bool) -> list[User]:
-    """Return the members who can open the item. Absent members are included only if there is nobody else."""
-    able = Scope.objects.filter(accounts_queries.match_right(Right.SEE), theme=None, user__is_active=True)
-    able = able.filter(territory__inward__inside=territory_id).annotate(distance=F("territory__inward__distance"))
-    scopes = list(able.filter(accounts_queries.match_present()).select_related("user") or able.select_related("user"))
+    """Return the members to notify: those of the nearest territory first, and all of them for a reminder.
+
+    Absent members are included only if there is nobody else.
+    """
+    allowed = Scope.objects.filter(accounts_queries.match_right(Right.SEE), theme=None, user__is_active=True)
+    allowed = allowed.filter(territory__inward__inside=territory_id).annotate(distance=F("territory__inward__distance"))
+    scopes = list(
+        allowed.filter(accounts_queries.match_present()).select_related("user") or allowed.select_related("user")
+    )
     if scopes and not is_reminder:
         closest = min((scope.distance, scope.is_deputy) for scope in scopes)
         scopes = [scope for scope in scopes if (scope.distance, scope.is_deputy) == closest]

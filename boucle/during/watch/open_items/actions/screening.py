@@ -23,7 +23,10 @@ FAILED_KEY, RETRY_AFTER = "danger-model-failed", 5 * 60  # seconds
 
 
 def screen_recent_texts() -> int:
-    """Run the optional model on recent texts and return how many it read. It is loaded only if there are any."""
+    """Run the optional danger model on recent texts, and return how many were screened.
+
+    The model is loaded only if there is a text to screen.
+    """
     if not detector.has_model() or cache.get(FAILED_KEY):
         return 0
     unread = Message.objects.filter(is_unread=True, is_urgent=False).order_by("-id").values_list("pk", "text")

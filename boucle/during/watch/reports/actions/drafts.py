@@ -1,4 +1,4 @@
-"""Create a draft report from the last one, edit it and submit it for signature."""
+"""Create a draft situation report from the previous report, edit it and submit it for signature."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
@@ -86,7 +86,7 @@ def _estimate_next_report_time(last: SituationReport | None, now: datetime) -> d
 def update_draft(*, report: SituationReport, user: User, draft: ReportDraft) -> list[str]:
     """Save the edits to a draft report, and return the names of the sections that had an edit conflict.
 
-    Those sections keep both versions of the text.
+    A section with a conflict keeps both versions of its text.
     """
     locked = lock_draft(report, user)
     section_texts, conflicts = sections.load_texts(locked), []
@@ -117,7 +117,7 @@ def update_draft(*, report: SituationReport, user: User, draft: ReportDraft) -> 
 
 
 def serialize_marked_texts(room: Room, section_texts: Mapping[str, sections.SectionText]) -> dict[str, dict[str, Any]]:
-    """Serialize a report's section texts, adding a warning after each log citation that is out of date."""
+    """Serialize a report's section texts, adding a warning after each quoted log entry that is now in doubt."""
     return sections.serialize_texts(
         {name: replace(each, text=citations.mark_outdated(room, each.text)) for name, each in section_texts.items()}
     )

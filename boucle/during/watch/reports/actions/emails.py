@@ -38,6 +38,7 @@ def list_deliveries(report: SituationReport) -> list[Delivery]:
 
 
 def count_delivery_states(reports: Sequence[SituationReport]) -> list[dict[str, int]]:
+    """Return, for each report in order, {delivery state: number of emails}."""
     counts: dict[str, Counter[str]] = {str(report.uid): Counter() for report in reports}
     keys = Q(*(Q(dedupe__startswith=f"report:{uid}:") for uid in counts), Q(pk__in=[]), _connector=Q.OR)
     for email in OutgoingEmail.objects.filter(keys).defer("once", "context"):

@@ -1,4 +1,4 @@
-"""Manage the recipients of a territory's reports, and their signed links."""
+"""Manage the readers (email recipients) of a territory's situation reports, and their signed links."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -50,7 +50,7 @@ def add_reader(
     if existing.filter(contact__email__iexact=email).exists():
         raise NotAllowedError(_("This address is on the list already."))
     if existing.count() >= MAX_READERS:
-        raise NotAllowedError(_("The list is full: %(most)d recipients. Remove some first.") % {"most": MAX_READERS})
+        raise NotAllowedError(_("The list is full: %(limit)d recipients. Remove some first.") % {"limit": MAX_READERS})
     contact = Contact.objects.create(
         purpose=Purpose.SUBSCRIBER,
         email=email,
@@ -66,7 +66,7 @@ def add_reader(
 
 @transaction.atomic
 def confirm_readers(*, territory: Territory, user: User) -> int:
-    """Record that the list was reviewed, which extends its retention. Returns the number of readers."""
+    """Record that staff reviewed the readers, which postpones the purge of their addresses. Return their number."""
     check_manage_readers(territory, user)
     return extend_retention(select_readers(territory))
 

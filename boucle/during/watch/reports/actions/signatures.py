@@ -22,7 +22,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 def sign_report(
     *, report: SituationReport, user: User, version: int, role: str = "", override_reason: str = ""
 ) -> SituationReport:
-    """Sign the report. `version` is the one that the user read. Signing again is a no-op.
+    """Sign the report. `version` is the `report.version` that the user read. Signing again is a no-op.
 
     Raises NotAllowedError if the report has changed since that version, if it is empty, or if the user is its main
     writer and gives no `override_reason`.

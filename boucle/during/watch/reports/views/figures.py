@@ -1,4 +1,4 @@
-"""Lists of a situation's tasks and fiches. The figures of a report link to them."""
+"""List the tasks and the fiches (published or proposed contributions) that a situation report's figures count."""
 
 from datetime import datetime
 

@@ -1,4 +1,4 @@
-"""The pages that readers open from a report's email, and the staff page that manages the readers."""
+"""The pages that readers (a situation report's recipients) open from their email, and the staff page to manage them."""
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
@@ -88,7 +88,7 @@ def reader_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     found, shows_contacts = list(readers.select_readers(territory)), "who" in request.GET
     if shows_contacts:
         lifecycle_actions.log_contact_access(contacts=[reader.contact for reader in found], reader=request.user)
-    context = {"place": territory, "form": form, "readers": found, "shows": shows_contacts}
+    context = {"place": territory, "form": form, "readers": found, "shows_contacts": shows_contacts}
     return layout.render_page(request, "watch/reports/readers.html", context, status=form_actions.get_form_status(form))
 
 

@@ -51,7 +51,7 @@ def report_list(request: HttpRequest, number: int) -> HttpResponseBase:
     reports = list(queries.select_reports(ctx.room).exclude(signed_at=None).order_by("-number"))
     context = {
         "draft": draft,
-        "awaited": queries.get_pending_step(draft) if draft else None,
+        "pending_step": queries.get_pending_step(draft) if draft else None,
         "reports": reports,
         "rows": list(zip(reports, emails.count_delivery_states(reports), strict=True)),
     }
@@ -81,14 +81,14 @@ def report_detail(request: HttpRequest, number: int, uid: UUID) -> HttpResponseB
         drafts.recount(report, ctx.user)  # signing recomputes the figures, so show the signer the current ones
     context = {
         **build_report_context(report),
-        "awaited": None if is_signed else queries.get_pending_step(report),
+        "pending_step": None if is_signed else queries.get_pending_step(report),
         "can_sign": not is_signed and not ctx.room.situation.is_closed and rules.can_publish(ctx.room, ctx.user),
         "private_details": privacy.find_private_details(
             "\n".join(each.text for each in sections.load_texts(report).values())
         ),
         "is_mine": report.written_by_id == ctx.user.pk,
         "recipients": len(emails.list_unsent_readers(report)),
-        "has_taken": any(each.is_taken for each in sections.load_texts(report).values()),
+        "has_unreviewed_text": any(each.is_taken for each in sections.load_texts(report).values()),
     }
     if is_signed:
         context["deliveries"] = deliveries = emails.list_deliveries(report)
@@ -108,7 +108,7 @@ def build_report_context(report: SituationReport) -> dict[str, Any]:
     shown = [
         {
             "section": section,
-            "said": section_texts[section.name],
+            "content": section_texts[section.name],
             "pieces": _diff_texts(before[section.name].text, section_texts[section.name].text) if last else (),
         }
         for section in sections.SECTIONS
@@ -122,7 +122,7 @@ def build_report_context(report: SituationReport) -> dict[str, Any]:
         "last": last,
         "shown": shown,
         "people": figures.list_people_figures(rows),
-        "moved": figures.list_highlights(rows),
+        "highlights": figures.list_highlights(rows),
         "groups": figures.group_figures(rows),
         "writer": queries.format_member(report.room, report.written_by, report.written_at),
         "signer": signer,
@@ -174,7 +174,7 @@ def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
         "parts": list(form.list_editors(queries.list_suggested_entries(report))),
         "people": figures.list_people_figures(rows),
         "groups": figures.group_figures(rows),
-        "has_taken": any(each.is_taken for each in form.current.values()),
+        "has_unreviewed_text": any(each.is_taken for each in form.current.values()),
     }
     return render_room(request, ctx, "watch/reports/write.html", context, status=form_actions.get_form_status(form))
 
@@ -219,11 +219,11 @@ def download_report(request: HttpRequest, number: int, uid: UUID, form: str) -> 
     return build_file_response(_get_report_or_404(get_room_context(request, number), uid), form)
 
 
-def build_file_response(report: SituationReport, form: str) -> HttpResponse:
+def build_file_response(report: SituationReport, extension: str) -> HttpResponse:
     """Serve a report as a download; a draft is available as PDF only."""
-    if form not in EXPORTERS or (report.signed_at is None and form != "pdf"):
+    if extension not in EXPORTERS or (report.signed_at is None and extension != "pdf"):
         raise Http404
-    write, content_type = EXPORTERS[form]
-    response = HttpResponse(write(report), content_type=content_type)
-    name = f"{report.room.situation.slug}-{report.number or 'draft'}.{form}"
+    export, content_type = EXPORTERS[extension]
+    response = HttpResponse(export(report), content_type=content_type)
+    name = f"{report.room.situation.slug}-{report.number or 'draft'}.{extension}"
     return page_cache.mark_private(downloads.as_file(response, name))

@@ -37,9 +37,9 @@ class ShelterDraft:
 
 @transaction.atomic
 def open_refuge(*, room: Room, user: User, refuge: Refuge) -> tuple[Shelter, bool]:
-    """Open a shelter listed in a plan, and return (shelter, created).
+    """Open a `Refuge` (a shelter listed in a plan), and return (shelter, created).
 
-    `created` is False if this crisis or an overlapping one already has it open.
+    `created` is False if the shelter is already open, in this crisis or in an overlapping one.
     """
     rules.check_publish(room, user)
     room = actions.lock_room(room)
@@ -148,7 +148,8 @@ def update_shelter(*, shelter: Shelter, user: User, draft: ShelterDraft, point: 
 def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destination: Shelter | None = None) -> None:
     """Close the shelter and transfer its occupants to `destination`.
 
-    Without a destination, the occupants are checked out. `departing` must then equal their number, as a confirmation.
+    Without a destination, the occupants are checked out. As a confirmation, `departing` must then equal the number of
+    occupants.
     """
     rules.check_publish(shelter.room, user)
     for each in sorted(filter(None, [shelter, destination]), key=lambda each: each.room_id):

@@ -1,4 +1,4 @@
-"""Update a real shelter's public fiche and the cached public pages when the shelter changes."""
+"""Update a shelter's fiche (its public page) when the shelter changes. An exercise's shelter has none."""
 
 from typing import Any
 

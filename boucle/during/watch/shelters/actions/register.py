@@ -49,7 +49,7 @@ class HouseholdDraft:
 
 
 def lock_shelter(shelter: Shelter) -> Shelter:
-    """Lock the shelter's room and reload the shelter. That lock protects all of the room's shelters and registers."""
+    """Lock the shelter's room and reload the shelter. The room's lock protects all its shelters and registers."""
     room = actions.lock_room(shelter.room)
     locked = Shelter.objects.get(pk=shelter.pk)
     locked.room = room
@@ -133,7 +133,7 @@ def report_unsaved_danger(*, shelter: Shelter, drafts: Sequence[HouseholdDraft])
 
 
 def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID) -> None:
-    """Send a check-in note to the room as an urgent signal, with the household's contact."""
+    """Send a check-in note to the crisis room as an urgent message, with the household's contact details."""
     details = lifecycle_actions.ContactDetails(name=draft.name[:80], phone=draft.phone[:30], street=draft.address[:200])
     contact = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
     if contact is not None:
@@ -191,7 +191,7 @@ def mark_needs_met(*, household: Household, user: User | None) -> None:
 
 
 def _end_signal(household: Household, user: User) -> None:
-    """End the signal that the household's note raised, unless it has other messages or an open task."""
+    """End the emergency that the household's note raised in the room, unless it has other messages or an open task."""
     signals = household.shelter.room.signals.filter(messages__external_id=queries.build_note_message_id(household))
     signal = signals.first()
     if signal is not None and signal.messages.count() == 1 and not signal.tasks.open().exists():

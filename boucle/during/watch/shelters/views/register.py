@@ -1,4 +1,4 @@
-"""A shelter's register, for members and for staff who hold its link."""
+"""A shelter's register of households, for members and for staff who use its secret check-in link."""
 
 from collections.abc import Callable
 from typing import Any
@@ -98,12 +98,10 @@ def _serve_register(
 
 def _build_unvalidated_drafts(post: QueryDict) -> list[register.HouseholdDraft]:
     """Build drafts from the raw input of an invalid form, so that its notes can still be checked for danger."""
-    typed = {name: text.clean(post.get(name, ""))[:MAX_NOTE_LENGTH] for name in ("name", "phone", "address", "needs")}
+    raw = {name: text.clean(post.get(name, ""))[:MAX_NOTE_LENGTH] for name in ("name", "phone", "address", "needs")}
     lines = text.clean(post.get("lines", "")).splitlines()[:MAX_PAPER_LINES]
     return [
-        register.HouseholdDraft(
-            typed["name"], 0, typed["phone"], typed["address"], typed["needs"], "is_urgent" in post
-        ),
+        register.HouseholdDraft(raw["name"], 0, raw["phone"], raw["address"], raw["needs"], "is_urgent" in post),
         *(register.HouseholdDraft("", 0, needs=line[:MAX_NOTE_LENGTH]) for line in lines),
     ]
 

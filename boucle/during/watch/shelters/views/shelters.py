@@ -43,12 +43,12 @@ def shelter_list(request: HttpRequest, number: int) -> HttpResponseBase:
         return redirect("watch:board" if "overview" in post else "watch:shelters", number)
     form = ShelterForm(post if "name" in post else None, country=room.situation.territory.country)
 
-    def open_typed() -> None:
+    def open_from_form() -> None:
         draft = form.build_draft()
         key = uuid5(form.cleaned_data["form_key"], f"{number} {draft}")
         _flash_opening(request, *opening.open_shelter(room=room, user=ctx.user, draft=draft, form_key=key))
 
-    if form_actions.run_form_action(form, open_typed):
+    if form_actions.run_form_action(form, open_from_form):
         return redirect("watch:shelters", number)
     shelters = sorted(queries.select_shelters(room), key=lambda each: each.closed_at is not None)
     readable = [each for each in shelters if each.room_id == room.pk or rules.can_enter(each.room, ctx.user)]

@@ -1,6 +1,7 @@
-"""Track a signal's unread messages and urgency. Callers must hold the room's lock.
+"""Track the unread messages and the urgency of a signal (a group of messages about one event).
 
-New information reopens a signal and may raise its urgency. Only a person can lower the urgency.
+New information reopens a signal and may raise its urgency. Only a person can lower the urgency. Callers must hold the
+room's lock.
 """
 
 from datetime import timedelta
@@ -27,9 +28,10 @@ FIELDS = ("urgency", "reading", "is_sorted", "ended_at", "rung", "unread_since",
 
 
 def apply_new_information(signal: Signal, suggested: Classification, origin: str) -> None:
-    """Mark a signal as unread after a new message, raising its urgency if needed and setting when to notify staff.
+    """Update a signal after a new message: mark it unread, reopen it, and set when to notify staff.
 
-    The caller saves `FIELDS`.
+    `suggested` is the classifier's result for the message, and may raise the urgency. The caller must save the signal's
+    `FIELDS`.
     """
     now = clock.now()
     is_waiting = signal.unread_since is not None and signal.attention_at is not None

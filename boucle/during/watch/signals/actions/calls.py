@@ -61,7 +61,7 @@ def create_sender_contact(room: Room, *, name: str = "", phone: str = "") -> Con
 
 
 def log_message(*, message: Message, user: User, role: str = "", is_urgent: bool = False) -> None:
-    """Copy a message to the log without its author; idempotent."""
+    """Copy a message to the log, leaving out who sent it. Idempotent."""
     is_call = message.origin in (Origin.PHONE, Origin.FIELD)
     place = message.place or message.signal.place
     draft = EntryDraft(

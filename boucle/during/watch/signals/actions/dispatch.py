@@ -1,4 +1,4 @@
-"""Create tasks from a signal. Send corrected addresses to the assignees, and turn their notes into messages."""
+"""Create tasks from a signal (a reported event), and pass information between the signal and the assignees."""
 
 from datetime import timedelta
 from typing import Any
@@ -38,9 +38,9 @@ def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
 
 
 def notify_address_change(*, signal: Signal, former: str) -> None:
-    """Send a signal's corrected address to the assignees of its open tasks.
+    """Send a signal's corrected address to the assignees of its open tasks. `former` is the old address.
 
-    A team may already be on its way to the old address.
+    A team may already be on its way there.
     """
     if not signal.place or signal.place == former:
         return
@@ -78,7 +78,7 @@ def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:
 
 
 def ingest_rescue_outcome(*, task: Task, user: User | None, note: str, **kwargs: Any) -> None:
-    """Add the closing note of a rescue task to the task's signals, as an unread message.
+    """Add a field team's closing note on a rescue task to the task's signals, as an unread message.
 
     Staff must read the note, because "done" may mean that nobody was found.
     """

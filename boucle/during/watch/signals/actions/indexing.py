@@ -1,4 +1,4 @@
-"""Index a signal's messages, so that similar messages can later be matched to it."""
+"""Index the words of a signal (a group of messages about one event), so that similar messages can join it later."""
 
 from collections.abc import Iterable
 

@@ -1,4 +1,4 @@
-"""Ingest incoming messages from every origin: classify, geocode and group them into signals."""
+"""Classify and geocode incoming messages, and group them into signals (one signal per reported event)."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -64,14 +64,14 @@ class Placement:
 
     signal: int
     duplicate_of: int | None  # id of the original message
-    is_news: bool
+    is_news: bool  # the message adds information, so staff must read it
 
 
 def ingest_messages(*, room: Room, drafts: Sequence[MessageDraft]) -> list[Message]:
     """Save the drafts as messages, group them into signals, and return the messages in order.
 
-    A message already stored with the same origin and external id is returned unchanged, so retrying is safe. Raises
-    NotAllowedError for messages from feeds and files once the situation is closed.
+    A message already stored with the same origin and external id is returned unchanged, so retrying is safe. Once the
+    situation is closed, raises NotAllowedError unless every origin is in `DIRECT_ORIGINS`.
     """
     received: list[Message] = []
     for at in range(0, len(drafts), BATCH_SIZE):
@@ -83,7 +83,9 @@ def _analyse_drafts(room: Room, drafts: Sequence[MessageDraft]) -> list[Analysed
     """Classify and geocode the drafts. This is the slowest step, so it runs before the room is locked."""
     cleaned_texts = [core_text.clean(draft.text)[:4000] or _("Photo with no text") for draft in drafts]
     items = []
-    for draft, text, reading in zip(drafts, cleaned_texts, classifier.classify_with_danger(cleaned_texts), strict=True):
+    for draft, text, classification in zip(
+        drafts, cleaned_texts, classifier.classify_with_danger(cleaned_texts), strict=True
+    ):
         place_text = core_text.clean_line(draft.place)[:200]
         if draft.lat is not None and draft.lon is not None:
             place: GeocodedPlace | None = GeocodedPlace(place_text, draft.lat, draft.lon, is_exact=True)
@@ -92,13 +94,13 @@ def _analyse_drafts(room: Room, drafts: Sequence[MessageDraft]) -> list[Analysed
         else:
             place = classifier.geocode_text(text, room.situation.territory)
         lat, lon = (place.lat, place.lon) if place and place.is_exact else (None, None)
-        reading = reading.as_emergency() if draft.is_urgent else reading
-        is_urgent = reading.urgency == Urgency.HIGH
+        classification = classification.as_emergency() if draft.is_urgent else classification
+        is_urgent = classification.urgency == Urgency.HIGH
         features = similarity_index.extract_features(
-            text, draft.origin, place_text, lat, lon, reading.reading, is_urgent=is_urgent
+            text, draft.origin, place_text, lat, lon, classification.reading, is_urgent=is_urgent
         )
-        placed = replace(draft, place=place_text, lat=lat, lon=lon)
-        items.append(AnalysedDraft(placed, text, reading, features, place))
+        located = replace(draft, place=place_text, lat=lat, lon=lon)
+        items.append(AnalysedDraft(located, text, classification, features, place))
     return items
 
 
@@ -130,12 +132,13 @@ def _create_messages(room: Room, items: list[AnalysedDraft]) -> list[Message]:
     placements = [_assign_signal(candidates, number, item) for number, item in enumerate(items, 1)]
     signals = _save_signals(room, items, placements)
     messages = Message.objects.bulk_create(
-        _build_message(room, item, signals[place.signal], place) for item, place in zip(items, placements, strict=True)
+        _build_message(room, item, signals[placement.signal], placement)
+        for item, placement in zip(items, placements, strict=True)
     )
     duplicates = []
-    for message, place in zip(messages, placements, strict=True):
-        if place.duplicate_of is not None and place.duplicate_of < 0:
-            message.copies = messages[-place.duplicate_of - 1]
+    for message, placement in zip(messages, placements, strict=True):
+        if placement.duplicate_of is not None and placement.duplicate_of < 0:
+            message.copies = messages[-placement.duplicate_of - 1]
             duplicates.append(message)
     Message.objects.bulk_update(duplicates, ["copies"])
     indexing.index_signals(
@@ -167,17 +170,19 @@ def _assign_signal(candidates: SignalIndex, number: int, item: AnalysedDraft) ->
 
 
 def _save_signals(room: Room, items: list[AnalysedDraft], placements: list[Placement]) -> dict[int, Signal]:
-    signals: dict[int, Signal] = Signal.objects.in_bulk({place.signal for place in placements if place.signal > 0})
+    signals: dict[int, Signal] = Signal.objects.in_bulk(
+        {placement.signal for placement in placements if placement.signal > 0}
+    )
     existing = list(signals.values())
-    for place, item in zip(placements, items, strict=True):
+    for placement, item in zip(placements, items, strict=True):
         said_at = min(item.draft.said_at or clock.now(), clock.now())
-        if place.signal not in signals:
-            signals[place.signal] = _build_signal(room, item, said_at)
-        signal = signals[place.signal]
+        if placement.signal not in signals:
+            signals[placement.signal] = _build_signal(room, item, said_at)
+        signal = signals[placement.signal]
         signal.room = room
         signal.first_at, signal.last_at = min(signal.first_at, said_at), max(signal.last_at, said_at)
         _fill_signal_location(signal, item)
-        if place.is_news:
+        if placement.is_news:
             attention.apply_new_information(signal, item.classification, item.draft.origin)
     for signal in existing:  # several times faster than `bulk_update`, which builds a CASE per field
         signal.save(update_fields=["first_at", "last_at", "place", "lat", "lon", *attention.FIELDS])
@@ -204,8 +209,8 @@ def _fill_signal_location(signal: Signal, item: AnalysedDraft) -> None:
         signal.lat, signal.lon = item.place.lat, item.place.lon
 
 
-def _build_message(room: Room, item: AnalysedDraft, signal: Signal, place: Placement) -> Message:
-    draft, duplicate_of, now = item.draft, place.duplicate_of, clock.now()
+def _build_message(room: Room, item: AnalysedDraft, signal: Signal, placement: Placement) -> Message:
+    draft, duplicate_of, now = item.draft, placement.duplicate_of, clock.now()
     return Message(
         room=room,
         signal=signal,
@@ -224,7 +229,7 @@ def _build_message(room: Room, item: AnalysedDraft, signal: Signal, place: Place
         received_at=now,
         copies_id=duplicate_of if duplicate_of and duplicate_of > 0 else None,
         photo=draft.photo,
-        is_unread=place.is_news,
+        is_unread=placement.is_news,
         is_urgent=item.classification.urgency == Urgency.HIGH,
     )
 

@@ -1,4 +1,4 @@
-"""Change which messages a signal holds: merge signals, split one, correct or delete messages."""
+"""Change which messages a signal (one reported event) holds: merge or split signals, correct or delete messages."""
 
 from collections.abc import Iterable
 
@@ -25,9 +25,9 @@ MAX_INDEXED_MESSAGES = 200  # per signal, for matching later messages
 
 @transaction.atomic
 def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
-    """Merge `other` into `signal`. If only `other` is confirmed or denied, merge `signal` into `other` instead.
+    """Merge two signals and return the one that remains: `signal`, unless only `other` is confirmed or denied.
 
-    Raises NotAllowedError if one signal is confirmed and the other denied, or if a colleague has claimed the signal
+    Raises NotAllowedError if one signal is confirmed and the other denied, or if a colleague is verifying the signal
     that would disappear.
     """
     target, absorbed = lock_signal(signal, user), lock_signal(other, user)
@@ -144,8 +144,8 @@ def correct_message(
 def _refresh_signals(signals: list[Signal], *, former_text: str = "") -> None:
     """Recompute the signals' titles, counts and similarity keys after their messages changed.
 
-    `former_text` is the old text of a removed or edited message. A signal whose title came from that text gets a new
-    title and place.
+    `former_text` is the old text of a removed or edited message. If a signal's title came from that text, the signal
+    takes the title and place of its first remaining message.
     """
     for signal in signals:
         source_counts.mark_duplicates(signal.messages.all())

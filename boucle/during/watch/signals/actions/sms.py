@@ -1,4 +1,4 @@
-"""Turn an unsolicited SMS into a signal or, if no room is open, into a request for staff to review."""
+"""Send an unsolicited SMS to a crisis room or, if no crisis is open, submit it as a request for staff to review."""
 
 from typing import Any
 
@@ -27,7 +27,7 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
     """Route an SMS to the crisis room of its sender's territory, or to staff review if no crisis is open.
 
     The sender's territory is the last one that texted the number, or else one that has the number on file. An SMS from
-    an unknown number goes to the newest crisis.
+    an unknown number goes to the newest crisis. Returns False if no territory can receive the SMS.
     """
     text = message.text or _("An SMS without text.")
     territory = sms_queries.find_last_territory(message) or senders.find_territory(message.number)

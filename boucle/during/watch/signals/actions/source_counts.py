@@ -1,4 +1,4 @@
-"""Mark duplicate messages and count each signal's independent sources."""
+"""Mark duplicate messages, and count the independent sources of each signal (a group of messages about one event)."""
 
 from collections import defaultdict
 
@@ -16,8 +16,8 @@ MAX_COMPARED = 200  # messages, compared pairwise
 def mark_duplicates(messages: QuerySet[Message]) -> None:
     """Mark each message that duplicates an earlier one among `messages`.
 
-    This is needed after a merge or a deletion: ingestion compares messages only within one signal, and deleting an
-    original unmarks its duplicates.
+    Call this after a merge, because messages of different signals were never compared. Also call it after a deletion,
+    because deleting an original leaves its duplicates unmarked.
     """
     originals = list(messages.filter(copies=None).defer("photo").order_by("id")[:MAX_COMPARED])
     features = [similarity_index.extract_message_features(message) for message in originals]

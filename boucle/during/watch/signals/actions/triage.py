@@ -1,4 +1,4 @@
-"""Triage signals: classify, assign tasks, end and reopen."""
+"""Triage signals (groups of messages about one event): classify, assign tasks, end and reopen."""
 
 from collections.abc import Mapping
 
@@ -97,9 +97,10 @@ def format_coordinates(signal: Signal) -> str:
 
 @transaction.atomic
 def assign_task(*, signal: Signal, user: User, role: str = "", title: str, to: str) -> None:
-    """Create a task at the signal's place and log it; an identical open task makes this a no-op.
+    """Create a task for the team or role `to`, at the signal's place. `role` is the user's own role, for the log.
 
-    A task that its team returned is reassigned instead. Only the territory's coordinators may do so.
+    Does nothing if an identical task is open. If a team has declined one of the signal's tasks, that task is reassigned
+    instead. Only the territory's coordinators may assign tasks.
     """
     locked = lock_signal(signal, user)
     title, to = core_text.clean_line(title), core_text.clean_line(to)
@@ -148,9 +149,9 @@ def reopen_signal(*, signal: Signal, user: User) -> Signal:
 
 
 def _sync_shelter_needs(signal: Signal) -> None:
-    """If the signal came from a shelter's check-in note, update the `needs_met_at` of that household.
+    """If the signal came from a household's note in a shelter's register, update that household's `needs_met_at`.
 
-    The household's needs count as met when the signal ends, and as unmet again if the signal is reopened.
+    The needs count as met when the signal ends, and as unmet again if the signal is reopened.
     """
     households = [each.pk for each in shelters_queries.list_signal_households(signal)]
     Household.objects.filter(pk__in=households).update(needs_met_at=signal.ended_at)

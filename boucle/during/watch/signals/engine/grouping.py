@@ -1,4 +1,4 @@
-"""Match each incoming message to the most similar signal."""
+"""Match each incoming message to the most similar signal (a group of messages about one event)."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
@@ -58,18 +58,18 @@ class SignalIndex:
     def find_match(self, features: TextFeatures) -> SignalMatch | None:
         """Return the most similar signal that is close enough to merge with, or None.
 
-        A signal that staff marked as false needs less similarity, so that new reports of the same event reach it and
-        staff can reconsider.
+        The threshold is lower for a signal that staff marked as false, so that new reports of the event join that
+        signal and staff can reconsider.
         """
         found = self.rank_matches(features, SUGGEST_THRESHOLD)
         return next((each for each in found if each.score >= MERGE_THRESHOLD or each.signal in self.denied), None)
 
-    def rank_matches(self, features: TextFeatures, least: float) -> list[SignalMatch]:
+    def rank_matches(self, features: TextFeatures, min_score: float) -> list[SignalMatch]:
         ranked = []
         for signal in self.list_candidates(features):
             members = self.members[signal]
             score = max((self._compare(features, member.features, signal) for member in members), default=0.0)
-            if score >= least:
+            if score >= min_score:
                 duplicate_of = next(
                     (member.message for member in members if is_duplicate(features, member.features)), None
                 )
@@ -77,7 +77,7 @@ class SignalIndex:
         return sorted(ranked, key=lambda found: (-found.score, found.signal))
 
     def _compare(self, features: TextFeatures, other: TextFeatures, signal: int) -> float:
-        if signal in self.denied:  # skip the household check: a message that contradicts a denial must reach it
+        if signal in self.denied:  # even a report from another home must reach the signal that it contradicts
             features, other = replace(features, is_urgent=False), replace(other, is_urgent=False)
         return compute_similarity(features, other, self.idf)
 

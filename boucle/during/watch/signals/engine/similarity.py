@@ -1,7 +1,7 @@
-"""Similarity between two messages.
+"""Compute the similarity of two messages, and detect duplicates.
 
-A Dice coefficient over tokens weighted by inverse document frequency (K. Spärck Jones, 1972), penalised when numbers or
-places differ, or when too little is shared.
+The score is a Dice coefficient over tokens weighted by inverse document frequency (K. Spärck Jones, 1972). It is
+reduced when numbers or places differ, or when few tokens are shared.
 """
 
 from collections.abc import Mapping
@@ -17,7 +17,7 @@ MIN_SHARED_WEIGHT = 1.5  # a token that appears in no other signal weighs 1
 PRIOR_SIGNALS = 30  # smoothing, so that the first tokens of a room do not seem rarer than later ones
 NEAR_METRES, SAME_HOUSE_METRES = 300, 10
 METRES_PER_DEGREE = 111_195  # of latitude
-DUPLICATE_SHARE = 0.5  # of the shorter message's shingles
+DUPLICATE_SHARE = 0.5  # of the shorter message's shingles (word trigrams)
 MIN_SHARED_SHINGLES = 3
 
 
@@ -49,7 +49,7 @@ def compute_similarity(first: TextFeatures, second: TextFeatures, idf: IdfWeight
 
 
 def _are_different_places(first: TextFeatures, second: TextFeatures) -> bool:
-    """Return whether two messages are about different places. Requests are compared more strictly."""
+    """Return whether two messages are about different places. Requests for help are compared more strictly."""
     near = SAME_HOUSE_METRES if first.is_request or second.is_request else NEAR_METRES
     if first.point and second.point and _compute_distance(first.point, second.point) > near:
         return True

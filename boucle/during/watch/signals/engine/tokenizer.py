@@ -1,4 +1,4 @@
-"""Extract comparable sets from a message: stems, numbers, place names and shingles."""
+"""Extract the features by which messages are compared: stems, numbers, place names and word trigrams."""
 
 import re
 from dataclasses import dataclass

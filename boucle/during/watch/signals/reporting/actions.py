@@ -47,10 +47,11 @@ def submit_observation(
     crisis: str = "",
     is_urgent: bool = False,
 ) -> lifecycle_actions.ProposalResult:
-    """Store a report and send it to the crisis room. Raises NotAllowedError if no room can take it.
+    """Store a report and send it to a crisis room. Raises NotAllowedError if no room can receive it.
 
-    `author` identifies a repeat author who left no phone or email. `follow` builds the private page's path from a
-    secret. `home` is the territory where the form was opened. `crisis` is the situation id that the author chose.
+    `author` identifies a repeat author who left no phone or email. `follow` turns the report's secret into the path of
+    its private page. `home` is the territory whose form was used. `crisis` is the id of the situation that the author
+    chose.
     """
     situation = _choose_situation(territory, home or territory, content, crisis)
     content = {**content, "topic": classifier.classify_texts([content["text"]])[0].topic}
@@ -83,9 +84,9 @@ def _choose_situation(territory: Territory, home: Territory, content: dict[str, 
 def find_receiving_situation(territory: Territory, home: Territory) -> Situation | None:
     """Return the situation that should receive a report about `territory`, or None.
 
-    `home` is the territory where the form was opened. The first choice is the current situation of `territory`.
-    Otherwise the situation is taken from a territory that lies inside `home` or encloses `territory`. An open situation
-    is preferred to one that has just closed.
+    The current situation of `territory` comes first. Otherwise, look in the territories that enclose `territory` or lie
+    inside `home` (the territory whose form was used). There, an open situation is preferred to one that has just
+    closed.
     """
     if current := situations_queries.get_current_situation(territory):
         return current
@@ -98,8 +99,8 @@ def find_receiving_situation(territory: Territory, home: Territory) -> Situation
 def find_matching_situation(territory: Territory, content: dict[str, Any], chosen: str = "") -> Situation | None:
     """Choose the situation for a report when several open situations cover the territory.
 
-    Return the one whose signals are most similar to the report. If no signal matches, return the one whose id the
-    author selected (`chosen`). Return None if there is neither, or if fewer than two situations are open.
+    Return the situation that has the most similar messages. If no message is similar, return the situation that the
+    author selected (`chosen` is its id). Return None if there is neither, or if fewer than two situations are open.
     """
     running = _list_covering_situations(territory.pk)
     if len(running) < 2:
@@ -195,7 +196,7 @@ def sync_after_transition(transition_id: int) -> None:
 
 
 def is_open_emergency(contribution: Contribution) -> bool:
-    """Return whether a report belongs to an open, urgent signal.
+    """Return whether a report is part of an emergency that staff have not ended.
 
     Withdrawing the report does not end the emergency, because its author may be under threat.
     """

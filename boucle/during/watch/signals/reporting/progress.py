@@ -8,7 +8,7 @@ from boucle.foundation.tasks.models import Task
 
 
 def describe_response(signal: Signal) -> str:
-    """Describe the progress of the signal's tasks, or return "" if it has none.
+    """Describe the progress of the tasks assigned for a reported event, or return "" if there are none.
 
     The author is told that help has started only once the current assignee has started the task.
     """

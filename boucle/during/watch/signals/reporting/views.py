@@ -127,7 +127,7 @@ def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
     is_open = situations_queries.get_current_situation(place) is not None or inside.exists()
     if not is_open and (request.method != "POST" or actions.find_receiving_situation(place, place) is None):
         context |= {"place": place, "text": request.POST.get("text", "")}
-        return layout.render_page(request, "watch/reporting/nothing.html", context)
+        return layout.render_page(request, "watch/reporting/no_crisis.html", context)
     initial = {"commune": requested.name} if requested != place and requested.level == Level.COMMUNE else {}
     form = ReportForm(
         form_actions.get_post_data(request), request.FILES or None, territory=place, visitor=visitor, initial=initial

@@ -1,4 +1,4 @@
-"""The signal queue, the signal page and the call form."""
+"""The triage queue of signals (groups of messages about one event), a signal's page, and the form to record a call."""
 
 from typing import Any
 
@@ -24,7 +24,7 @@ from boucle.foundation.lifecycle.views import form_actions
 @require_safe
 @room_view
 def signal_list(request: HttpRequest, number: int) -> HttpResponseBase:
-    """List the room's signals in triage order, with filters. `part` returns the fragment that open pages reload."""
+    """List the room's signals in triage order, with filters. `?part` returns only the list, for live updates."""
     ctx = get_room_context(request, number)
     context = _build_queue_context(request, ctx)
     if "part" in request.GET:
@@ -44,14 +44,14 @@ def _build_queue_context(request: HttpRequest, ctx: RoomContext) -> dict[str, An
         "max_unread": queue.MAX_UNREAD_IN_ROW,
         "filters": filters,
         "address": query_string,
-        "tabs_of_readings": [
+        "category_tabs": [
             (value, label, page.counts.get(value, 0), filters.to_query_string(reading=value))
             for value, label in MessageCategory.choices
         ],
         "all_count": sum(page.counts.values()),
         "all_address": filters.to_query_string(reading=""),
         "unheld_address": filters.to_query_string(held="nobody"),
-        "brief": SHORT_CATEGORY_LABELS.items(),
+        "category_labels": SHORT_CATEGORY_LABELS.items(),
         "choices": _build_filter_fields(filters),
         "now": clock.now(),
     }
@@ -62,6 +62,7 @@ def parse_page_number(query: QueryDict) -> int:
 
 
 def _build_filter_fields(filters: queue.Filters) -> list[tuple[str, str, list[tuple[Any, Any]], str]]:
+    """Return (parameter name, label, choices, selected value) for each filter."""
     return [
         ("urgency", _("Urgency"), list(Urgency.choices)[::-1], filters.urgency),
         ("topic", _("About"), list(Topic.choices), filters.topic),
@@ -97,17 +98,17 @@ def signal_detail(request: HttpRequest, number: int, signal: int) -> HttpRespons
         )
     context = {
         "signal": found,
-        "said": message_rows,
+        "message_rows": message_rows,
         "last_message": last_message,
         "more": found.messages_count - len(message_rows),
-        "shows_who": "who" in request.GET,
+        "shows_contacts": "who" in request.GET,
         "has_contacts": any(row.contacts for row in message_rows),
         "lines": list(found.entries.order_by("-number")[:10]),
         "point": triage.format_coordinates(found),
         "tasks": list(found.tasks.all()),
-        "can_give": accounts_rules.can_coordinate(ctx.user, ctx.room.situation.territory_id),
-        "close": suggestions.list_similar_signals(found),
-        "brief": SHORT_CATEGORY_LABELS.items(),
+        "can_assign": accounts_rules.can_coordinate(ctx.user, ctx.room.situation.territory_id),
+        "similar_signals": suggestions.list_similar_signals(found),
+        "category_labels": SHORT_CATEGORY_LABELS.items(),
         "topics": Topic.choices,
         "urgencies": list(Urgency.choices)[::-1],
     }

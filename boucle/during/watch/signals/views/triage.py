@@ -1,4 +1,4 @@
-"""POST views behind the buttons of the queue and signal pages."""
+"""POST views that triage a signal (a group of messages about one event), from the queue or from its own page."""
 
 from collections.abc import Callable
 
@@ -49,7 +49,7 @@ def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
 @require_POST
 @room_view
 def act_on_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
-    """End, reopen, merge or split a signal, assign a task or log a message, as chosen by `do`."""
+    """End, reopen, merge or split a signal, assign a task or log a message. The POST field `do` selects the action."""
     ctx = get_room_context(request, number)
     found, handler = get_signal_or_404(request, ctx, signal), HANDLERS.get(request.POST.get("do", ""))
     if handler is None:

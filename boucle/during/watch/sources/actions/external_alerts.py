@@ -32,7 +32,7 @@ SEVERITY_RANKS = {severity: rank for rank, severity in enumerate(reversed(CapSev
 
 
 def list_known_versions(sources: Sequence[Source]) -> dict[str, str]:
-    """Return {URL: version} for the alerts that every one of these sources has already fetched."""
+    """Return {URL: hash of its feed entries} for the alerts that every one of these sources has already fetched."""
     known = [set(source.alerts.exclude(address="").values_list("address", "version")) for source in sources]
     return dict(set.intersection(*known)) if known else {}
 
@@ -57,25 +57,29 @@ def save_alerts(*, source: Source, alerts: Sequence[tuple[str, cap.Alert | None]
     """
     footprint = footprints.load_footprint(source.territory)
     count = 0
-    for address, alert in sorted(alerts, key=lambda each: (each[1] is not None, each[1] and each[1].sent_at)):
+    for url, alert in sorted(alerts, key=lambda each: (each[1] is not None, each[1] and each[1].sent_at)):
         if alert is None or alert.scope != "Public" or not alert.identifier:
-            count += bool(address) and _save_placeholder(source, address)
+            count += bool(url) and _save_placeholder(source, url)
         else:
-            count += _save_alert(source=source, alert=alert, address=address, footprint=footprint)
+            count += _save_alert(source=source, alert=alert, address=url, footprint=footprint)
     _detach_reused_urls(source, alerts)
-    for address, version in versions.items():
-        source.alerts.filter(address=address).update(version=version)
+    for url, version in versions.items():
+        source.alerts.filter(address=url).update(version=version)
     return count
 
 
 def _detach_reused_urls(source: Source, alerts: Sequence[tuple[str, cap.Alert | None]]) -> None:
-    """Clear an alert's URL if that URL now serves another alert.
+    """Clear a stored alert's URL if that URL now serves another alert.
 
-    Otherwise the old alert would still seem to be listed.
+    Otherwise the old alert would seem to be still in the feed, and would never be withdrawn.
     """
-    read = {alert.identifier[:300]: address for address, alert in alerts if address and alert and alert.identifier}
-    if read:
-        source.alerts.filter(address__in=set(read.values())).exclude(identifier__in=read).update(address="", version="")
+    url_by_identifier = {
+        alert.identifier[:300]: address for address, alert in alerts if address and alert and alert.identifier
+    }
+    if url_by_identifier:
+        source.alerts.filter(address__in=set(url_by_identifier.values())).exclude(
+            identifier__in=url_by_identifier
+        ).update(address="", version="")
 
 
 def _save_placeholder(source: Source, address: str) -> bool:
@@ -138,17 +142,20 @@ def _list_period_ends(periods: Sequence[Mapping[str, Any]]) -> list[tuple[str, s
 
 
 def _end_referenced_alerts(source: Source, alert: cap.Alert) -> list[ExternalAlert]:
-    """End the alerts that an update or cancellation references, even those that have not arrived yet."""
+    """End and return the alerts that an update or cancellation references.
+
+    An alert that has not arrived yet gets an ended placeholder row, so that it is never shown.
+    """
     if alert.status != CapStatus.ACTUAL:  # a test or an exercise ends nothing real
         return []
     ended = []
     for each in alert.references if alert.type in ("Update", "Cancel") else ():
         if each.identifier == alert.identifier:
             continue
-        unseen = {"sender": each.sender[:200], "sent_at": each.sent_at or alert.sent_at, "is_here": False}
-        earlier = ExternalAlert.objects.get_or_create(source=source, identifier=each.identifier[:300], defaults=unseen)[
-            0
-        ]
+        placeholder = {"sender": each.sender[:200], "sent_at": each.sent_at or alert.sent_at, "is_here": False}
+        earlier = ExternalAlert.objects.get_or_create(
+            source=source, identifier=each.identifier[:300], defaults=placeholder
+        )[0]
         earlier.is_over, earlier.absences = True, 0
         earlier.save(update_fields=["is_over", "absences"])
         ended.append(earlier)
@@ -299,9 +306,9 @@ def _drop_ended_periods() -> set[int]:
     territory_ids = set()
     alerts = ExternalAlert.objects.filter(is_over=False).exclude(periods=[]).select_related("source")
     for alert in alerts.select_for_update(of=("self",)):
-        left = [each for each in alert.periods if datetime.fromisoformat(each["expires_at"]) > clock.now()]
-        if left != alert.periods:
-            ExternalAlert.objects.filter(pk=alert.pk).update(periods=left, is_over=not left)
+        remaining = [each for each in alert.periods if datetime.fromisoformat(each["expires_at"]) > clock.now()]
+        if remaining != alert.periods:
+            ExternalAlert.objects.filter(pk=alert.pk).update(periods=remaining, is_over=not remaining)
             territory_ids.add(alert.source.territory_id)
     return territory_ids
 

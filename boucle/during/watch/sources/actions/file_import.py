@@ -55,7 +55,7 @@ def parse_file(file: BinaryIO, name: str) -> ParsedFile:
     except errors.TranslatableError as error:
         raise NotAllowedError(_(error.message) % error.values) from error
     if len(rows) > MAX_ROWS:
-        raise NotAllowedError(_("The file has more than %(most)s rows: split it.") % {"most": MAX_ROWS})
+        raise NotAllowedError(_("The file has more than %(limit)s rows: split it.") % {"limit": MAX_ROWS})
     columns = _map_columns(table.columns)
     if "text" not in columns:
         columns["text"] = columns.pop("title", "") or _guess_text_column(rows, set(columns.values()))
@@ -80,12 +80,12 @@ def _map_columns(columns: Sequence[str]) -> dict[str, str]:
     return found
 
 
-def _guess_text_column(rows: Sequence[files.Row], taken: set[str]) -> str:
+def _guess_text_column(rows: Sequence[files.Row], used_columns: set[str]) -> str:
     """Return the column with the most text. Raises NotAllowedError if none has more than a few words."""
     lengths: dict[str, int] = {}
     for row in rows[:200]:
         for column, cell in row.cells.items():
-            lengths[column] = lengths.get(column, 0) + len(cell) * (column not in taken)
+            lengths[column] = lengths.get(column, 0) + len(cell) * (column not in used_columns)
     longest = max(lengths, key=lengths.__getitem__, default="")
     if not longest or lengths[longest] < 12 * min(len(rows), 200):
         raise NotAllowedError(_("No column holds messages: call it “message”, then import the file again."))
@@ -145,6 +145,7 @@ def _format_row_numbers(numbers: Iterable[int]) -> str:
 
 
 def import_messages(*, room: Room, user: User, role: str, name: str, drafts: Sequence[MessageDraft]) -> int:
+    """Ingest the messages that were not imported before, log the import, and return their number."""
     new = {draft.external_id: draft for draft in drafts}
     known = room.messages.filter(origin=Origin.FILE, external_id__in=list(new)).values_list("external_id", flat=True)
     for key in list(known):

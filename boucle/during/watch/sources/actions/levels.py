@@ -1,4 +1,4 @@
-"""Store the levels of Vigicrues and Ecowatt as external alerts.
+"""Store the levels of Vigicrues (flood warnings) and Ecowatt (power grid warnings) as external alerts.
 
 These services publish current levels rather than messages. An alert lasts while its river section or period keeps the
 same level.
@@ -48,7 +48,7 @@ def save_flood_levels(*, source: Source, bulletin: vigicrues.Bulletin) -> str:
     unknown = {section.code for section in near if not section.level}
     # Keep the alert of a section that is missing from the bulletin: its level is unknown, not green.
     unknown |= {*source.alerts.filter(is_over=False).values_list("subject", flat=True)} - {each.code for each in near}
-    _replace_alerts(source, alerts, kept=unknown)
+    _replace_alerts(source, alerts, unchanged=unknown)
     Source.objects.filter(pk=source.pk).update(rivers=", ".join(sorted({each.name for each in near}))[:500])
     return "partial" if unknown else ""
 
@@ -68,7 +68,7 @@ def save_grid_levels(*, source: Source, periods: Sequence[ecowatt.Period]) -> No
         for period in periods
         if period.level > awareness.GREEN and period.ends_at > clock.now()
     ]
-    _replace_alerts(source, alerts, kept=())
+    _replace_alerts(source, alerts, unchanged=())
 
 
 def _describe_flood(level: int) -> dict[str, str]:
@@ -107,15 +107,15 @@ def _translate(describe: Callable[[], dict[str, str]], begins_at: datetime) -> l
 
 
 @transaction.atomic
-def _replace_alerts(source: Source, alerts: Sequence[ExternalAlert], *, kept: Collection[str]) -> None:
+def _replace_alerts(source: Source, alerts: Sequence[ExternalAlert], *, unchanged: Collection[str]) -> None:
     """Replace the source's alerts in force with `alerts`.
 
-    An alert's `subject` identifies its river section or period. Stored alerts whose subject is in `kept` are not
-    changed.
+    Alerts are matched by `subject`: a river section's code, or a period's start. Stored alerts whose subject is in
+    `unchanged` are left as they are.
     """
     now, wanted = clock.now(), {alert.subject: alert for alert in alerts}
     has_changed = False
-    for stored in source.alerts.filter(is_over=False).exclude(subject__in=kept).select_for_update():
+    for stored in source.alerts.filter(is_over=False).exclude(subject__in=unchanged).select_for_update():
         alert = wanted.get(stored.subject)
         if alert is not None and alert.severity == stored.severity:
             del wanted[stored.subject]

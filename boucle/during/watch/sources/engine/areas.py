@@ -53,7 +53,10 @@ def normalize_place_name(name: str) -> str:
 
 
 def filter_relevant_infos(infos: Sequence[Info], footprint: Footprint) -> list[Info]:
-    """Return the info blocks and areas that concern the territory; a block without an area concerns everybody."""
+    """Return the CAP info blocks that concern the territory, each with only its relevant areas.
+
+    A block without an area concerns everybody.
+    """
     found = []
     for info in infos:
         relevant = tuple(area for area in info.areas if _is_area_relevant(area, footprint))
@@ -112,11 +115,13 @@ def is_stored_area_relevant(shape: dict[str, Any] | None, codes: Collection[str]
 def assess_stored_area(
     shape: dict[str, Any] | None, codes: Collection[str], description: str, footprint: Footprint, zones: Collection[str]
 ) -> Literal["here", "maybe", "neighbour"]:
-    """Return how surely an alert that was kept for the territory applies to it: "here", "maybe" or "neighbour".
+    """Return how certainly a stored alert applies to the territory: "here", "maybe" or "neighbour".
 
-    "neighbour" means that the alert is issued for another département or province. `zones` holds the normalized names
-    of all of these. "maybe" means that the alert's shape does not touch the territory's shape. The alert may still
-    apply, because the territory's shape is only approximate until its border is loaded.
+    "neighbour": the alert is issued for another département or province. `zones` holds the normalized names of all
+    départements and provinces.
+
+    "maybe": the alert's shape does not touch the territory's. The alert may still apply, because a territory's shape is
+    approximate until its border is loaded.
     """
     names = list_place_names(description)
     if shape is None or footprint.shape is None or names & footprint.names or not footprint.codes.isdisjoint(codes):

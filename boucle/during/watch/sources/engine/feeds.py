@@ -193,6 +193,7 @@ class FeedLinkParser(HTMLParser):
 
 
 def discover_feeds(content: bytes, url: str, content_type: str = "") -> list[tuple[str, str]]:
+    """Return (URL, title) for each feed that an HTML page links to. Comment feeds come last."""
     parser = FeedLinkParser()
     parser.feed(charsets.decode_body(content, content_type))
     found = [

@@ -83,11 +83,11 @@ def parse_posts(content: bytes, server: str) -> list[tuple[str, Entry]] | None:
         return None
     if not isinstance(found, list) or not all(isinstance(post, dict) and "id" in post for post in found):
         return None
+    # A boost is attributed to the original author.
     return [(str(post["id"]), _parse_post(post.get("reblog") or post, server)) for post in found]
 
 
 def _parse_post(post: dict[str, Any], server: str) -> Entry:
-    """Parse a post. A boost is attributed to the original author."""
     account = post.get("account") if isinstance(post.get("account"), dict) else {}
     name = str((account or {}).get("acct", ""))
     host = urlsplit(server).netloc

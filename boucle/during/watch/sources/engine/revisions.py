@@ -26,9 +26,9 @@ def select_new(fetched: Sequence[Revision], stored: Iterable[Revision]) -> Itera
     for index, item in enumerate(fetched):
         key = item.external_id[:KEY_LENGTH]
         earlier = history[key]
-        is_unseen = all(each.text != item.text for each in earlier)
+        is_new_text = all(each.text != item.text for each in earlier)
         # Several items without an id may share a link. They are different items, not versions of one item.
-        if is_unseen or (counts[item.external_id] == 1 and _has_changed_back(item, earlier)):
+        if is_new_text or (counts[item.external_id] == 1 and _has_changed_back(item, earlier)):
             suffix = hashlib.sha256(f"{len(earlier)} {item.text}".encode()).hexdigest()
             yield index, key + suffix[: 64 - KEY_LENGTH] if earlier else item.external_id
             earlier.append(item)

@@ -20,7 +20,7 @@ MAX_CLOCK_SKEW = timedelta(minutes=10)
 def find_resume_time(sources: Sequence[Source]) -> datetime:
     """Return the time from which to fetch water heights.
 
-    This is `MAX_AGE` before the latest stored measurement, because stations correct their recent measurements.
+    It is a few hours (`MAX_AGE`) before the latest stored measurement, because stations correct recent measurements.
     """
     start = clock.now() - queries.CHART_PERIOD
     latest = [source.readings.aggregate(at=Max("measured_at"))["at"] or start for source in sources]

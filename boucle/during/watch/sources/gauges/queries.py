@@ -49,8 +49,8 @@ def list_readings(source: Source) -> list[GaugeReading]:
 def find_recent_peak(station: str) -> GaugeReading | None:
     """Return the station's highest measurement within `MAX_AGE`.
 
-    Triggers use the peak rather than the latest height. They then catch a rise between two polls, and fire only once
-    when the level hovers around a threshold.
+    A plan's triggers compare this peak with their threshold. Unlike the latest height, the peak catches a rise between
+    two polls, and does not fire repeatedly when the level hovers around the threshold.
     """
     readings = GaugeReading.objects.filter(source__query=station, source__is_on=True)
     return readings.filter(measured_at__gte=clock.now() - MAX_AGE).order_by("-height_mm", "-measured_at").first()

@@ -1,1 +1,1 @@
-"""Propose a scenario when one of its triggers is met. A person decides; nothing is activated automatically."""
+"""Propose a plan's scenario when a warning or a river height meets its trigger. Only a person can activate it."""

@@ -1,4 +1,7 @@
-"""Propose the scenarios whose triggers are met, report warnings that worsen, and record people's answers."""
+"""Propose activating a plan's scenario when a warning or river height meets its trigger, and record refusals.
+
+During a crisis, also record the warnings that get worse (`Worsening`), which staff must acknowledge.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -105,8 +108,8 @@ def _propose_scenario(trigger: Trigger, match: queries.Match) -> None:
 def _find_recent_notification(scenario: Scenario, match: queries.Match) -> datetime | None:
     """Return when people were last notified about this scenario, or None if `match` needs a new notification.
 
-    People are thus notified only once when both a gauge and a warning report the same flood. They are notified again if
-    the warning's level rises, or after `NOTIFICATION_VALIDITY`.
+    This avoids two notifications when a gauge and a warning report the same flood. A new notification is needed if the
+    warning's level rises, or after `NOTIFICATION_VALIDITY`.
     """
     waiting = queries.select_undecided().filter(queries.IS_MET, scenario=scenario)
     found = waiting.aggregate(level=Max("level"), at=Max("notified_at"))
@@ -116,9 +119,9 @@ def _find_recent_notification(scenario: Scenario, match: queries.Match) -> datet
 
 
 def _notify_duty_person(proposal: Proposal) -> None:
-    """Notify the plan's duty person by email and SMS.
+    """Notify the plan's on-call person by email and SMS.
 
-    This person may have no account, and would then never see the proposal among the open items.
+    This person may have no account, and so cannot be expected to see the proposal on the site.
     """
     plan, key = proposal.scenario.plan, f"proposal:{proposal.pk}"
     person = on_call.find_duty_person(plan)
@@ -132,8 +135,8 @@ def _notify_duty_person(proposal: Proposal) -> None:
         content = {"subject": subject, "text": message}
         messages_actions.enqueue_email(template=Template.PRERENDERED, dedupe=key, contact=person.contact, once=content)
     if sms_queries.has_gateway():
-        written = f"{person.contact.phone if person.contact else ''}, {person.service_phone}"
-        mobiles = list(filter(phones.is_mobile, phones.list_numbers(written, plan.territory.country)))
+        numbers = f"{person.contact.phone if person.contact else ''}, {person.service_phone}"
+        mobiles = list(filter(phones.is_mobile, phones.list_numbers(numbers, plan.territory.country)))
         enqueue.enqueue_many(
             batch=key, numbers=mobiles, text=message, territory=plan.territory, priority=Priority.CALL_OUT
         )
@@ -176,8 +179,8 @@ def _update_worsening(
 ) -> None:
     if known is None:
         # The person who opened the situation could already see the earlier warnings.
-        was_seen = (warning.received_at or warning.sent_at) < (situation.activated_at or warning.sent_at)
-        _create_worsening(situation, cause, match, was_seen=was_seen)
+        is_acknowledged = (warning.received_at or warning.sent_at) < (situation.activated_at or warning.sent_at)
+        _create_worsening(situation, cause, match, is_acknowledged=is_acknowledged)
     elif match.level > known.level or (known.ended_at and clock.now() - known.ended_at >= queries.EPISODE_GAP):
         _create_worsening(situation, cause, match, replaces=known.pk)
     elif match.level < known.level or known.ended_at:
@@ -194,11 +197,11 @@ def _report_gauge(trigger: Trigger, match: queries.Match) -> None:
 
 @transaction.atomic
 def _create_worsening(
-    situation: Situation, cause: str, match: queries.Match, *, replaces: int = 0, was_seen: bool = False
+    situation: Situation, cause: str, match: queries.Match, *, replaces: int = 0, is_acknowledged: bool = False
 ) -> None:
-    """Create a Worsening, and delete the one whose id is `replaces`.
+    """Record that a warning or river height got worse, deleting the earlier row whose id is `replaces`.
 
-    The row gets a new id, so that a page opened before the rise cannot acknowledge it.
+    The new row has a new id, so a page opened before the rise cannot acknowledge it.
     """
     now = clock.now()
     Worsening.objects.filter(pk=replaces).delete()
@@ -206,7 +209,7 @@ def _create_worsening(
         "level": match.level,
         "reason": match.reason,
         "raised_at": now,
-        "acknowledged_at": now if was_seen else None,
+        "acknowledged_at": now if is_acknowledged else None,
     }
     Worsening.objects.get_or_create(situation=situation, cause=cause, defaults=fields)
 

@@ -24,9 +24,10 @@ def find_duty_person(plan: Plan) -> recipients.ListedPerson | None:
 
 
 def list_on_call(plan: Plan) -> list[User]:
-    """Return the coordinators of the nearest territory that has any who are not absent.
+    """Return the coordinators to notify, since only a coordinator can activate the plan.
 
-    Only a coordinator can activate the plan. Deputies are returned only if no regular coordinator there is present.
+    They come from the nearest territory where a coordinator is present. Deputies are returned only if no regular
+    coordinator of that territory is present.
     """
     present = Scope.objects.filter(accounts_queries.match_present(), post=Post.COORDINATOR, user__is_active=True)
     around = present.filter(territory__inward__inside=plan.territory_id).select_related("user")

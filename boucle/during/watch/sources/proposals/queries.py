@@ -1,4 +1,7 @@
-"""Find the warnings and water heights that meet a trigger, and the proposals that await a decision."""
+"""Find the warnings and river heights that meet a plan's triggers, and list what awaits staff as a result.
+
+Staff must decide on each proposal to activate a scenario, and acknowledge each warning that got worse.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -37,6 +40,8 @@ SOURCE_TYPES: dict[str, set[str]] = {  # the source types that report each pheno
 
 @dataclass(frozen=True)
 class Match:
+    """A warning or river height that meets a trigger. `cause` groups repeats, and `reason` is shown to staff."""
+
     cause: str
     level: int
     reason: str
@@ -64,9 +69,9 @@ def match_warnings(trigger: Trigger, warnings: Sequence[ExternalAlert]) -> list[
 def build_match(warning: ExternalAlert, phenomenon: str = "") -> Match:
     """Build the Match that describes a warning.
 
-    `cause` names the phenomenon, such as "flood", so that successive warnings about it lead to one proposal. If the
-    warning may not apply to the territory, its cause starts with "~". Staff can then decline the proposal for that
-    doubtful warning, and still get a new proposal for a warning that certainly applies.
+    `cause` names the phenomenon, such as "flood", so that successive flood warnings lead to one proposal. The cause
+    starts with "~" if the warning may not apply to the territory. Declining such a doubtful proposal then does not
+    suppress the proposal for a later, certain warning.
     """
     content = sources_queries.localize_alert(warning)
     cause = ("~" if warning.is_uncertain else "") + (phenomenon or " ".join(warning.phenomena) or content.headline)
@@ -98,13 +103,13 @@ def list_triggers(scenario: Scenario) -> list[tuple[Trigger, bool]]:
     A trigger has data if its gauge has a recent measurement, or if a source of its warnings is up to date.
     """
     places = Territory.objects.filter(pk__in=scenario.plan.place_ids)
-    read = {source.variety for place in places for source in coverage.get_coverage(place).current}
+    current_types = {source.variety for place in places for source in coverage.get_coverage(place).current}
     return [
         (
             trigger,
             gauges_queries.find_recent_peak(trigger.station) is not None
             if trigger.station
-            else bool(read & SOURCE_TYPES.get(trigger.phenomenon, {SourceType.ALERTS})),
+            else bool(current_types & SOURCE_TYPES.get(trigger.phenomenon, {SourceType.ALERTS})),
         )
         for trigger in scenario.triggers.all()
     ]

@@ -1,4 +1,4 @@
-"""The page of a scenario's triggers, where its proposals are decided."""
+"""The page of a scenario's triggers, where staff also answer the proposals to activate it."""
 
 from collections.abc import Mapping
 
@@ -27,7 +27,7 @@ HISTORY_LENGTH = 10
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
-    """Show a scenario's triggers and proposals. `do` selects the action: `warning`, `gauge`, `remove` or `decline`."""
+    """Show a scenario's triggers and proposals. A POST adds or removes a trigger, or declines the proposals."""
     plan = activations.get_staff_plan(request, slug, must_manage=request.method == "POST")
     scenario, action = activations.get_scenario_or_404(plan, number), request.POST.get("do", "")
     stations = {gauge.source.query: gauge.source.name for gauge in gauges_queries.list_plan_gauges(plan)}
@@ -40,7 +40,7 @@ def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBa
     if action == "remove":
         _remove_trigger(request, scenario)
     if action == "remove" or (
-        form and form_actions.run_form_action(form, lambda: _save_trigger_or_refusal(request, scenario, form, stations))
+        form and form_actions.run_form_action(form, lambda: _add_trigger_or_decline(request, scenario, form, stations))
     ):
         actions.evaluate_triggers()
         return redirect("watch:triggers", plan.slug, scenario.pk)
@@ -72,7 +72,7 @@ def _remove_trigger(request: HttpRequest, scenario: Scenario) -> None:
     messages.success(request, _("The trigger is removed."))
 
 
-def _save_trigger_or_refusal(request: HttpRequest, scenario: Scenario, form: Form, stations: Mapping[str, str]) -> None:
+def _add_trigger_or_decline(request: HttpRequest, scenario: Scenario, form: Form, stations: Mapping[str, str]) -> None:
     user, data = current_user.get_member(request), form.cleaned_data
     if isinstance(form, DeclineForm):
         actions.decline_proposals(scenario=scenario, user=user, **data)

@@ -1,4 +1,4 @@
-"""Queue an approved alert for its subscribers, and keep its call list up to date."""
+"""Queue an approved alert for its subscribers, and keep up to date the list of those whom staff must phone."""
 
 import hashlib
 from collections import defaultdict
@@ -180,7 +180,7 @@ def _build_email_context(alert: PublicAlert, text: AlertText) -> dict[str, str]:
 
 
 def rewrite_unsent(alert: PublicAlert) -> None:
-    """Rewrite an alert's queued messages. Called when a shelter named in the alert closes or reopens."""
+    """Update the text of an alert's queued SMS and emails, after a shelter that the alert names closes or reopens."""
     audience, territory = Audience(alert), alert.room.situation.territory
     for language in AlertSubscriber.objects.order_by().values_list("language", flat=True).distinct():
         text, subscribers = audience.get_text(language), AlertSubscriber.objects.filter(language=language)
@@ -193,7 +193,7 @@ def rewrite_unsent(alert: PublicAlert) -> None:
 
 
 def update_call_lists() -> int:
-    """Update the call lists, and return the number of changes.
+    """Update each alert's list of subscribers to phone, and return the number of changes.
 
     People whose SMS failed are added. People whose SMS has since been sent are removed.
     """

@@ -23,7 +23,7 @@ from boucle.foundation.territories.models import Territory
 @dataclass
 class ImportReport:
     added: int = 0
-    known: int = 0
+    known: int = 0  # people who were already subscribed
     skipped: list[str] = field(default_factory=list)  # these are also listed at the top of `warnings`
     warnings: list[str] = field(default_factory=list)
     columns: dict[str, str] = field(default_factory=dict)  # header → how it was read
@@ -34,7 +34,11 @@ class ImportReport:
 def import_subscribers(
     *, territory: Territory, user: User, file: BinaryIO, name: str, chosen: Mapping[str, str] | None = None
 ) -> ImportReport:
-    """Enrol the people in a file, and remove those who now refuse. Raise NotAllowedError if the file cannot be read."""
+    """Enrol the people in a file, and unsubscribe those whose row now says that they refuse alerts.
+
+    `chosen` maps a column's header to the meaning that staff selected for it. Raises NotAllowedError if the file cannot
+    be read.
+    """
     report, accepted = _select_rows_to_enrol(parser.parse_register(file, name, territory.country, chosen), territory)
     subscriptions.remove_subscribers(queries.select_subscribers(territory).filter(pk__in=report.withdrawn))
     for pk, language in report.languages.items():
@@ -108,12 +112,12 @@ def _number_namesakes(
 
     The call list then shows each of them.
     """
-    seen: dict[tuple[str, ...], list[matching.Profile]] = defaultdict(list)
+    profiles_by_key: dict[tuple[str, ...], list[matching.Profile]] = defaultdict(list)
     numbered = []
     for person, row in accepted:
         profile, rank = matching.build_profile(person, country), 0
         for destination in row.destinations:
-            others = seen[(destination, *names.build_key(person.name))]
+            others = profiles_by_key[(destination, *names.build_key(person.name))]
             index = next((i for i, each in enumerate(others) if not profile.differs_in_file(each)), len(others))
             others += [profile] * (index == len(others))
             rank = max(rank, index)
@@ -122,8 +126,8 @@ def _number_namesakes(
 
 
 def _describe_columns(parsed: parser.ParsedRegister, consent_columns: list[str]) -> dict[str, str]:
-    readings = {column: rows.describe_column(column, reading) for column, reading in parsed.columns.items()}
-    return readings | dict.fromkeys(consent_columns, _("consent: only a clear yes enrols"))
+    labels = {column: rows.describe_column(column, label) for column, label in parsed.columns.items()}
+    return labels | dict.fromkeys(consent_columns, _("consent: only a clear yes enrols"))
 
 
 def _report_skipped(report: ImportReport, person: parser.ListedPerson, reason: str) -> None:
@@ -137,23 +141,23 @@ def _report_existing_subscriptions(
     territory: Territory,
     withdrawn: Container[str] = (),
 ) -> None:
-    """Add warnings about the existing subscriptions of the phone numbers and emails in `destinations`.
+    """Warn that a person who is not being enrolled already has subscriptions to some of `destinations`.
 
-    Those also in `withdrawn` are marked for removal, if staff enrolled them under this person's name. A subscription
-    stays if it is shared with somebody else, or if the resident signed up by themselves.
+    `withdrawn` holds the numbers and emails that the person clearly refuses. A subscription to one of these is marked
+    for removal only if staff enrolled it under this person's name alone.
     """
-    removed, kept = set(), set()
+    removed, remaining = set(), set()
     for each in queries.select_subscribers(territory).filter(destination__in=destinations):
         if each.destination in withdrawn and each.enrolled_by_id and names.is_same(person.name, each.name):
             report.withdrawn.append(each.pk)
             removed.add(each.destination)
         else:
-            kept.add(each.destination)
+            remaining.add(each.destination)
     warnings = {
         _("%(name)s (%(source)s): this refusal ends their subscription with %(details)s."): removed,
         _(
             "%(name)s (%(source)s): still subscribed with %(details)s. Delete these details if nobody else uses them."
-        ): kept,
+        ): remaining,
     }
     for warning, stored in warnings.items():
         if details := ", ".join(phones.format_for_display(each, territory.country) for each in sorted(stored)):

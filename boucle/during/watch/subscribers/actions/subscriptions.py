@@ -132,9 +132,9 @@ def _select_same_destination(territory_id: int, destination: str) -> QuerySet[Al
 
 
 def _confirm_subscriber(subscriber: AlertSubscriber) -> AlertSubscriber:
-    """Confirm a subscription, and delete the earlier ones that it replaces.
+    """Confirm a subscription, and merge into it the earlier subscriptions of the same number, email or device.
 
-    An earlier subscription is kept if staff enrolled it for a different street address.
+    An earlier subscription stays separate if staff enrolled it for a different street address.
     """
     earlier = _select_same_destination(subscriber.territory_id, subscriber.destination).exclude(pk=subscriber.pk)
     for previous in earlier.filter(Q(enrolled_by=None) | Q(address__in=("", subscriber.address))):

@@ -1,4 +1,4 @@
-"""Publish, correct, retract and end notices."""
+"""Publish, correct, retract and end notices: public statements that a reported event (a signal) is true or false."""
 
 from datetime import datetime
 from typing import Any
@@ -35,8 +35,10 @@ DECIMALS = 3  # of a degree: about 100 m, a street rather than a house
 def publish_notice(*, signal: Signal, user: User, content: dict[str, Any], role: str = "") -> Notice:
     """Publish or correct a signal's notice.
 
-    `content` has `title`, `text`, `territory`, `address`, `lat`, `lon`, `topic`, `said`, `seen`, `since` and `until`.
-    Raise NotAllowedError unless the signal is confirmed or denied, and PermissionDenied if the user may not publish.
+    `content` has `title`, `text`, `territory`, `address`, `lat`, `lon`, `topic`, `since` and `until`. For a denial, it
+    also has `said` (the rumour) and `seen` (where it circulates).
+
+    Raises NotAllowedError unless the signal is confirmed or denied, and PermissionDenied if the user may not publish.
     """
     locked = locks.lock_signal(signal, user)
     rules.check_publish(locked.room, user)
@@ -157,9 +159,9 @@ def publish_zone_notice(*, zone: Zone, user: User, content: dict[str, Any], poin
 
 
 def retract_notices(*, signal: Signal, user: User, role: str = "") -> int:
-    """Archive the signal's published notices as unverifiable; return how many.
+    """Archive the signal's published notices as unverifiable, in the caller's transaction. Return how many.
 
-    Runs in the caller's transaction. Raise NotAllowedError if there are any and the user may not publish.
+    Raises NotAllowedError if there is a notice to archive and the user may not publish.
     """
     public = Contribution.objects.filter(notice__signal=signal, state=State.PUBLISHED)
     rows = list(public.select_related("territory", "situation"))
@@ -176,7 +178,7 @@ def retract_notices(*, signal: Signal, user: User, role: str = "") -> int:
 
 
 def invalidate_public_pages(signal: Signal) -> None:
-    """Invalidate the public pages of a signal's notices. These pages say whether a denial is being checked again."""
+    """Invalidate the cached pages of a signal's denials, which say whether the rumour is being checked again."""
     if territory_ids := list(signal.notices.filter(is_denial=True).values_list("contribution__territory", flat=True)):
         territories_actions.bump_revisions(territory_ids=territory_ids)
 
@@ -190,9 +192,9 @@ def archive_expired_notices() -> int:
 
 
 def archive_denials(*, situation: Situation) -> None:
-    """Archive the denial notices of a closed situation, because nobody checks them any more.
+    """Archive a closed situation's denials of rumours, because nobody checks any more that they still hold.
 
-    A denial whose signal was reopened stays published.
+    A denial that is already in doubt stays published, since its page warns that the rumour may be true.
     """
     denials = Contribution.objects.filter(situation=situation, state=State.PUBLISHED, notice__is_denial=True)
     for row in denials.filter(Q(notice__signal=None) | Q(notice__signal__rung=VerificationLevel.DENIED)):

@@ -1,4 +1,4 @@
-"""Lifecycle hooks for notices: their serialized fields, search text, labels and filters."""
+"""The callbacks that `lifecycle.registry` needs for public notices: serialization, search text, labels and filters."""
 
 from collections.abc import Callable
 from typing import Any
@@ -53,7 +53,7 @@ def build_full_text(contribution: Contribution) -> str:
     notice = contribution.notice
     if notice.is_disputed:
         return notice.warning
-    rumour = _("Rumour denied: “%(said)s”.") % {"said": notice.said} if notice.is_denial else ""
+    rumour = _("Rumour denied: “%(rumour)s”.") % {"rumour": notice.said} if notice.is_denial else ""
     return "\n\n".join(part for part in (rumour, contribution.text) if part)
 
 
@@ -66,9 +66,10 @@ def format_field(name: str, value: Any) -> str | None:
 
 
 def check_verb(contribution: Contribution, verb: str) -> None:
-    """Forbid publishing or restoring a notice that its signal does not support.
+    """Refuse to publish or restore a notice that staff have not verified. `verb` is the lifecycle action.
 
-    A denial needs a denied signal. Any other notice needs a confirmed signal, except the notice of a zone in force.
+    A denial needs its signal (the reported event) to be denied. Any other notice needs its signal to be confirmed,
+    unless it announces a zone in force.
     """
     if verb not in (Verb.PUBLISH, Verb.RESTORE) or Zone.objects.filter(notice=contribution.pk, ended_at=None).exists():
         return

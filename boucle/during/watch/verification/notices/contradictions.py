@@ -1,4 +1,8 @@
-"""Find the public notices that new information may contradict: a verdict, an alert, a zone or a message."""
+"""Find the public notices that a new verdict, alert, zone or message may contradict.
+
+A notice publishes the verdict on a signal (a reported event). A denial is a notice saying that a rumour is false.
+Suspending or reopening a denial tells the public that the rumour is being checked again.
+"""
 
 from collections.abc import Collection
 from datetime import timedelta
@@ -19,10 +23,10 @@ SAME_REQUEST = timedelta(seconds=10)
 
 
 def list_opposite_notices(signal: Signal, user: User | None = None) -> dict[Notice, bool]:
-    """Return the notices that may contradict the signal's verdict, each mapped to whether its text is similar.
+    """Return {notice: whether its text resembles the signal} for the notices that state the opposite verdict.
 
-    Denials are included even if their text is not similar, because comparing words can miss a contradiction. With
-    `user`, only the notices that this user may withdraw are included.
+    Every denial is included, because comparing words can miss a contradiction. Other notices are included only if they
+    resemble the signal. With `user`, only the notices that this user may withdraw are included.
     """
     is_denied = signal.rung == VerificationLevel.DENIED
     notices = _select_overlapping(signal.room.situation).filter(is_denial=not is_denied).exclude(signal=signal)
@@ -38,9 +42,9 @@ def list_opposite_notices(signal: Signal, user: User | None = None) -> dict[Noti
 
 
 def list_denials_to_ask_about(signal: Signal) -> list[Notice]:
-    """Return the public denials that staff must check themselves before confirming the signal.
+    """Return the public denials that staff must review by hand before confirming the signal.
 
-    Confirming a signal automatically suspends the denials whose text is similar to it. This lists the other denials.
+    Denials that resemble the signal are left out, because confirming it suspends them automatically.
     """
     opposite = list_opposite_notices(signal)
     return [each for each, is_similar in opposite.items() if each.is_denial and not (is_similar or each.is_disputed)]
@@ -55,10 +59,10 @@ def was_suspended_by(notice: Notice, signal: Signal) -> bool:
 
 
 def list_alert_denials(alert: PublicAlert) -> dict[Notice, bool]:
-    """Map each public denial in the alert's area to whether this alert should reopen it.
+    """Return {public denial in the alert's territory: whether this alert should reopen it}.
 
-    A denial is reopened if it resembles this alert, unless it also resembled the alert's previous version. The result
-    is empty for a cancellation.
+    A denial is reopened if it resembles the alert but did not resemble the alert's previous version. A cancellation
+    reopens nothing.
     """
     if alert.type == CapMessageType.CANCEL:
         return {}

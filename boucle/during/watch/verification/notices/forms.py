@@ -169,9 +169,10 @@ def _build_initial(signal: Signal, notice: Notice | None) -> dict[str, Any]:
 
 
 def _suggest_fact(signal: Signal) -> str:
-    """Return a suggested title for the notice of a confirmed signal, or "".
+    """Return a suggested title for the notice of a confirmed event, or "".
 
-    The signal's title is used if staff rewrote it. Otherwise the claim quoted in an earlier denial is used.
+    The signal's title is used only if staff rewrote it, since otherwise it quotes a private message. Failing that, if
+    the event was once publicly denied, the rumour quoted in that denial is used.
     """
     texts = signal.messages.values_list("text", flat=True)
     if not any(similarity_index.build_title(text) == signal.title for text in texts):

@@ -62,7 +62,7 @@ class Change:
     title: str
     reference: str
     at: datetime
-    is_wrong: bool
+    is_wrong: bool  # retracted, or a denial that is now in doubt
     is_over: bool  # if this and `is_wrong` are both False, the notice may still be true
     denied: str  # the rumour, if the notice is a denial
 
@@ -120,14 +120,14 @@ class Correction:
 
     at: datetime
     title: str
-    said: str
+    rumour: str  # empty unless the notice is a denial
 
 
 def list_corrections(notice: Notice) -> list[Correction]:
     versions = list(notice.contribution.revisions.order_by("number").values_list("created_at", "content"))
     found = [
         Correction(at, before["title"], before.get("said", ""))
-        for (_made, before), (at, after) in itertools.pairwise(versions)
+        for (_created_at, before), (at, after) in itertools.pairwise(versions)
         if (before["title"], before.get("said")) != (after["title"], after.get("said"))
     ]
     return found[::-1]
@@ -149,7 +149,7 @@ def build_share_text(notice: Notice, url: str, *, is_exercise: bool) -> str:
     assert row.verified_at is not None, "a public notice was checked"
     checked = timezone.localtime(row.verified_at)
     lines = [
-        _("FALSE: “%(said)s”") % {"said": notice.said} if notice.is_denial else "",
+        _("FALSE: “%(rumour)s”") % {"rumour": notice.said} if notice.is_denial else "",
         _("TRUE: %(title)s") % {"title": row.title},
         _("Checked on %(day)s, %(place)s.")
         % {"place": row.territory.name, "day": formats.date_format(checked, "j F Y, H:i")},

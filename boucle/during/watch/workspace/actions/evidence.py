@@ -1,4 +1,4 @@
-"""Add evidence to the open tasks that a staff action seems to complete, such as opening a shelter."""
+"""When staff do something, such as opening a shelter, note it on the open tasks that it seems to complete."""
 
 from typing import Any
 

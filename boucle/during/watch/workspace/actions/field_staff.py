@@ -1,4 +1,4 @@
-"""Let people without an account join a role of a crisis through a link."""
+"""Let field workers without an account join a crisis team through a secret link."""
 
 from datetime import timedelta
 from uuid import UUID
@@ -70,7 +70,7 @@ def join(*, room: Room, name: str, phone: str, role: str, form_key: UUID) -> Fie
 
 @transaction.atomic
 def remove_member(*, member: FieldMember, user: User) -> None:
-    """Delete the member's contact details, which also disables their page."""
+    """Remove a field worker by deleting their contact details, which also disables their private tasks page."""
     rules.check_publish(member.room, user)
     draft = entries.build_internal_draft(
         _("One person left the team “%(role)s”.") % {"role": member.role}, is_follow_up=True

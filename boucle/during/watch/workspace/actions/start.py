@@ -1,4 +1,4 @@
-"""Start a crisis: its situation, room, log, tasks and call-out, in one transaction."""
+"""Start a crisis in one transaction: create its situation, room and tasks, and call in the crisis team."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

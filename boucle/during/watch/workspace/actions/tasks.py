@@ -1,4 +1,4 @@
-"""Add a task to a crisis, and notify the people who fill its role."""
+"""Add or reassign a crisis's tasks, and notify the assignees by email or SMS."""
 
 from typing import Any
 
@@ -29,9 +29,9 @@ from boucle.foundation.tasks.models import Task
 
 @transaction.atomic
 def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: str = "") -> Task:
-    """Create a task, log it and notify its role. Idempotent on the draft's `form_key`.
+    """Create a task, log it and notify the holders of `draft.role`. Idempotent on the draft's `form_key`.
 
-    `role` is the acting user's role, which is recorded in the log.
+    If a team has declined the same task, that task is reassigned instead. `role` is the user's own role, for the log.
     """
     situation = actions.lock_room(room).situation
     if draft.form_key and (replay := Task.objects.filter(form_key=draft.form_key).first()):
@@ -49,7 +49,7 @@ def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: st
 
 
 def reassign_task(*, room: Room, task: Task, draft: tasks_actions.TaskDraft, user: User) -> Task:
-    """Reassign a task that its team returned, and notify the new team."""
+    """Reassign a task that its team declined, and notify the new team."""
     task = tasks_actions.reassign_refused(task=task, draft=draft, by=user)
     notify_role(room=room, task=task, update=f"step{task.steps.count()}")
     return task
@@ -85,7 +85,7 @@ def notify_reopening(*, task: Task, source: str, **kwargs: Any) -> None:
 
 
 def cancel_unsent_if_refused(*, task: Task, **kwargs: Any) -> None:
-    """Cancel the unsent assignment messages of a task that its team has returned."""
+    """If the team has declined the task, cancel the emails and SMS about it that are still queued."""
     if task.is_refused:
         enqueue.cancel_batch(batch=f"given:{task.uid}:")
         messages_actions.cancel_unsent(prefix=f"given:{task.uid}:")
@@ -94,7 +94,7 @@ def cancel_unsent_if_refused(*, task: Task, **kwargs: Any) -> None:
 def notify_by_sms(*, task: Task, text: str, update: str = "") -> None:
     """Send an SMS to the task's assignees who have no email, if an SMS gateway is configured.
 
-    Each assignee gets one SMS for each value of `update`, a deduplication key.
+    `update` identifies the change being announced: calling again with the same value sends nothing more.
     """
     if task.situation is None or not sms_queries.has_gateway():
         return

@@ -1,4 +1,4 @@
-"""The field staff's list and QR code, and the page on which they join."""
+"""The staff page that lists field workers and shows their QR code, and the page on which a field worker joins."""
 
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
@@ -28,7 +28,7 @@ COOKIE = "field_member"
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def field_staff_list(request: HttpRequest, number: int) -> HttpResponseBase:
-    """List the field staff with their QR code; create or disable the link; remove somebody."""
+    """List the field staff and show the QR code of their join link. A POST manages the link or removes somebody."""
     ctx = get_room_context(request, number)
     room, territory = ctx.room, ctx.room.situation.territory
     if "close" in request.POST:

@@ -19,7 +19,7 @@ from boucle.foundation.sms import queries as sms_queries
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def task_board(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Show a crisis's tasks by role and who is coming, or add a task. `?again=` prefills a task that was returned."""
+    """Show a crisis's tasks and roll call, or add a task. `?again=<id>` prefills the form from a declined task."""
     ctx = get_room_context(request, number)
     situation, again = ctx.room.situation, parse_int(request.GET.get("again"), 0)
     refused = situation.tasks.filter(pk=again, is_refused=True).values("title", "place").first() if again else None

@@ -1,4 +1,4 @@
-// A situation report: people, what was written, then the other figures. What people typed is data here, never markup.
+// A situation report: counts of people, the sections, then the other figures. User input is data, never markup.
 #import "base.typ": *
 #set document(title: content.title)
 #show: base.with(language: content.language)
