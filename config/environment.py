@@ -96,9 +96,10 @@ def prepare_data_dir() -> Path:
 
 
 def _get_default_data_dir() -> Path:
-    """Return the default data directory: `var/` in a source checkout, and otherwise the system's data directory.
+    """Return the default data directory: `var/` in a source checkout, otherwise the system's data directory.
 
-    `var/` is also used if an older version left a database there. `boucle doctor` advises moving it.
+    Older versions used `var/` outside checkouts too. If `var/` holds such a database it is still used, and `boucle
+    doctor` advises moving it.
     """
     local_dir = ROOT / "var"
     return local_dir if _is_checkout() or (local_dir / "boucle.sqlite3").exists() else get_system_data_dir()
@@ -129,7 +130,7 @@ def _strip_quotes(value: str) -> str:
 
 
 def _restrict_permissions(path: Path) -> None:
-    """Remove other users' access to a file. The group keeps its access only if it can write to the file."""
+    """Remove other users' access to a file. Remove the group's access too, unless the group has write access."""
     with suppress(OSError):  # missing, or owned by another account
         mode = path.stat().st_mode
         if mode & 0o077 and mode & 0o027 != 0o020:
@@ -262,7 +263,7 @@ def choose_mail_encryption(port: int, wanted: bool) -> tuple[bool, bool]:
 
 
 def get_tile_server() -> TileServer:
-    """Return the tile server that `BOUCLE_MAP` gives by name or URL template. The fallback is `BOUCLE_TILES_URL`."""
+    """Return the tile server set by `BOUCLE_MAP` ("ign", "osm" or a URL template), or else by `BOUCLE_TILES_URL`."""
     chosen = get_str("BOUCLE_MAP")
     attribution = get_str("BOUCLE_TILES_ATTRIBUTION")
     if not chosen:

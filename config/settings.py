@@ -9,7 +9,7 @@ from config import environment
 
 ROOT = environment.ROOT
 DATA = environment.prepare_data_dir()
-SYSTEM_PLACE = environment.get_system_data_dir()  # the default data directory
+SYSTEM_DATA_DIR = environment.get_system_data_dir()  # the default data directory
 
 DEBUG = environment.get_bool("BOUCLE_DEBUG")
 SECRET_KEY = environment.load_secret_key(DATA)
@@ -233,7 +233,7 @@ FILE_UPLOAD_MAX_MEMORY_SIZE = 5 * 1024 * 1024
 SMTP, MAILBOX = "django.core.mail.backends.smtp.EmailBackend", "boucle.foundation.messages.backends.Mailbox"
 EMAIL_BACKEND = environment.get_str("BOUCLE_MAIL_BACKEND", MAILBOX if environment.get_bool("BOUCLE_DEMO") else SMTP)
 # Emails sent during a request (sign-in code, invitation) are queued for the worker, so no page waits for SMTP.
-WAITING_MAIL: str | None = (
+QUEUED_EMAIL_BACKEND: str | None = (
     "boucle.foundation.messages.backends.QueueBackend" if EMAIL_BACKEND == SMTP else EMAIL_BACKEND
 )
 EMAIL_HOST = environment.get_str("BOUCLE_SMTP_HOST", "localhost")
@@ -276,12 +276,14 @@ BOUCLE = {
     "TILES_ATTRIBUTION": TILES.attribution,
     "BEHIND_PROXY": BEHIND_PROXY,
     "TRUSTED_PROXIES": TRUSTED_PROXIES,
-    "READY_BYTES": environment.get_int("BOUCLE_READY_MEGABYTES", 64) * 1024 * 1024,  # page cache size per web process
+    "PAGE_CACHE_BYTES": environment.get_int("BOUCLE_READY_MEGABYTES", 64) * 1024 * 1024,  # per web process
     "MAINTENANCE": DATA / "maintenance",  # maintenance mode is on while this file exists
     "IN_MAINTENANCE": "",  # set for every server by `boucle maintenance on`
     "DASK": environment.get_str("BOUCLE_DASK"),  # a scheduler's address, for large domino runs
     # Nightly backup directory; empty disables backups.
-    "COPIES": "" if environment.get_bool("BOUCLE_DEMO") else environment.get_str("BOUCLE_COPIES", str(DATA / "copies")),
+    "BACKUP_DIR": ""
+    if environment.get_bool("BOUCLE_DEMO")
+    else environment.get_str("BOUCLE_COPIES", str(DATA / "copies")),
     "EMERGENCY": environment.get_str("BOUCLE_EMERGENCY", "fr"),
     "PUBLISHER": environment.get_str("BOUCLE_PUBLISHER"),
     "CONTACT": environment.get_str("BOUCLE_CONTACT"),

@@ -19,9 +19,9 @@ STORAGES = {"staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.Stati
 WHITENOISE_USE_FINDERS = True
 WHITENOISE_AUTOREFRESH = True
 EMAIL_BACKEND = "django.core.mail.backends.locmem.EmailBackend"
-WAITING_MAIL = None  # use each test's EMAIL_BACKEND
+QUEUED_EMAIL_BACKEND = None  # use each test's EMAIL_BACKEND
 ALLOWED_HOSTS = ["*"]
-BOUCLE = {**BOUCLE, "DEMO": False, "COPIES": ""}
+BOUCLE = {**BOUCLE, "DEMO": False, "BACKUP_DIR": ""}
 
 # Use a file, as in production, because each thread of a test has its own connection.
 if DATABASES["default"]["ENGINE"] == "django.db.backends.sqlite3":

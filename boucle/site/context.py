@@ -1,8 +1,10 @@
 """Context processor for the page layout.
 
-Views set `request.territory` and `request.situation` before rendering. If they do not, and only one territory is open,
-that territory is used. Public pages are cached for everyone, so only `staff_menu` and `workspace` may depend on the
-user. Both are lazy.
+Views set `request.territory` and `request.situation` before rendering. If a view sets no territory and the site serves
+only one, that one is used.
+
+Public pages are cached for all visitors, so only two values may depend on the user: `staff_menu` and `workspace`. They
+are lazy, so a public page never computes them.
 """
 
 from dataclasses import dataclass
@@ -50,7 +52,10 @@ def layout(request: HttpRequest) -> dict[str, Any]:
 
 
 def _guess_country(request: HttpRequest) -> str:
-    """Return the country whose emergency numbers a page without a territory shows. With "", it shows only 112."""
+    """Return "fr" or "be": whose emergency numbers to show on a page that has no territory.
+
+    Return "" if the country is unclear. The page then shows only 112.
+    """
     configured = str(settings.BOUCLE["EMERGENCY"]).lower()
     countries = queries.list_open_countries()
     if not countries or configured not in ("fr", "be"):

@@ -22,7 +22,10 @@ class LanguageMiddleware(LocaleMiddleware):
 
 
 def maintenance(get_response: GetResponse) -> GetResponse:
-    """Serve the maintenance page, except on `/health`, while the `maintenance` file or setting exists."""
+    """Serve the maintenance page for every URL but `/health`, while maintenance mode is on.
+
+    The mode is on if the data directory has a file named `maintenance`, or after `boucle maintenance on`.
+    """
     flag_file = Path(str(settings.BOUCLE["MAINTENANCE"]))
 
     def middleware(request: HttpRequest) -> HttpResponseBase:

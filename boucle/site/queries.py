@@ -1,4 +1,4 @@
-"""Queries for the home pages: the territories that this site serves, and their risks."""
+"""Queries for the home pages: the open territories (those that this site serves) and their risks."""
 
 from collections import defaultdict
 from dataclasses import dataclass
@@ -21,9 +21,10 @@ class PlaceMatch:
     homes: list[Territory]
 
 
-def find_open_places(query: str) -> list[PlaceMatch]:
+def search_communes(query: str) -> list[PlaceMatch]:
+    """Find the communes that match a name or postal code, each with the open territories that contain it."""
     candidates = territories_queries.search_places(query).candidates
-    homes = _map_open_territories([candidate.territory for candidate in candidates])
+    homes = _get_open_territories_by_commune([candidate.territory for candidate in candidates])
     return [
         PlaceMatch(
             candidate.territory.name,
@@ -34,7 +35,7 @@ def find_open_places(query: str) -> list[PlaceMatch]:
     ]
 
 
-def _map_open_territories(communes: list[Territory]) -> defaultdict[int, list[Territory]]:
+def _get_open_territories_by_commune(communes: list[Territory]) -> defaultdict[int, list[Territory]]:
     rows = Within.objects.filter(inside__in=communes, outside__is_open=True).select_related("outside")
     homes: defaultdict[int, list[Territory]] = defaultdict(list)
     for row in rows.order_by("distance", "outside__name", "outside_id"):

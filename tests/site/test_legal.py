@@ -45,8 +45,8 @@ def subscribe(row: Contribution) -> None:
 @pytest.mark.parametrize(
     ("name", "give"),
     [
-        ("alone", save(Purpose.DIRECTORY)),
-        ("alone", invite),
+        ("without_situation", save(Purpose.DIRECTORY)),
+        ("without_situation", invite),
         ("sender", lambda row: visitors.save_sender(row, "awa@prive.example")),
         ("unconfirmed", subscribe),
     ],
@@ -80,7 +80,7 @@ def test_the_page_states_each_retention_period_of_the_code(
 
 def test_the_author_of_what_is_public_can_be_reached(client: Client) -> None:
     row = contributions.contribution(State.PUBLISHED, contact=SOMEBODY)
-    with clock.freeze(clock.now() + timedelta(days=2 * legal.get_retention_days()["alone"])):
+    with clock.freeze(clock.now() + timedelta(days=2 * legal.get_retention_days()["without_situation"])):
         lifecycle_actions.purge_contacts()
     assert row.contacts.count() == 1
     assert "tant que la fiche est publiée" in read(client, "/rights/")

@@ -157,7 +157,7 @@ def test_another_process_sees_a_change_and_drops_its_cached_pages(db):
 
 
 def test_a_stored_backup_is_downloaded_and_no_other_file(admin, settings, tmp_path):
-    settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path)}
+    settings.BOUCLE = {**settings.BOUCLE, "BACKUP_DIR": str(tmp_path)}
     (tmp_path / "boucle-2026-12-01-030000.tar.gz").write_bytes(b"backup")
     (tmp_path / "secret_key").write_bytes(b"key")
     assert "boucle-2026-12-01-030000.tar.gz" in admin.get("/setup/backups/").text

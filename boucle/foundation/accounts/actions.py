@@ -110,7 +110,7 @@ def _send_invitation(invitation: Invitation, secret: str) -> None:
     link = settings.ORIGIN + reverse("accounts:invitation", args=[secret])
     body = render_to_string("accounts/mail/invitation.txt", {"invitation": invitation, "link": link})
     subject = gettext("Invitation to join the team (%(territory)s)") % {"territory": invitation.territory.name}
-    backend = get_connection(settings.WAITING_MAIL)
+    backend = get_connection(settings.QUEUED_EMAIL_BACKEND)
     try:
         send_mail(f"[Boucle] {subject}", body, None, [invitation.email], connection=backend)
     except (SMTPException, OSError):  # the invitation stays valid: the inviter gets a link to pass on

@@ -33,10 +33,10 @@ class Row(NamedTuple):
 
 @dataclass(frozen=True)
 class Selection:
-    """The rows to read from a dataset.
+    """Which rows to read from a dataset.
 
-    `after` skips the rows up to that position, and `id` selects a single row. Every dataset must apply both. `box` and
-    `size` are optional hints that let a large dataset use its indexes.
+    Every dataset must apply `after` (start after the row at this position) and `id` (only the row with this id). `box`
+    and `size` are hints that let a large dataset use its indexes; a small dataset may ignore them.
     """
 
     after: Position = ()
@@ -86,9 +86,10 @@ def filter_rows(rows: Iterable[Row], selection: Selection) -> Iterator[Row]:
 
 
 def get_geometry(row: Row, dimension: int | None = None) -> Mapping[str, Any] | None:
-    """Return the row's GeoJSON geometry, or None.
+    """Return the row's GeoJSON geometry, or None if it has none.
 
-    `dimension` selects its point (0), lines (1) or areas (2). By default, return its shape, or else its point.
+    With `dimension`, return only one part: 0 for the row's point, 1 for its lines, 2 for its areas. Without it, return
+    the row's whole shape, or its point if it has no shape.
     """
     if dimension == 0 or (dimension is None and row.shape is None):
         lat, lon = row.values.get("lat"), row.values.get("lon")

@@ -1,7 +1,7 @@
-"""The site's accessibility conformity status.
+"""The site's accessibility status: not compliant, partially compliant or fully compliant.
 
-In France (decree 2019-768, article 47 of the law of 11 February 2005) every page of a public body must state it, and
-without an audit it can only be "not conforming".
+A French public body must show this status on every page (decree 2019-768; article 47 of the law of 11 February 2005).
+Without an audit, the status must be "not compliant".
 """
 
 import re

@@ -60,7 +60,7 @@ FOOTER_COLUMNS: dict[str, Sequence[Entry]] = {
 
 
 def find_home_territory(territory: Territory | None) -> Territory | None:
-    """Return the nearest open territory that contains this one, or None."""
+    """Return the territory whose home page serves this one: the nearest open territory that contains it, or None."""
     found = territory and territories_queries.find_nearest_open(territory)
     return found if found and found.is_open else None
 
@@ -79,7 +79,7 @@ def build_home_url(territory: Territory | None) -> str:
 
 
 def build_links(entries: Iterable[Entry], territory: Territory | None, package: str = "") -> list[NavLink]:
-    """Build the navigation links. `package` is the current view's package, and decides which link is current."""
+    """Build a menu's links, and mark as current the link whose entry covers `package`, the current view's module."""
     found = [(entry, _build_entry_url(entry, territory)) for entry in entries]
     return [
         NavLink(entry.label, url, bool(entry.package) and package.startswith(entry.package))

@@ -1,4 +1,4 @@
-"""The staff menu, filtered by the signed-in user's scopes."""
+"""The staff menu. Each member sees only the items that their scopes (posts and rights) allow."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -162,10 +162,7 @@ def build_staff_menu(request: HttpRequest) -> list[NavLink]:
 
 
 def _count_waiting(request: HttpRequest, scopes: Scopes) -> dict[str, int]:
-    """Return the number of waiting items for each menu route.
-
-    This takes one query, plus those of the moderation queue.
-    """
+    """Return the number shown beside each menu item, by route name: open tasks, running situations and so on."""
     user = current_user.get_member(request)
     visible = [scope.territory_id for scope in scopes if scope.can_see and scope.theme_id is None]
     counts = count_together(

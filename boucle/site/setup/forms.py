@@ -83,8 +83,8 @@ class SettingsForm(forms.Form):
     def get_values(self) -> dict[str, str]:
         """Return the values to store, keyed by environment variable.
 
-        A secret field left empty keeps its stored value. If the server that receives the secret has changed, the secret
-        is cleared instead.
+        A password or key left empty keeps its stored value. The exception is when the form also changes the server (the
+        SMTP host, for example): the stored secret is then cleared, so that it is never sent to the new server.
         """
         data = self.cleaned_data
         values = {

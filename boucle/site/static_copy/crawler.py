@@ -51,7 +51,10 @@ class Crawler:
         self._territory_ids = {0, *related.values_list("pk", flat=True)}
 
     def crawl(self, urls: Iterable[str]) -> None:
-        """Fetch these URLs and follow their links. For an archive, follow only links to files, not to other pages."""
+        """Fetch these URLs and follow their links.
+
+        When archiving a closed situation (`is_archive`), follow only links to files such as images, not to other pages.
+        """
         queue = deque(urls)
         while queue:
             url = queue.popleft()

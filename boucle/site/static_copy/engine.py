@@ -21,9 +21,10 @@ DEAD_ELEMENTS = (
 
 
 def normalize_url(link: str, base: str, origin: str) -> str:
-    """Return the path of a link with its KEPT_PARAMETERS, or "" for an external or fragment-only link.
+    """Return a link as a path on this site, keeping only the query parameters in KEPT_PARAMETERS.
 
-    Links to a search or a map view become SEARCH_PAGE.
+    `base` is the URL of the page that has the link. Return "" for an external or fragment-only link, and SEARCH_PAGE
+    for a link to a search or a map.
     """
     try:
         parts = urlsplit(urljoin(base, link.removeprefix(origin) if link.startswith(f"{origin}/") else link))
@@ -60,9 +61,10 @@ def strip_page(page: Any, *, is_archive: bool) -> None:
 
 
 def replace_forms(page: Any, search_form: str, whom_to_call: str) -> None:
-    """Remove every form from the page.
+    """Remove every form from the page, because a static copy has no server to receive them.
 
-    The first search form is replaced with `search_form`, and the first POST form with `whom_to_call`.
+    The HTML in `search_form` takes the place of the first search form. The HTML in `whom_to_call` (phone numbers) takes
+    the place of the first POST form.
     """
     replacements = {"search": search_form, "post": whom_to_call}
     for form in page.xpath("//form"):

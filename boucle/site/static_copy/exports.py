@@ -122,7 +122,7 @@ class _SiteCopy:
         return crawler.origin + url
 
     def _list_entries(self) -> list[dict[str, Any]]:
-        """List what can be searched: the places of the datasets, then the other pages."""
+        """Return the entries of the search page: first the dataset rows that have coordinates, then the other pages."""
         pages = {}
         for url in (url for url in self.crawler.pages if "?" not in url):
             page = self._load_page(url)

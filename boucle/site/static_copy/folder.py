@@ -1,4 +1,7 @@
-"""Update a folder of exported files. A manifest lists them, so that other files are never replaced or deleted."""
+"""Update a folder of exported files.
+
+A manifest in the folder lists the files that earlier exports wrote. Any other file is never replaced or deleted.
+"""
 
 import fcntl
 import hashlib
@@ -27,7 +30,8 @@ def update(
 ) -> Changes:
     """Write the files that changed, and remove those that are no longer exported.
 
-    `add_date` is applied to an HTML file after its digest is computed, so a new date does not count as a change.
+    `files` yields (name, content) for each of `names`. `add_date` inserts the export date in an HTML page. Pages are
+    compared before the date is inserted, so a new date alone does not rewrite them.
     """
     root.mkdir(parents=True, exist_ok=True)
     lock = os.open(root, os.O_RDONLY)

@@ -24,7 +24,7 @@ EXERCISE_NATURES = frozenset({Nature.EXERCISE, Nature.TEST})
 
 @register.simple_tag(takes_context=True)
 def is_exercise_page(context: Context) -> bool:
-    """Return whether the page belongs to an exercise or a test, judging by its situation or the `exercise` variable."""
+    """Return whether the page's situation is an exercise or a test, or the template variable `exercise` is true."""
     situation = context.get("situation")
     return bool(context.get("exercise")) or getattr(situation, "nature", None) in EXERCISE_NATURES
 
@@ -36,14 +36,14 @@ def home_url(context: Context) -> str:
 
 @register.simple_tag(takes_context=True)
 def main_menu_links(context: Context) -> list[NavLink]:
-    """Return the main menu's links. A view may set `menu_folder` in its context to choose the current link."""
+    """Return the main menu's links. A view may set `menu_package` in its context to choose the current link."""
     request = context.get("request")
-    folder = context.get("menu_folder") or (navigation.get_view_module(request) if request else "")
-    return navigation.build_links(navigation.MAIN_MENU, context.get("home_territory"), folder)
+    package = context.get("menu_package") or (navigation.get_view_module(request) if request else "")
+    return navigation.build_links(navigation.MAIN_MENU, context.get("home_territory"), package)
 
 
 @register.simple_tag(takes_context=True)
-def foot_links(context: Context, column: str) -> list[NavLink]:
+def footer_links(context: Context, column: str) -> list[NavLink]:
     return navigation.build_links(navigation.FOOTER_COLUMNS[column], context.get("home_territory"))
 
 

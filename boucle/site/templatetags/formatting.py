@@ -146,6 +146,5 @@ def spaced(value: object) -> object:
 
 @register.filter
 def lowerfirst(value: object) -> str:
-    """Lower-case the first letter."""
     text = str(value)
     return text[:1].lower() + text[1:]

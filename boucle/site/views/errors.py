@@ -53,7 +53,7 @@ def not_found(request: HttpRequest, exception: Exception) -> HttpResponse:
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
     if request.path.startswith(API_PREFIX):
         return _build_problem_response(403, reason)
-    return render(request, "site/errors/forged.html", status=403)
+    return render(request, "site/errors/csrf.html", status=403)
 
 
 def server_error(request: HttpRequest) -> HttpResponse:
@@ -79,6 +79,6 @@ def _render_standalone(request: HttpRequest, status: int, **detail: object) -> H
         return _build_problem_response(status)
     territory = getattr(request, "territory", None)
     country = territory.country.lower() if territory else settings.BOUCLE["EMERGENCY"]
-    context = {"emergency": country, "page_date": clock.now(), "address": request.get_full_path()}
+    context = {"emergency": country, "page_date": clock.now(), "retry_url": request.get_full_path()}
     context["is_form"] = request.method == "POST"
     return HttpResponse(loader.render_to_string(f"site/errors/{status}.html", {**context, **detail}), status=status)

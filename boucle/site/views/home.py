@@ -54,17 +54,19 @@ def territory_home(request: HttpRequest, slug: str) -> HttpResponse:
 def _render_chooser(request: HttpRequest, open_territories: list[Territory]) -> HttpResponse:
     query = request.GET.get("ou", "").strip()[:MAX_SEARCH_LENGTH]
     context = {
-        "opened": open_territories,
+        "open_territories": open_territories,
         "search_terms": {"ou": query},
-        "places": queries.find_open_places(query) if query else [],
+        "places": queries.search_communes(query) if query else [],
     }
     return render(request, "site/choose.html", context)
 
 
 def _render_home(request: HttpRequest, visited: Territory) -> HttpResponse:
-    """Render the home page of a territory or, if it is not open, of the nearest open territory that contains it.
+    """Render a territory's home page.
 
-    `?situation=` selects a situation other than the current one. It is the only way to reach an exercise.
+    If `visited` is not open (a commune inside a served basin, for example), the page is that of the nearest open
+    territory that contains it. The page shows the current situation unless `?situation=` names another. Exercises are
+    shown only that way.
     """
     place = territories_queries.find_nearest_open(visited)
     ongoing = situations_queries.list_overlapping(visited)
@@ -75,11 +77,11 @@ def _render_home(request: HttpRequest, visited: Territory) -> HttpResponse:
     notices = [] if is_exercise else notices_queries.list_latest(place, LATEST_COUNT)
     context = {
         "shows_alerts": True,  # shown in full on this page, so the layout omits its banner
-        "menu_folder": "boucle.during",
+        "menu_package": "boucle.during",
         "figures": counts_queries.count_totals(place, situation),
         "themes": [each for each in counts_queries.list_theme_counts(place, situation) if each.count or situation],
         "latest": listing.number_rows(counts_queries.list_latest(place, situation, limit=LATEST_COUNT)),
-        "checked": notices,
+        "notices": notices,
         "confirmed": notices_queries.list_confirmed(place, MAX_CONFIRMED) if notices else [],
         "situation_slug": situation.slug if situation and slug else "",
         "others": [] if is_exercise else [each for each in ongoing if each != situation],

@@ -1,4 +1,7 @@
-"""The privacy notice and the accessibility statement. Their figures and names come from the code and settings."""
+"""The privacy notice and the accessibility statement.
+
+Retention periods and third parties are read from the code and the settings, so that the texts stay true.
+"""
 
 from datetime import date
 
@@ -26,7 +29,7 @@ def privacy_notice(request: HttpRequest) -> HttpResponse:
     """Show the privacy notice: retention periods, third parties and data rights."""
     context = {
         "retention": get_retention_days(),
-        "outside": _get_third_parties(),
+        "third_parties": _get_third_parties(),
         "officer": settings.BOUCLE["OFFICER"],
     }
     return pages.render_text_page(request, "rights", _("Personal data"), **context)
@@ -42,12 +45,12 @@ def accessibility_statement(request: HttpRequest) -> HttpResponse:
 def get_retention_days() -> dict[str, int]:
     delays = {
         "situation": contact.RETENTION_AFTER_SITUATION,
-        "alone": contact.RETENTION_WITHOUT_SITUATION,
+        "without_situation": contact.RETENTION_WITHOUT_SITUATION,
         "sender": visitors.SENDER_RETENTION,
         "meeting": retention.RETENTION,
         "unconfirmed": UNCONFIRMED_RETENTION,
-        "silent": RETENTION_AFTER_DIGEST,
-        "drawn": draw_actions.NAMES_RETENTION,
+        "after_digest": RETENTION_AFTER_DIGEST,
+        "draw_names": draw_actions.NAMES_RETENTION,
     }
     return {name: delay.days for name, delay in delays.items()}
 

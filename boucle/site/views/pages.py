@@ -55,16 +55,19 @@ def render_text_page(request: HttpRequest, name: str, title: object, **context: 
 @require_safe
 def about(request: HttpRequest) -> HttpResponse:
     """Show the legal notice."""
-    context = {"opened": territories_queries.list_open_territories(), "tiles": tile_source.get_external_tile_host()}
+    context = {
+        "open_territories": territories_queries.list_open_territories(),
+        "tiles": tile_source.get_external_tile_host(),
+    }
     return render_text_page(request, "about", _("Legal notice"), **context)
 
 
 @require_safe
 def charter(request: HttpRequest) -> HttpResponse:
     """Show the moderation charter and the reasons for rejection."""
-    grounds = [{"label": reason.label, "meaning": REASON_EXPLANATIONS[reason]} for reason in Reason]
+    reasons = [{"label": reason.label, "meaning": REASON_EXPLANATIONS[reason]} for reason in Reason]
     return _render_static_page(
-        request, "site/charter.html", {"title": _("How fiches are reviewed"), "grounds": grounds}
+        request, "site/charter.html", {"title": _("How fiches are reviewed"), "reasons": reasons}
     )
 
 

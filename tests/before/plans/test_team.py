@@ -82,7 +82,7 @@ def test_a_member_whom_the_plan_names_is_called_once_on_the_directorys_number(is
 
 @pytest.mark.django_db
 def test_the_plans_people_are_invited_without_retyping(settings, django_capture_on_commit_callbacks) -> None:
-    settings.WAITING_MAIL = "boucle.foundation.messages.backends.QueueBackend"
+    settings.QUEUED_EMAIL_BACKEND = "boucle.foundation.messages.backends.QueueBackend"
     place, user = open_town("FR")
     import_chapters(place, user)
     client = plan_pages.client_for(user)

@@ -192,7 +192,7 @@ def test_an_invitation_that_cannot_be_emailed_gives_its_sender_a_link(
     bron: Territory, settings: Settings, transactional_db: None, closed_port: int
 ) -> None:
     settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
-    settings.WAITING_MAIL = "boucle.foundation.messages.backends.QueueBackend"
+    settings.QUEUED_EMAIL_BACKEND = "boucle.foundation.messages.backends.QueueBackend"
     settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port
     client = signed_in(accounts.coordinator(bron))
 

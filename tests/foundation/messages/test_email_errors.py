@@ -215,7 +215,7 @@ def test_the_database_rejects_an_unknown_error_code(somebody: Contact) -> None:
 def test_a_page_does_not_wait_for_the_mail_server_and_reports_when_it_is_down(
     somebody: Contact, post: SmtpHandler, settings: Settings
 ) -> None:
-    settings.WAITING_MAIL = "boucle.foundation.messages.backends.QueueBackend"
+    settings.QUEUED_EMAIL_BACKEND = "boucle.foundation.messages.backends.QueueBackend"
     accounts.user("nour@bron.example")
     asked = Client().post("/account/login/code/", {"email": "nour@bron.example"})
     assert (asked.status_code, post.mails) == (302, [])

@@ -45,7 +45,7 @@ def edit_backup(copy: Path) -> Iterator[Path]:
 
 
 def test_a_restore_returns_the_backed_up_data_and_drops_later_data(tmp_path: Path, settings: Settings) -> None:
-    settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "kept")}
+    settings.BOUCLE = {**settings.BOUCLE, "BACKUP_DIR": str(tmp_path / "kept")}
     add_places("A", "B")
     User.objects.create_user("ana@example.org", name="Ana")
     manifest = dump.create_backup(target=tmp_path / "copy.tar.gz")
@@ -182,7 +182,7 @@ def test_the_commands_report_what_they_did(tmp_path: Path, settings: Settings) -
     assert re.search(r"La sauvegarde du \S+ \d\d:\d\d est restaurée\s: \d+ lignes\.", output.getvalue())
     with pytest.raises(CommandError, match=r"nothing\.tar\.gz n’existe pas"):
         call_command("restore", tmp_path / "nothing.tar.gz", "--yes")
-    settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "kept")}
+    settings.BOUCLE = {**settings.BOUCLE, "BACKUP_DIR": str(tmp_path / "kept")}
     with pytest.raises(CommandError, match="Aucune sauvegarde dans"):
         call_command("restore")
     call_command("backup", stdout=output)

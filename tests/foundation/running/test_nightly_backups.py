@@ -19,7 +19,7 @@ Clock = Callable[[datetime], None]
 
 @pytest.fixture
 def folder(tmp_path: Path, settings: Settings) -> Path:
-    settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "copies")}
+    settings.BOUCLE = {**settings.BOUCLE, "BACKUP_DIR": str(tmp_path / "copies")}
     return tmp_path / "copies"
 
 

@@ -135,7 +135,7 @@ def test_a_postgresql_backup_is_restored_into_sqlite(tmp_path: Path, settings: S
 @ONCE
 @pytest.mark.exhaustive  # the restores run the same migrations
 def test_a_database_of_the_first_release_is_upgraded(tmp_path: Path, settings: Settings) -> None:
-    settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "copies")}
+    settings.BOUCLE = {**settings.BOUCLE, "BACKUP_DIR": str(tmp_path / "copies")}
     archive.extract_files(BY_SQLITE, tmp_path)
     with staging.use_sqlite_file(tmp_path / "boucle.sqlite3"):
         check_upgrade(tmp_path / "boucle.sqlite3")
@@ -151,7 +151,7 @@ def check_upgrade(path: Path) -> None:
 
 @ONCE
 def test_an_upgrade_brings_pending_items_to_the_attention_of_staff(tmp_path: Path, settings: Settings) -> None:
-    settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "copies")}
+    settings.BOUCLE = {**settings.BOUCLE, "BACKUP_DIR": str(tmp_path / "copies")}
     archive.extract_files(EVENING, tmp_path)
     with closing(sqlite3.connect(tmp_path / "boucle.sqlite3")) as old, old:
         old.execute("UPDATE exchange_match SET is_reported = 1, reported_by_helper = 0")

@@ -56,7 +56,11 @@ def next_release(tmp_path: Path, settings: Settings, monkeypatch: pytest.MonkeyP
 def test_an_upgrade_that_fails_leaves_everything_as_it_was(
     tmp_path: Path, settings: Settings, next_release: None
 ) -> None:
-    settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "copies"), "MAINTENANCE": tmp_path / "maintenance"}
+    settings.BOUCLE = {
+        **settings.BOUCLE,
+        "BACKUP_DIR": str(tmp_path / "copies"),
+        "MAINTENANCE": tmp_path / "maintenance",
+    }
     Heartbeat.objects.create(name="worker", at=clock.now())
     before = connection.introspection.table_names()
     assert diagnostics.diagnose_migrations().mend.endswith("boucle upgrade")
@@ -73,7 +77,11 @@ def test_an_upgrade_that_fails_leaves_everything_as_it_was(
 @pytest.mark.django_db(transaction=True)
 def test_an_upgrade_does_not_start_without_a_backup(tmp_path: Path, settings: Settings, next_release: None) -> None:
     (tmp_path / "copies").write_text("a file where the folder should be")
-    settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "copies"), "MAINTENANCE": tmp_path / "maintenance"}
+    settings.BOUCLE = {
+        **settings.BOUCLE,
+        "BACKUP_DIR": str(tmp_path / "copies"),
+        "MAINTENANCE": tmp_path / "maintenance",
+    }
     with pytest.raises(CommandError, match=r"rien n’a changé\. .*copies est inutilisable"):
         call_command("upgrade")
 

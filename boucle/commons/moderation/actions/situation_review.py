@@ -28,7 +28,7 @@ def _remind(*, situation: Situation) -> bool:
     path = reverse("moderation:situation", args=[situation.territory.slug, situation.slug])
     body = render_to_string("moderation/mail/end_review.txt", {"situation": situation, "link": settings.ORIGIN + path})
     subject = _("Is “%(name)s” still ongoing?") % {"name": situation.name}
-    mail_connection = get_connection(settings.WAITING_MAIL)
+    mail_connection = get_connection(settings.QUEUED_EMAIL_BACKEND)
     for person in situation_people.list_coordinators(situation.territory):
         send_mail(f"[Boucle] {subject}", body, None, [person.email], connection=mail_connection)
     return True

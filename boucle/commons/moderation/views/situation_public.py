@@ -19,7 +19,7 @@ def situation_detail(request: HttpRequest, slug: str, name: str) -> HttpResponse
     territory = get_object_or_404(Territory, slug=slug)
     situation = situation_context.get_visible_situation_or_404(territory, name)
     layout.set_page_context(request, territory, situation)
-    context = {"situation": situation, "formats": archive.FORMATS, "menu_folder": "boucle.during"}
+    context = {"situation": situation, "formats": archive.FORMATS, "menu_package": "boucle.during"}
     if situation.is_closed:
         summary = situation_public.build_closing_summary(situation)
         response = render(request, "moderation/situation_closed.html", context | {"closing": summary})

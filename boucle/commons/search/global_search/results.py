@@ -58,7 +58,7 @@ class SearchResult:
     url: str
     published_at: datetime
     verified_at: datetime
-    is_trial: bool  # belongs to an exercise or a test
+    is_exercise: bool  # belongs to an exercise or a test
     excerpt: Sequence[tuple[str, bool]]  # see `excerpts.build_excerpt`
 
 
@@ -140,7 +140,7 @@ def _build_result(contribution: Contribution, query: str) -> SearchResult:
         url=lifecycle_queries.build_detail_path(contribution.kind, contribution.reference),
         published_at=contribution.published_at,
         verified_at=contribution.verified_at,
-        is_trial=contribution.nature not in PUBLIC_NATURES,
+        is_exercise=contribution.nature not in PUBLIC_NATURES,
         excerpt=excerpts.build_excerpt(engine.strip_markdown(contribution.text), query) if query else (),
     )
 

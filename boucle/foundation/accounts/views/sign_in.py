@@ -44,7 +44,7 @@ class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth ha
     def render_mail(self, *args: Any, **kwargs: Any) -> EmailMessage:
         """Build the email with the queue backend, so that no page waits for the mail server."""
         mail: EmailMessage = super().render_mail(*args, **kwargs)
-        mail.connection = get_connection(settings.WAITING_MAIL)
+        mail.connection = get_connection(settings.QUEUED_EMAIL_BACKEND)
         return mail
 
     def send_mail(self, template_prefix: str, email: str, context: dict[str, Any]) -> None:

@@ -33,7 +33,7 @@ class PageCache:
 
     def __init__(self, application: Application, *, max_bytes: int | None = None) -> None:
         self.application = application
-        self.max_bytes = int(str(settings.BOUCLE["READY_BYTES"])) if max_bytes is None else max_bytes
+        self.max_bytes = int(str(settings.BOUCLE["PAGE_CACHE_BYTES"])) if max_bytes is None else max_bytes
         self.pages: OrderedDict[CacheKey, CachedPage] = OrderedDict()
         self.bytes = 0
         self.lock = threading.Lock()

@@ -42,7 +42,7 @@ class Backup:
 
 
 def get_backup_folder() -> Path | None:
-    return Path(str(settings.BOUCLE["COPIES"])) if settings.BOUCLE["COPIES"] else None
+    return Path(str(settings.BOUCLE["BACKUP_DIR"])) if settings.BOUCLE["BACKUP_DIR"] else None
 
 
 def list_backups() -> list[Backup]:

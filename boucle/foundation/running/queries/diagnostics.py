@@ -198,7 +198,7 @@ def _diagnose_translations() -> Finding:
 
 def _diagnose_data_folder() -> Finding:
     """Warn if the data folder is inside the installed package, where an update may delete it."""
-    folder = {"folder": settings.DATA, "target": settings.SYSTEM_PLACE}
+    folder = {"folder": settings.DATA, "target": settings.SYSTEM_DATA_DIR}
     if settings.DATA.is_relative_to(settings.ROOT) and "site-packages" in settings.ROOT.parts:
         return Finding(
             "problem",

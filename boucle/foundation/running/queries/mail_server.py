@@ -138,7 +138,7 @@ def _format_reply(code: int, reply: bytes | str) -> str:
 
 def is_unconfigured() -> bool:
     """Return whether the mail server is still the default one, and has never accepted an email."""
-    if settings.WAITING_MAIL != QUEUE_BACKEND or settings.EMAIL_HOST != "localhost":
+    if settings.QUEUED_EMAIL_BACKEND != QUEUE_BACKEND or settings.EMAIL_HOST != "localhost":
         return False
     is_chosen = stored_settings.is_locked("BOUCLE_SMTP_HOST") or "BOUCLE_SMTP_HOST" in stored_settings.load()
     return not is_chosen and not OutgoingEmail.objects.exclude(sent_at=None).exists()

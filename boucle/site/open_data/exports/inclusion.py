@@ -1,4 +1,7 @@
-"""Export initiatives in the data·inclusion schema, version 1. Each becomes one service and one structure."""
+"""Export initiatives for data·inclusion, the French national directory of social services (schema version 1).
+
+The schema has two tables, structures (providers) and services. Each initiative gets one row in each.
+"""
 
 import re
 from collections.abc import Callable, Iterator

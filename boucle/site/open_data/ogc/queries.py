@@ -1,4 +1,4 @@
-"""Look up OGC collections and their features. Each open territory has one collection per map layer."""
+"""Look up OGC collections and their features. A collection is one map layer of one territory."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass

@@ -1,6 +1,6 @@
-"""Read the datasets that hold one kind of contribution.
+"""Read the datasets of published contributions: initiatives, lessons and library articles.
 
-They use the search index, so they have the same rows as the list pages.
+Rows come from the search index, so a dataset has the same rows as the matching list page.
 """
 
 from collections.abc import Iterator
@@ -35,10 +35,11 @@ def list_fields(kind: str) -> list[Field]:
 
 
 def iter_rows(kind: str, territory: Territory, selection: Selection) -> Iterator[Row]:
-    """Yield the rows, most recently verified first.
+    """Yield the published contributions of one kind as dataset rows, most recently verified first.
 
-    If the selection has a box, the rows without coordinates come last. The position of such a row is `(id,)`, whereas
-    other rows have `(rank, id)`.
+    When the selection has a bounding box, the rows without coordinates follow the rows inside the box.
+    `selection.after` shows where to resume: two numbers (rank, id) among the rows in the box, or one number (id) among
+    the others.
     """
     everything = Filter(territory, kind=kind)
     if selection.id:

@@ -70,9 +70,9 @@ def _list_rows(territory: Territory, consultation: Consultation) -> Iterator[Row
 
 @cache_by_revision
 def _list_cells(territory: Territory, consultation: Consultation) -> tuple[Cell, ...]:
-    """Return the cells of the consultation's report.
+    """Return the cells of the consultation's report, in the site's default language.
 
-    The site's default language is always used, because row identifiers are derived from the headings.
+    The visitor's language is ignored because row ids are derived from the headings, and must not change.
     """
     cells: list[Cell] = []
     with translation.override(settings.LANGUAGE_CODE):

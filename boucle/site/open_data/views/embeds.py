@@ -1,6 +1,6 @@
-"""Pages for an iframe on the town's own site.
+"""Pages that a town embeds in its own website with an iframe.
 
-Any site may frame them, so they must have no form and must not depend on the visitor. They set no cookie.
+Any website can embed these pages. They must therefore contain no form, set no cookie and be the same for every visitor.
 """
 
 from collections.abc import Callable

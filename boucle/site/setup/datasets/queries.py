@@ -1,4 +1,4 @@
-"""The state of each dataset of the open territories."""
+"""Report, for each map dataset (borders, risks, addresses, streets), whether it is loaded or being loaded."""
 
 from dataclasses import dataclass
 from datetime import timedelta

@@ -63,6 +63,7 @@ def _test_email(request: HttpRequest, form: forms.SettingsForm) -> str:
 
 
 def _connect_gateway(request: HttpRequest, form: forms.SettingsForm) -> str:
+    """Resume sending SMS and register our webhook with the gateway. Return the name of the page to show next."""
     if not backends.get_backend_name():
         return _confirm_saved(request, form)
     outcome.resume_sending()

@@ -1,4 +1,7 @@
-"""Import a dataset's files, keeping only the communes of the open territories. A failed import changes nothing."""
+"""Import map data (borders, risks, addresses or streets) from files.
+
+Only the communes that this site serves are imported. A failed import changes nothing.
+"""
 
 import json
 from collections.abc import Callable, Iterator, Sequence

@@ -38,7 +38,10 @@ def get_upload_folder() -> Path:
 
 
 def request_load(*, dataset: Dataset, file: IO[bytes] | None = None) -> None:
-    """Queue the loading of a dataset, from `file` or from its publisher. Raises NotAllowedError if it is loading."""
+    """Queue the import of a dataset, from `file` or else by download from its publisher.
+
+    Raise NotAllowedError if the dataset is already queued or being imported.
+    """
     upload = _save_upload(file) if file else ""
     with transaction.atomic():
         current = DatasetLoad.objects.select_for_update().filter(dataset=dataset).first()
@@ -102,10 +105,10 @@ def run_next_load() -> bool:
 
 
 def _is_claimable(load: DatasetLoad) -> bool:
-    """Return whether this server should run a load that has an uploaded file.
+    """Return whether this server should import an uploaded file, on a site that runs on several servers.
 
-    Only the server that received the file can read it. After UPLOAD_WAIT, any server claims the load, so that it fails
-    with a message instead of staying queued.
+    The file is on the disk of the server that received it, so that server normally imports it. After UPLOAD_WAIT any
+    server may try. The import then fails with an error message, rather than staying queued for ever.
     """
     return (get_upload_folder() / load.upload).exists() or clock.now() - load.updated_at > UPLOAD_WAIT
 
