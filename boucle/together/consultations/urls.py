@@ -4,6 +4,7 @@ from django.urls import path
 
 from boucle.together.consultations.ballots.views import answers, entry, paper, receipts
 from boucle.together.consultations.budget.views import imports, projects, results, voting
+from boucle.together.consultations.budget.views import paper as budget_paper
 from boucle.together.consultations.coding.views import codebook, reading, synthesis
 from boucle.together.consultations.consent.views import facilitator, participant
 from boucle.together.consultations.decisions import views as decisions_views
@@ -13,7 +14,7 @@ from boucle.together.consultations.draw import views as draw_views
 from boucle.together.consultations.opinions.views import groups, statements
 from boucle.together.consultations.opinions.views import results as opinions_results
 from boucle.together.consultations.opinions.views import voting as opinions_voting
-from boucle.together.consultations.panel import paper_letters
+from boucle.together.consultations.panel import import_views, paper_letters
 from boucle.together.consultations.panel import views as panel_views
 from boucle.together.consultations.results import views as results_views
 from boucle.together.consultations.rounds import views as rounds_views
@@ -37,7 +38,7 @@ facilitator_patterns = [
     path(f"{FACILITATE}rule/", rule.edit_rule, name="rule"),
     path(f"{FACILITATE}panel/", panel_views.panel_list, name="panel"),
     path(f"{FACILITATE}panel/groups/", panel_views.add_group, name="panel_group"),
-    path(f"{FACILITATE}panel/list/", panel_views.import_people, name="panel_list"),
+    path(f"{FACILITATE}panel/list/", import_views.import_people, name="panel_list"),
     path(f"{FACILITATE}panel/remind/", panel_views.remind_panel, name="panel_remind"),
     path(f"{FACILITATE}panel/draw/", draw_views.draw_list, name="panel_draw"),
     path(f"{FACILITATE}panel/draw/<int:number>/", draw_views.draw_detail, name="panel_drawn"),
@@ -53,7 +54,7 @@ facilitator_patterns = [
     path(f"{FACILITATE}rounds/<int:number>/close/", rounds_views.close_round, name="round_close"),
     path(f"{FACILITATE}close/", rounds_views.close_consultation, name="close"),
     path(f"{FACILITATE}paper/", paper.enter_paper_ballot, name="paper"),
-    path(f"{FACILITATE}paper/import/", imports.import_paper_ballots, name="paper_import"),
+    path(f"{FACILITATE}paper/import/", budget_paper.import_paper_ballots, name="paper_import"),
     path(f"{FACILITATE}items/import/", imports.import_projects, name="projects_import"),
     path(f"{FACILITATE}copy/", sharing.copy_consultation, name="copy"),
     path(f"{FACILITATE}team/", sharing.edit_team, name="team"),

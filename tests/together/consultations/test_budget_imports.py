@@ -31,8 +31,6 @@ def upload(row, route, content, **data):
     """Upload a file, and confirm its preview if it has one."""
     client, url = client_for(row.facilitator), consultation_url(row, route)
     file = SimpleUploadedFile("liste.csv", content.encode("cp1252"))
-    if route == "paper_import":
-        return client.post(url, {"file": file, **data}, follow=True)
     preview = client.post(url, {"file": file}).context
     return client.post(url, {**preview["form"].data, "content": preview["content"], "go": "1", **data}, follow=True)
 
@@ -109,3 +107,36 @@ def test_totals_are_exact_and_the_results_say_that_they_were_totals(opened):
 
 def test_the_cost_with_tax_is_preferred() -> None:
     assert spreadsheets.guess_project_mapping(["Titre", "Coût HT", "Coût TTC"])["Coût TTC"] == "cost"
+
+
+def test_cents_are_rounded_up_and_a_cost_without_tax_is_reported(row):
+    page = upload(row, "projects_import", "Titre;Coût\nVerger;8 500,50 €\nRampe;2 000 € HT\nBanc;900 € TTC").text
+    assert list(row.items.values_list("cost", flat=True)) == [8501, 2000, 900]
+    assert "is read as 8501 €" in page and "“2 000 € HT” excludes tax" in page and "TTC" not in page
+
+
+def test_an_untidy_count_is_previewed_and_a_misspelt_project_must_be_chosen(opened):
+    content = "Bureau 2\n\nN°;Vergé;Fontaine;Remarque\n1;x;;\n1;;x;\n2;x;x;bulletin nul\nTotal voix;1;1;"
+    assert "“Vergé” is not the title" in upload(opened, "paper_import", content).text
+    client, url = client_for(opened.facilitator), consultation_url(opened, "paper_import")
+    preview = client.post(url, {"file": SimpleUploadedFile("a.csv", content.encode())}).context
+    data = {**preview["form"].data, "content": preview["content"], "column_1": "1", "column_3": ""}
+    page = client.post(url, data)
+    assert [votes for _item, votes in page.context["rows"]] == [1, 1, 0] and not Ballot.objects.exists()
+    for words in ("also on line 4", "bulletin nul”", "Total voix”", "get no votes from it: Abri"):
+        assert words in page.text
+    assert "one column for each" in client.post(url, {**data, "column_3": "1", "go": "1"}).text
+
+
+@pytest.mark.parametrize(
+    ("content", "total", "words"),
+    [
+        ("Verger;Fontaine;Abri à vélos\nX;;\n;x;x", None, "2 paper ballots are counted"),
+        ("N°;Verger;Fontaine\n1;oui ?;\n2;;3 ou 4", None, "“oui ?” is not a number. Line 3: “3 ou 4”"),
+        ("N°;Verger;Fontaine\n1;x;\n2;;x", 3, "Valid ballots in this file: 2."),
+        ("Projet;Voix\nVerger;environ 3", 3, "“environ 3” is not a number"),
+        ("Projet;Voix\nVerger;3\nBlancs et nuls;2", 3, "not counted: it says “Blancs et nuls : 2”"),
+    ],
+)
+def test_no_mark_on_a_ballot_is_misread(opened, content, total, words):
+    assert words in upload(opened, "paper_import", content, count=total or "").text

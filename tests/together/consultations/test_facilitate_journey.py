@@ -77,6 +77,7 @@ def invite(page: Page) -> None:
     page.get_by_role("button", name="Inviter", exact=True).click()
     expect(page.get_by_role("status")).to_contain_text("Anne inventée")
     page.get_by_label("Collez la liste").fill("nom;courriel;groupe\nBob;bob@exemple.fr;Soins\nCléo;;Soins\n")
+    page.get_by_role("button", name="Prévisualiser l’import").click()
     page.get_by_role("button", name="Inviter la liste").click()
     expect(page.get_by_role("region", name="Ligne par ligne")).to_contain_text("Cléo")
     page.get_by_role("link", name="Voir les lettres").click()

@@ -89,16 +89,34 @@ def test_letters_for_nobody_are_refused() -> None:
     assert "Tick at least one person." in page.content.decode()
 
 
+def send_list(row, **data):
+    client, url = client_for(consultations_factories.facilitator(row)), consultation_url(row, "panel_list")
+    preview = client.post(url, data).context
+    return client.post(url, {**preview["form"].data, "content": preview["content"], "go": "1"})
+
+
+def test_a_preview_invites_nobody_and_unknown_columns_can_be_chosen() -> None:
+    row = consultations_factories.consultation()
+    consultations_factories.open_round(row)
+    client, url = client_for(consultations_factories.facilitator(row)), consultation_url(row, "panel_list")
+    page = client.post(url, {"text": "Qui;Joindre;Accord\nAnne;anne@exemple.fr;oui\nBob;bob@exemple.fr;non"})
+    assert page.status_code == 422 and "A name or an email is needed." in page.text
+    data = {"content": page.context["content"], "column_0": "name", "column_1": "email"}
+    assert [each.is_new for each in client.post(url, data).context["rows"]] == [True, False]
+    assert not row.panel.exists() and not OutgoingEmail.objects.filter(template=Template.PANEL_INVITATION).exists()
+    client.post(url, {**data, "go": "1"})
+    assert list(row.panel.values_list("contact__name", "contact__email")) == [("Anne", "anne@exemple.fr")]
+
+
 def test_a_list_import_reports_row_by_row_and_reruns_without_duplicates() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
-    client = client_for(consultations_factories.facilitator(row))
     text = "Nom;Courriel;Groupe\nAnne;anne@exemple.fr;Soins\nBob;;Soins\nRien;pas-une-adresse;Secours\n;;Secours\n"
-    page = client.post(consultation_url(row, "panel_list"), {"text": text})
+    page = send_list(row, text=text)
     assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (2, 0, 2)
     html = page.content.decode()
     assert "“pas-une-adresse” is not an email address." in html and "Neither a name nor an email" in html
     assert [group.name for group in row.groups.all()] == ["Soins"]
-    page = client.post(consultation_url(row, "panel_list"), {"text": text})
+    page = send_list(row, text=text)
     assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (0, 2, 2)
     assert row.panel.count() == 2
 
@@ -109,7 +127,7 @@ def test_people_who_share_an_address_each_get_an_invitation_and_withdrawn_rows_n
     client.post(consultation_url(row, "panel"), {"email": "bodin@exemple.fr"})
     lines = [["Nom", "Courriel"], *([name, "bodin@exemple.fr"] for name in ("Jean Bodin", "Marie Bodin", "BODIN Jean"))]
     workbook = mark_xlsx(write_xlsx({"Panel": [*lines, ["Paul"], ["Inès"]]}), hidden=[5], struck=6, commented=2)
-    page = client.post(consultation_url(row, "panel_list"), {"file": SimpleUploadedFile("panel.xlsx", workbook)})
+    page = send_list(row, file=SimpleUploadedFile("panel.xlsx", workbook))
     assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (1, 2, 2)
     assert page.text.count("Each gets their own link") == 1 and "Fermé" in page.text
     assert list(row.panel.values_list("contact__name", flat=True)) == ["Jean Bodin", "Marie Bodin"]
@@ -120,7 +138,7 @@ def test_people_who_share_an_address_each_get_an_invitation_and_withdrawn_rows_n
 def test_a_file_of_windows_is_read_like_what_is_pasted() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     file = SimpleUploadedFile("gens.csv", "nom,mail\nÉlodie,e@exemple.fr\n".encode("cp1252"))
-    client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "panel_list"), {"file": file})
+    send_list(row, file=file)
     contact = row.panel.get().contact
     assert contact is not None and (contact.name, contact.email) == ("Élodie", "e@exemple.fr")
 
@@ -130,7 +148,6 @@ def test_a_file_of_windows_is_read_like_what_is_pasted() -> None:
     [
         ("", "Paste a list, or choose a file."),
         ("juste une ligne", "The first row must name at least two columns, such as name and email."),
-        ("couleur;taille\nbleu;3", "The first line names the columns: name, email, group."),
         ("nom;mail\n", "The list contains only the header row."),
         ("nom;mail\n" + "a;b\n" * 2001, "This list has more than 2000 rows: split it."),
     ],

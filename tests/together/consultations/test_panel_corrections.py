@@ -19,7 +19,7 @@ CORRECTED = "Lise Adam;lise@example.org;Soins\nIda Cros;cros@example.org;Soins\n
 def send(row, lines, corrects=True):
     client = client_for(consultations.facilitator(row))
     return client.post(
-        consultation_url(row, "panel_list"), {"text": f"Nom;Courriel;Groupe\n{lines}", "corrects": corrects}
+        consultation_url(row, "panel_list"), {"text": f"Nom;Courriel;Groupe\n{lines}", "corrects": corrects, "go": "1"}
     ).text
 
 

@@ -78,7 +78,7 @@ def test_the_page_responds_at_once_a_worker_draws_and_the_list_invites() -> None
     assert [(seat.quota.value, seat.drawn) for seat in result.seats] == [("jeune", 2), ("âgé", 2)]
     assert result.probabilities[0][1] == pytest.approx(1 / 3)
     assert "with the seed 2027" in done.content.decode()
-    client.post(consultation_url(row, "panel_list"), {"text": result.people})
+    client.post(consultation_url(row, "panel_list"), {"text": result.people, "go": "1"})
     assert row.panel.count() == 4
     assert row.panel.exclude(contact__email="").count() == 4
 

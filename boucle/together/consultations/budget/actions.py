@@ -21,7 +21,8 @@ from boucle.together.consultations.ballots import codes, validators
 from boucle.together.consultations.ballots.actions import paper
 from boucle.together.consultations.ballots.receipts import compute_receipt
 from boucle.together.consultations.budget import spreadsheets
-from boucle.together.consultations.budget.spreadsheets import PaperBallot, Project
+from boucle.together.consultations.budget.ballot_files import PaperBallot
+from boucle.together.consultations.budget.spreadsheets import Project
 from boucle.together.consultations.engine import paper_totals
 from boucle.together.consultations.enums import Access, BallotType, ItemType
 from boucle.together.consultations.models import (
@@ -134,7 +135,13 @@ def _find_error(consultation: Consultation, ballot: PaperBallot) -> str:
 
 @transaction.atomic
 def import_ballots(
-    *, round_: Round, user: User, ballots: Sequence[PaperBallot], is_totals: bool = False, is_repeat: bool = False
+    *,
+    round_: Round,
+    user: User,
+    ballots: Sequence[PaperBallot],
+    is_totals: bool = False,
+    is_repeat: bool = False,
+    is_dry_run: bool = False,
 ) -> None:
     """Save all the ballots or none. A repeat of an earlier import is refused, unless `is_repeat` is true."""
     consultation = setup_consultation.lock_consultation(round_.consultation)
@@ -151,6 +158,9 @@ def import_ballots(
         for ballot in ballots
     }
     spreadsheets.raise_errors([spreadsheets.format_error(line, error) for line, error in errors.items() if error])
+    if is_dry_run:
+        transaction.set_rollback(True)
+        return
     _create_walk_in_ballots(round_, user, [ballot for ballot in ballots if not ballot.code])
     round_.paper_imports.create(digest=digest, ballots=len(ballots), is_totals=is_totals)
     territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)

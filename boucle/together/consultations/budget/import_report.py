@@ -36,7 +36,10 @@ def _list_row_warnings(row: ImportedProject, country: str) -> Iterator[str]:
         yield message % {"title": project.title[:60], "words": project.rejection}
         if row.item:
             yield _("It was imported earlier, and is still among the projects: delete it if it is withdrawn.")
-    elif found := privacy.find_personal_text([project.title, project.detail, project.address], country):
+        return
+    if project.cost_note:
+        yield project.cost_note
+    if found := privacy.find_personal_text([project.title, project.detail, project.address], country):
         yield _("These personal details will be public: %(words)s.") % {"words": ", ".join(found)[:200]}
 
 

@@ -1,8 +1,9 @@
 """Parse an uploaded or pasted list of people, and invite them without duplicates."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from itertools import islice
 from typing import BinaryIO
 
 from django.core.exceptions import ValidationError
@@ -16,6 +17,8 @@ from boucle.foundation.core import text
 from boucle.foundation.files.cells import scalars, statuses
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations import rules
 from boucle.together.consultations.models import Consultation, Group, Panellist
 from boucle.together.consultations.panel import actions, corrections
@@ -59,10 +62,6 @@ COLUMN_ALIASES = {
 FALLBACK_GROUP_HEADERS = ("categorie", "category", "organisme", "organisation", "structure")  # best first
 
 
-class InvalidListError(Exception):
-    """The file is not a list of people; the message says what to fix."""
-
-
 @dataclass(frozen=True)
 class ListedPerson:
     line: int
@@ -74,37 +73,58 @@ class ListedPerson:
 
 
 def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedPerson]:
-    """Parse a list of people, in file order. Parsing notes are appended to `notes`.
+    """Parse a list of people with the guessed columns. Parsing notes are appended to `notes`."""
+    notes = [] if notes is None else notes
+    columns, rows = read_rows(file, notes)
+    return parse_rows(rows, guess_mapping(columns, rows), notes)
 
-    Raise InvalidListError if the file is unreadable, empty, too long or has no header.
-    """
+
+def read_rows(file: BinaryIO, notes: list[str]) -> tuple[list[str], list[files.Row]]:
+    """Return a list's columns and rows. Raise ValidationError if the file is unreadable, empty or too long."""
     try:
         table = files.read_table(file, known=[alias for aliases in COLUMN_ALIASES.values() for alias in aliases])
-        rows = list(table.rows)
-        answers = [each for each in table.columns if scalars.is_yes_no_column(row.cells.get(each, "") for row in rows)]
-        columns = _find_person_columns([each for each in table.columns if each not in answers])
-        spares = _list_matching([each for each in table.columns if each not in answers], "email")[1:]
-        people = [_parse_person(row, columns, answers, spares) for row in rows]
+        rows = list(islice(table.rows, MAX_ROWS + 1))
     except files.UnreadableFileError as error:
         if error.code == "columns":
-            raise InvalidListError(
-                _("The first row must name at least two columns, such as name and email.")
-            ) from error
-        raise InvalidListError(_(error.message) % error.values) from error
-    if len(people) > MAX_ROWS:
-        raise InvalidListError(_("This list has more than %(most)s rows: split it.") % {"most": MAX_ROWS})
-    if not people:
-        raise InvalidListError(_("The list contains only the header row."))
-    if notes is not None:
-        notes += [_(note.message) % note.values for note in table.notes]
-        used = (*columns.values(), *spares)
-        notes += _list_column_notes([each for each in table.columns if each not in used], answers)
-        note = _("The column “%(column)s” is used only for rows without another email address.")
-        notes += [note % {"column": each} for each in spares]
-        note = _("Line %(line)d has several email addresses: only the first is used.")
-        several = (row for row in rows if scalars.find_first_email(row.cells.get(columns.get("email", ""), "")))
-        notes += [note % {"line": row.line} for row in several]
-    return people
+            raise ValidationError(_("The first row must name at least two columns, such as name and email.")) from error
+        raise ValidationError(_(error.message) % error.values) from error
+    if len(rows) > MAX_ROWS:
+        raise ValidationError(_("This list has more than %(most)s rows: split it.") % {"most": MAX_ROWS})
+    if not rows:
+        raise ValidationError(_("The list contains only the header row."))
+    notes += [_(note.message) % note.values for note in table.notes]
+    return table.columns, rows
+
+
+def guess_mapping(columns: Sequence[str], rows: Sequence[files.Row]) -> dict[str, str]:
+    """Map each column to a field such as "email", or to "" if it is left out."""
+    answers = _list_yes_no_columns(columns, rows)
+    others = [each for each in columns if each not in answers]
+    fields = dict.fromkeys(_list_matching(others, "email"), "spare_email")
+    fields |= {column: name for name, column in match_columns(others).items()}
+    return {column: fields.get(column, "") for column in columns}
+
+
+def parse_rows(rows: Sequence[files.Row], mapping: Mapping[str, str], notes: list[str]) -> list[ListedPerson]:
+    """Return the person of each row. Refusals are looked for in every column, even those that are left out."""
+    spares = [column for column, name in mapping.items() if name == "spare_email"]
+    columns = {name: column for column, name in mapping.items() if name and column not in spares}
+    if not {"name", "email"} & set(columns):
+        raise NotAllowedError(_("The first line names the columns: name, email, group. A name or an email is needed."))
+    if len(columns) + len(spares) < len(list(filter(None, mapping.values()))):
+        raise NotAllowedError(_("Choose one column for each field."))
+    answers = _list_yes_no_columns(list(mapping), rows)
+    notes += _list_column_notes([column for column, name in mapping.items() if not name], answers)
+    note = _("The column “%(column)s” is used only for rows without another email address.")
+    notes += [note % {"column": each} for each in spares]
+    note = _("Line %(line)d has several email addresses: only the first is used.")
+    several = (row for row in rows if scalars.find_first_email(row.cells.get(columns.get("email", ""), "")))
+    notes += [note % {"line": row.line} for row in several]
+    return [_parse_person(row, columns, answers, spares) for row in rows]
+
+
+def _list_yes_no_columns(columns: Sequence[str], rows: Sequence[files.Row]) -> list[str]:
+    return [each for each in columns if scalars.is_yes_no_column(row.cells.get(each, "") for row in rows)]
 
 
 def _list_column_notes(others: list[str], yes_no_columns: list[str]) -> Iterator[str]:
@@ -120,14 +140,6 @@ def _list_column_notes(others: list[str], yes_no_columns: list[str]) -> Iterator
         yield _("Columns read as consent or refusal: %(names)s.") % {"names": ", ".join(consent)}
     if unused := [column for column in others if column not in consent]:
         yield _("Columns not imported: %(names)s.") % {"names": ", ".join(unused)}
-
-
-def _find_person_columns(columns: list[str]) -> dict[str, str]:
-    """Map fields such as "email" to the file's headers. Raise InvalidListError without a name or email column."""
-    person_columns = match_columns(columns)
-    if not {"name", "email"} & set(person_columns):
-        raise InvalidListError(_("The first line names the columns: name, email, group. A name or an email is needed."))
-    return person_columns
 
 
 def match_columns(columns: list[str]) -> dict[str, str]:
@@ -242,6 +254,19 @@ def invite_many(
     return rows
 
 
+def preview_invitations(
+    *, consultation: Consultation, user: User, people: Sequence[ListedPerson], corrects: bool
+) -> list[InvitedRow]:
+    """Return what `invite_many` would do, without inviting anybody."""
+    with transaction.atomic():
+        rows = invite_many(consultation=consultation, user=user, people=people, corrects=corrects)
+        transaction.set_rollback(True)
+    # The notes may quote a stored email address, and the record of that access was rolled back too.
+    quoted = [row.panellist.contact_id for row in rows if row.panellist and row.notes]
+    lifecycle_actions.log_contact_access(contacts=Contact.objects.filter(pk__in=quoted), reader=user)
+    return rows
+
+
 def _withdraw_or_warn(
     person: ListedPerson, identity: corrections.Identity, matcher: corrections.Matcher, user: User
 ) -> tuple[str, ...]:
@@ -256,7 +281,7 @@ def _withdraw_or_warn(
     is_certain = matcher.counts[identity] == 1 and (same or (matcher.corrects and matcher.is_correction(identity)))
     if person.refuses and is_certain:
         actions.remove_panellist(panellist=found[0], user=user)
-        return (_("This person was invited earlier, and is now removed from the panel."),)
+        return (_("This person was invited earlier, and this list removes them from the panel."),)
     return (_("Somebody with this name was invited earlier, and stays invited: remove them from the panel if needed."),)
 
 

@@ -1,6 +1,5 @@
-"""Manage the panel: groups, invitations, imports, reminders and removals."""
+"""Manage the panel: groups, invitations, reminders and removals."""
 
-import io
 from typing import Any
 
 from django import forms
@@ -20,7 +19,7 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.consent import rules as consent_rules
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, Group, Panellist
-from boucle.together.consultations.panel import actions, emails, imports, turnout
+from boucle.together.consultations.panel import actions, emails, turnout
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
 from boucle.together.consultations.views.facilitate import layout
@@ -60,7 +59,17 @@ class InviteForm(forms.Form):
         return ContactDetails(name=self.cleaned_data["name"], email=self.cleaned_data["email"])
 
 
-class ImportPeopleForm(forms.Form):
+class ImportOptionsForm(forms.Form):
+    corrects = forms.BooleanField(
+        label=gettext_lazy("This list corrects an earlier one"),
+        help_text=gettext_lazy(
+            "A new email address replaces that of the person with the same name, and revokes their link."
+        ),
+        required=False,
+    )
+
+
+class ImportPeopleForm(ImportOptionsForm):
     text = forms.CharField(
         label=gettext_lazy("Paste the list"),
         help_text=gettext_lazy("The first line names the columns: name, email, group. One person per line."),
@@ -72,13 +81,6 @@ class ImportPeopleForm(forms.Form):
         label=gettext_lazy("or choose a file: spreadsheet or CSV"),
         required=False,
         widget=forms.FileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
-    )
-    corrects = forms.BooleanField(
-        label=gettext_lazy("This list corrects an earlier one"),
-        help_text=gettext_lazy(
-            "A new email address replaces that of the person with the same name, and revokes their link."
-        ),
-        required=False,
     )
 
     def clean(self) -> dict[str, Any]:
@@ -114,7 +116,7 @@ def panel_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     invitation: list[actions.Invitation] = []
     if form_actions.run_form_action(form, lambda: invitation.append(_invite_from_form(consultation, user, form))):
         return _redirect_after_invite(request, consultation, invitation[0])
-    return _render_panel(request, consultation, user, form=form)
+    return render_panel(request, consultation, user, form=form)
 
 
 def _invite_from_form(consultation: Consultation, user: Any, form: InviteForm) -> actions.Invitation:
@@ -139,16 +141,16 @@ def _redirect_after_invite(
         messages.success(request, message % {"name": name})
     else:
         messages.success(request, _("%(name)s is invited. Print the letter now.") % {"name": name})
-        return redirect(_get_letters_url(consultation, [invitation.panellist]))
+        return redirect(get_letters_url(consultation, [invitation.panellist]))
     return layout.redirect_to_route("panel", consultation)
 
 
-def _get_letters_url(consultation: Consultation, people: list[Panellist]) -> str:
+def get_letters_url(consultation: Consultation, people: list[Panellist]) -> str:
     url = reverse("consultations:letters", args=[consultation.contribution.reference])
     return url + "?who=" + ",".join(str(panellist.pk) for panellist in people[:MAX_LISTED])
 
 
-def _render_panel(request: HttpRequest, consultation: Consultation, user: User, **forms: Any) -> HttpResponse:
+def render_panel(request: HttpRequest, consultation: Consultation, user: User, **forms: Any) -> HttpResponse:
     """Render the panel page, and log that the user viewed the panellists' names and emails."""
     round_ = lookups.find_last_round(consultation)
     people = list(turnout.list_panel(consultation, round_)[:MAX_LISTED])
@@ -190,48 +192,7 @@ def add_group(request: HttpRequest, reference: str) -> HttpResponseBase:
     ):
         messages.success(request, _("Group created."))
         return layout.redirect_to_route("panel", consultation)
-    return _render_panel(request, consultation, user, group_form=form)
-
-
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def import_people(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Invite a pasted or uploaded list of people. Each row is reported as invited, duplicate or invalid."""
-    consultation, user = layout.get_facilitated_or_404(request, reference)
-    if request.method != "POST":
-        return layout.redirect_to_route("panel", consultation)
-    form = ImportPeopleForm(request.POST, request.FILES)
-    results: list[imports.InvitedRow] = []
-    notes: list[str] = []
-    if not form_actions.run_form_action(form, lambda: results.extend(_invite_list(consultation, user, form, notes))):
-        return _render_panel(request, consultation, user, list_form=form)
-    invited = [row.panellist for row in results if row.is_new and row.panellist]
-    paper = [panellist for panellist in invited if not (panellist.contact and panellist.contact.email)]
-    context = {
-        "taken": results,
-        "notes": notes,
-        "shared_email_warning": SHARED_EMAIL_WARNING,
-        "fresh": len(invited),
-        "doubles": sum(1 for row in results if row.panellist and not row.is_new),
-        "wrong": sum(1 for row in results if row.person.problem),
-        "paper": len(paper),
-        "letters_url": _get_letters_url(consultation, paper) if paper else "",
-    }
-    return layout.render_page(request, consultation, "facilitate/import_result", context)
-
-
-def _invite_list(
-    consultation: Consultation, user: Any, form: ImportPeopleForm, notes: list[str]
-) -> list[imports.InvitedRow]:
-    file = form.cleaned_data["file"]
-    source = io.BytesIO(file.read()) if file else io.BytesIO(form.cleaned_data["text"].encode())
-    try:
-        people = imports.parse_people(source, notes)
-    except imports.InvalidListError as error:
-        raise NotAllowedError(str(error)) from error
-    return imports.invite_many(
-        consultation=consultation, user=user, people=people, corrects=form.cleaned_data["corrects"]
-    )
+    return render_panel(request, consultation, user, group_form=form)
 
 
 @require_POST
@@ -252,7 +213,7 @@ def renew_panellist_code(request: HttpRequest, reference: str, number: int) -> H
     consultation, user = layout.get_facilitated_or_404(request, reference)
     panellist = get_object_or_404(turnout.list_panel(consultation, None), pk=number)
     if not (panellist.contact and panellist.contact.email):
-        return redirect(_get_letters_url(consultation, [panellist]))
+        return redirect(get_letters_url(consultation, [panellist]))
     message = _("An email with another link is queued. Earlier links still work.")
     if consultation.opened_at is None:
         message = _("Another link is sent when the first round opens.")

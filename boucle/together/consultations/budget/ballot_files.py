@@ -1,0 +1,170 @@
+"""Parse spreadsheets of paper ballots, given one per row or as totals. One error rejects the whole file."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import BinaryIO
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+
+from boucle.foundation import files
+from boucle.foundation.core import text
+from boucle.foundation.files.cells import numbers, scalars, units
+from boucle.together.consultations.budget import spreadsheets
+from boucle.together.consultations.budget.spreadsheets import NUMBER_WORDS, TITLE_WORDS, format_error, raise_errors
+from boucle.together.consultations.models import Item
+
+MAX_BALLOTS = 5000
+UNKNOWN = "unknown"  # the column may hold a misspelt project's votes, so the user must choose
+BALLOT_WORDS = {"code": ("code",), "number": ("bulletin", "ballot", *NUMBER_WORDS)}
+TOTALS_WORDS = {
+    "votes": ("voix", "votes", "total", "points", "suffrages"),
+    "number": NUMBER_WORDS,
+    "title": TITLE_WORDS,
+}
+NOT_COUNTED = re.compile(
+    r"((bulletin|vote)s? )?(nuls?|blancs?|annulee?s?|invalides?|non valables?|doublon|spoil[te]d?|blank|void)\b"
+    r"|(sous[ -]?)?tota(l|ux)\b"
+)
+VALIDITY_COLUMN = re.compile(r"(bulletin )?(valide?|valable|validite)")
+
+
+@dataclass(frozen=True)
+class PaperBallot:
+    line: int
+    code: str
+    votes: dict[Item, int]
+
+
+def read_rows(file: BinaryIO, items: Sequence[Item], notes: list[str]) -> tuple[list[str], list[files.Row]]:
+    known = [word for words in (*BALLOT_WORDS.values(), *TOTALS_WORDS.values()) for word in words]
+    known += [files.normalize_header(label) for item in items for label in (item.text, f"projet {item.number}")]
+    # A ballot with a single “X” looks like a heading.
+    return spreadsheets.read_rows(file, MAX_BALLOTS, known, notes, has_headings=False)
+
+
+def guess_mapping(columns: Sequence[str], items: Sequence[Item]) -> dict[str, str]:
+    """Map each column to a project's number, or to a field of a ballot or of the totals."""
+    named = (column for column in columns if not column.startswith("#"))  # “#2” is a column without a header
+    fields = {column: str(item.number) for column in named if (item := find_item(items, column))}
+    totals = spreadsheets.match_columns(columns, TOTALS_WORDS)
+    if "votes" in totals and not fields:
+        # Prefer the title: the number may be a row number rather than the project's number.
+        fields = {totals["votes"]: "votes", totals.get("title") or totals.get("number", ""): "title"}
+        return {column: fields.get(column, "") for column in columns}
+    others = spreadsheets.match_columns([column for column in columns if column not in fields], BALLOT_WORDS)
+    fields |= {column: name for name, column in others.items()}
+    return {column: fields.get(column, UNKNOWN) for column in columns}
+
+
+def find_item(items: Sequence[Item], label: str) -> Item | None:
+    """Find an item by its title, by its number, or by its number followed by its title."""
+    words = text.tokenize(label)
+    numbered = words[1:] if words and words[0] in (*NUMBER_WORDS, "projet", "project") else words
+    by_title = (item for item in items if text.tokenize(item.text) == words)
+    by_number = (
+        each for each in items if numbered in ([str(each.number)], [str(each.number), *text.tokenize(each.text)])
+    )
+    return next(by_title, None) or next(by_number, None)
+
+
+def parse_ballots(
+    rows: Sequence[files.Row], mapping: Mapping[str, str], items: Sequence[Item], notes: list[str]
+) -> list[PaperBallot]:
+    """Parse a sheet with one row per ballot and one column per project. A column of access codes is optional."""
+    used = _check_mapping(mapping, notes)
+    columns = {item: used[str(item.number)] for item in items if str(item.number) in used}
+    notes += _list_absent_notes([item for item in items if item not in columns])
+    ballots, errors = [], []
+    first_lines: dict[str, int] = {}
+    for row in rows:
+        if reason := _find_exclusion(row, mapping):
+            notes.append(_format_not_counted(row.line, reason))
+            continue
+        number = row.cells.get(used.get("number", ""), "")
+        if number and (first := first_lines.setdefault(number, row.line)) != row.line:
+            note = _("Ballot “%(number)s” is also on line %(first)d. Both rows are counted.")
+            notes.append(format_error(row.line, note % {"number": number[:40], "first": first}))
+        cells = {item: row.cells[column] for item, column in columns.items() if column in row.cells}
+        votes = {item: _parse_mark(cell) for item, cell in cells.items()}
+        errors += [_format_not_a_number(row.line, cells[item]) for item, value in votes.items() if value is None]
+        code = row.cells.get(used.get("code", ""), "")
+        ballots.append(PaperBallot(row.line, code, {item: value for item, value in votes.items() if value}))
+    raise_errors(errors)
+    return ballots
+
+
+def parse_totals(
+    rows: Sequence[files.Row], mapping: Mapping[str, str], items: Sequence[Item], notes: list[str]
+) -> dict[Item, int]:
+    """Parse a sheet with one row per project. Each row gives the project's title or number, and its votes."""
+    used = _check_mapping(mapping, notes)
+    if used.keys() != {"title", "votes"}:
+        raise ValidationError(_("Totals need two columns, named “Project” and “Votes”."))
+    totals, errors = {}, []
+    for row in rows:
+        label = row.cells.get(used["title"], "")
+        item, cell = find_item(items, label), units.add_unit(row.cells.get(used["votes"], ""), used["votes"])
+        if item is None and NOT_COUNTED.match(text.fold(label)):
+            notes.append(_format_not_counted(row.line, f"{label} : {cell}"))
+        elif item is None or item in totals:
+            message = _("“%(name)s” is not a project of this vote, or is listed twice.") % {"name": label[:60]}
+            errors.append(format_error(row.line, message))
+        elif not cell:
+            errors.append(format_error(row.line, _("The number of votes is missing. Write 0 if there are none.")))
+        elif (votes := _parse_votes(cell)) is None:
+            errors.append(_format_not_a_number(row.line, cell))
+        else:
+            totals[item] = votes
+    raise_errors(errors)
+    notes += _list_absent_notes([item for item in items if item not in totals])
+    return totals
+
+
+def _check_mapping(mapping: Mapping[str, str], notes: list[str]) -> dict[str, str]:
+    """Return each field's column, and note the columns left out. Raise ValidationError if a choice is still needed."""
+    message = _("The column “%(name)s” is not the title or number of a project.")
+    raise_errors([message % {"name": column} for column, name in mapping.items() if name == UNKNOWN])
+    used = {name: column for column, name in mapping.items() if name}
+    if len(used) < len(list(filter(None, mapping.values()))):
+        raise ValidationError(_("Choose one column for each field."))
+    if unused := [column for column, name in mapping.items() if not name]:
+        notes.append(_("Columns not imported: %(names)s.") % {"names": ", ".join(unused)})
+    return used
+
+
+def _list_absent_notes(items: Sequence[Item]) -> Iterator[str]:
+    if items:
+        names = ", ".join(item.text for item in items)[:500]
+        yield _("Projects that are not in this file, and get no votes from it: %(names)s.") % {"names": names}
+
+
+def _find_exclusion(row: files.Row, mapping: Mapping[str, str]) -> str:
+    """Return the cell that marks a row as a spoilt ballot, a blank ballot or a total. Return "" for a valid ballot."""
+    for column, cell in row.cells.items():
+        header, answer = files.normalize_header(column), scalars.parse_boolean(cell)
+        is_ticked = answer and NOT_COUNTED.match(header) and "tota" not in header
+        is_invalid = answer is False and VALIDITY_COLUMN.fullmatch(header)
+        if not mapping.get(column, "").isdigit() and (is_ticked or is_invalid or NOT_COUNTED.match(text.fold(cell))):
+            return f"{column} : {cell}"
+    return ""
+
+
+def _parse_mark(cell: str) -> int | None:
+    is_ticked = None if scalars.has_remark(cell) else scalars.parse_boolean(cell)
+    return _parse_votes(cell) if is_ticked is None else int(is_ticked)
+
+
+def _parse_votes(cell: str) -> int | None:
+    value = numbers.parse_number(cell, is_whole=True, units=numbers.VOTES).value
+    is_exact = not numbers.APPROXIMATION.search(text.fold(cell))
+    return int(value) if is_exact and value is not None and 0 <= value <= spreadsheets.MAX_AMOUNT else None
+
+
+def _format_not_counted(line: int, words: str) -> str:
+    return format_error(line, _("This row is not counted: it says “%(words)s”.") % {"words": words[:120]})
+
+
+def _format_not_a_number(line: int, cell: str) -> str:
+    return format_error(line, _("“%(value)s” is not a number.") % {"value": cell[:40]})

@@ -1,0 +1,139 @@
+"""Import a participatory budget's paper ballots from a spreadsheet."""
+
+from functools import cached_property
+from typing import Any, BinaryIO
+
+from django import forms
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, ngettext
+from django.views.decorators.http import require_http_methods
+
+from boucle.foundation import files
+from boucle.foundation.files.forms import ColumnMappingForm, SpreadsheetField
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations.ballots import validators
+from boucle.together.consultations.budget import actions, ballot_files, spreadsheets
+from boucle.together.consultations.budget.ballot_files import PaperBallot
+from boucle.together.consultations.enums import Method
+from boucle.together.consultations.models import Item, Round
+from boucle.together.consultations.queries import lookups
+from boucle.together.consultations.views.facilitate import layout
+from boucle.together.consultations.views.facilitate.imports import ConsultationImport
+
+TARGETS = {
+    "": gettext_lazy("left out"),
+    ballot_files.UNKNOWN: gettext_lazy("not recognised: choose"),
+    "number": gettext_lazy("Ballot number"),
+    "code": gettext_lazy("Code on the letter"),
+    "title": gettext_lazy("For totals: project"),
+    "votes": gettext_lazy("For totals: votes"),
+}
+
+
+class OptionsForm(forms.Form):
+    count = forms.IntegerField(
+        label=gettext_lazy("For totals: number of valid ballots"),
+        min_value=1,
+        max_value=ballot_files.MAX_BALLOTS,
+        required=False,
+    )
+    is_repeat = forms.BooleanField(
+        label=gettext_lazy("Count them even if another ballot box had exactly the same content"), required=False
+    )
+
+
+class UploadForm(OptionsForm):
+    field_order = ("file",)
+    file = SpreadsheetField(
+        label=gettext_lazy("Spreadsheet of the count"),
+        help_text=gettext_lazy(
+            "Either a row per ballot and a column per project (title or number), or totals: columns “Project” and"
+            " “Votes”."
+        ),
+        max_bytes=spreadsheets.MAX_BYTES,
+    )
+
+
+class ReviewForm(ColumnMappingForm, OptionsForm):
+    pass
+
+
+class BallotImport(ConsultationImport):
+    title = gettext_lazy("Import paper ballots")
+    review_form = ReviewForm
+    preview_template = "facilitate/import_ballots"
+
+    @cached_property
+    def open_round(self) -> Round | None:
+        return lookups.find_open_round(self.consultation)
+
+    @cached_property
+    def items(self) -> list[Item]:
+        return lookups.list_round_items(self.open_round) if self.open_round else []
+
+    def build_upload_form(self, data: QueryDict | None, uploads: Any) -> UploadForm:
+        return UploadForm(data, uploads)
+
+    def accept_upload(self, form: UploadForm) -> HttpResponse:
+        validators.require_open_round(self.open_round)
+        return super().accept_upload(form)
+
+    def read_rows(self, file: BinaryIO) -> tuple[list[str], list[files.Row]]:
+        return ballot_files.read_rows(file, self.items, self.notes)
+
+    def list_targets(self) -> dict[str, Any]:
+        return TARGETS | {str(item.number): f"{item.number}. {item.text[:60]}" for item in self.items}
+
+    def guess_mapping(self) -> dict[str, str]:
+        return ballot_files.guess_mapping(self.columns, self.items)
+
+    def try_import(self, form: ReviewForm) -> dict[str, Any]:
+        ballots, warnings = self.run_import(form, is_dry_run=True)
+        totals = [(item, sum(ballot.votes.get(item, 0) for ballot in ballots)) for item in self.items]
+        return {"rows": totals, "ballot_count": len(ballots), "warnings": warnings}
+
+    def save(self, upload: bytes, form: ReviewForm) -> HttpResponse:
+        ballots, warnings = self.run_import(form, is_dry_run=False)
+        message = ngettext("%(count)d paper ballot is counted.", "%(count)d paper ballots are counted.", len(ballots))
+        messages.success(self.request, message % {"count": len(ballots)})
+        for warning in warnings[: spreadsheets.MAX_ERRORS]:
+            messages.warning(self.request, warning)
+        return layout.redirect_to_route("paper", self.consultation)
+
+    def run_import(self, form: ReviewForm, *, is_dry_run: bool) -> tuple[list[PaperBallot], list[str]]:
+        round_, is_totals = validators.require_open_round(self.open_round), "votes" in form.get_mapping().values()
+        warnings: list[str] = []
+        try:
+            ballots = self.parse_ballots(form.get_mapping(), form.cleaned_data["count"], warnings)
+            actions.import_ballots(
+                round_=round_,
+                user=self.user,
+                ballots=ballots,
+                is_totals=is_totals,
+                is_repeat=form.cleaned_data["is_repeat"],
+                is_dry_run=is_dry_run,
+            )
+        except forms.ValidationError as error:
+            raise NotAllowedError(" ".join(error.messages)) from error
+        return ballots, warnings
+
+    def parse_ballots(self, mapping: dict[str, str], count: int | None, warnings: list[str]) -> list[PaperBallot]:
+        if "votes" in mapping.values():
+            if not count:
+                raise NotAllowedError(_("This file gives totals: enter the number of valid ballots too."))
+            totals = ballot_files.parse_totals(self.rows, mapping, self.items, warnings)
+            return actions.split_totals(self.consultation, totals, count)
+        ballots = ballot_files.parse_ballots(self.rows, mapping, self.items, warnings)
+        if not ballots or count not in (None, len(ballots)):
+            message = _("Valid ballots in this file: %(count)d. Check the file, and the number that you entered.")
+            raise NotAllowedError(message % {"count": len(ballots)})
+        return ballots
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@layout.private_login_required
+def import_paper_ballots(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Count paper ballots from a spreadsheet, given one per row or as totals."""
+    return BallotImport(request, *layout.get_facilitated_or_404(request, reference, Method.BUDGET)).handle()
