@@ -9,8 +9,12 @@ from boucle.before.plans.entries import engine, queries
     ("header", "expected"),
     [
         ("Titulaire;Tél;Suppléant;Tél (5)", "contact_name contact_phone deputy_name deputy_phone"),
-        ("Nom;Téléphone;Adjoint;Téléphone adjoint", "contact_name contact_phone - -"),
-        ("Nom;Tél;Suppléant 1;Tél (5);Suppléant 2;Tél (7)", "contact_name contact_phone deputy_name deputy_phone - -"),
+        ("Nom;Téléphone;Adjoint;Téléphone adjoint", "contact_name contact_phone deputy_name deputy_phone"),
+        ("Fonction;Adjoint;Tél", "function - public_phone"),
+        (
+            "Nom;Tél;Suppléant 1;Tél (5);Suppléant 2;Tél (7)",
+            "contact_name contact_phone deputy_name deputy_phone second_deputy_name second_deputy_phone",
+        ),
         ("Nom;Suppléant;Portable", "contact_name deputy_name contact_phone"),
         ("Nom;Tél;Suppléant de;Portable", "contact_name public_phone stands_in_for contact_phone"),
     ],

@@ -69,7 +69,7 @@ def test_the_words_after_a_yes_or_no_are_kept(db):
     assert set(Refuge.objects.values_list("access", flat=True)) == {f"Accès PMR : {cell}" for cell in cells}
 
 
-def test_a_changed_deputy_is_reported_and_an_unchanged_one_is_not(db):
+def test_a_changed_deputy_is_updated_and_an_unchanged_one_is_not(db):
     section = plan_entries.section(Content.DIRECTORY)
     text = (
         "Fonction;Nom;Portable;Mail pro;Suppléant\nMaire;Ida Roux;04 65 71 00 01 (ne plus utiliser) 06 39 98 00 01;"
@@ -80,7 +80,15 @@ def test_a_changed_deputy_is_reported_and_an_unchanged_one_is_not(db):
     assert (contact.email, contact.phone[:14]) == ("a@example.org", "06 39 98 00 01")
     again = run_import(section, text)
     assert again.notes == [] and "suppléant" not in again.rows[0].sentence
-    assert "suppléant diffère" in run_import(section, text.replace("00 02", "00 03")).rows[0].sentence
+    assert "00 02 → Luc Noir 06 39 98 00 03" in run_import(section, text.replace("00 02", "00 03")).rows[0].sentence
+    text = "Fonction;Nom;Portable;Suppléant 1;Suppléant 2\nMaire;Ida Roux;;Eva Gris;DGS\nDGS;Tom Brun;0639980004;aucun;"
+    assert outcomes(run_import(section, text)) == ["revised", "taken"]
+    deputies = section.persons.exclude(stands_in_for=None).order_by("position")
+    assert [(each.contact.name, each.contact.phone) for each in deputies] == [
+        ("Eva Gris", ""),
+        ("Tom Brun", "0639980004"),
+    ]
+    assert outcomes(run_import(section, text)) == ["known", "known"]
 
 
 def test_a_bare_number_among_durations_is_reported(db):
@@ -95,9 +103,17 @@ def test_a_corrected_directory_keeps_the_files_ranks_and_names_who_moves_down(db
     ranks = dict(section.persons.values_list("contact__name", "rank"))
     assert ranks == {"Ida Roux": 1, "Zoé Blanc": 2, "Eva Gris": 4, "Luc Noir": 5, "Tom Brun": 6}
     [note] = report.notes
-    assert "(Luc Noir) 2 → 5" in note and outcomes(report) == ["known", "taken", "revised"]
+    assert (
+        "(Luc Noir) 2 → 5" in note
+        and "absentes de ce fichier" in note
+        and outcomes(report) == ["known", "taken", "revised"]
+    )
     run_import(section, f"{header}5;Eau;Léa Vert")
     assert list(section.persons.values_list("rank", flat=True)) == [1, 2, 4, 5, 6, 7]
+    run_import(section, "Fonction;Nom;Portable\nMaire;Ida Roux;04 65 71 00 04/05\nEau;Léa Vert;04 65 71 00 04 / 18")
+    assert list(section.persons.values_list("rank", flat=True)) == [1, 2, 4, 5, 6, 7]
+    assert section.persons.get(rank=1).contact.phone == "04 65 71 00 04, 04 65 71 00 05"
+    assert section.persons.get(rank=5).contact.phone == "04 65 71 00 04, 18"
 
 
 def test_none_left_is_zero_and_a_new_person_inherits_no_phone(db):
@@ -121,3 +137,20 @@ def test_a_workbook_keeps_its_line_numbers_once_converted():
     text = csv_text.read_as_csv(io.BytesIO(workbook), with_origin=True)
     rows, columns, _notes = importer.parse_file(io.BytesIO(text.encode()), Content.DIRECTORY)
     assert ([row.line for row in rows], columns) == ([4, 5], ["Fonction", "Nom"])
+    rows, _columns, _notes = importer.parse_file(
+        io.BytesIO(csv_text.read_as_csv(io.BytesIO(workbook)).encode()), Content.DIRECTORY
+    )
+    assert [row.line for row in rows] == [4, 5]
+
+
+def test_a_merged_quantity_counts_once_and_a_repeated_row_quotes_its_own(db):
+    lines = [["Matériel", "Quantité", "Lieu"], ["Tables", 40, "Cave"], ["Bancs", "", "Cave"], ["Tables", 7, "Cave"]]
+    text = csv_text.read_as_csv(io.BytesIO(write_xlsx({"Moyens": lines}, ["B2:B3"])), with_origin=True)
+    report = run_import(plan_entries.section(Content.MEANS), text)
+    assert dict(Means.objects.values_list("name", "quantity")) == {"Tables": 40, "Bancs": None}
+    assert "fusionnée" in report.rows[1].sentence and "Quantité : 7" in report.rows[2].sentence
+
+
+def test_a_shelters_beds_and_generator_are_recognised():
+    mapping = engine.guess_column_mapping(["Nom", "Capacité hébergement", "Autonomie groupe"], "refuges")
+    assert list(mapping.values()) == ["name", "beds", "hours_without_power"]

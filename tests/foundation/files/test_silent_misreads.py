@@ -114,7 +114,7 @@ def test_plan_lists_read_x_y_a_deputy_number_and_an_on_call_column():
 
     assert parse("refuges", {"Nom": "École", "X": "4.09", "Y": "43.78"}).data["point"] == "43.78 ; 4.09"
     mayor = parse("directory", {"Fonction": "Maire", "Tél. suppléant": "639980001", "Astreinte 24h/24": "oui"})
-    assert mayor.deputy == MOBILE
+    assert mayor.deputies == [MOBILE, ""]
     assert mayor.data["on_call"]
 
 

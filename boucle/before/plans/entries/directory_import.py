@@ -1,7 +1,7 @@
 """Derive the deputies and the call order of an imported directory."""
 
 import re
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
 from django.utils.translation import gettext as _
 
@@ -12,71 +12,100 @@ from boucle.before.plans.models import Entry, Person
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.lifecycle.actions import ContactDetails
 
+Contacts = Mapping[frozenset[str], ContactDetails]
 PHONE = re.compile(r"\+?\d[\d\s./-]{6,}\d")
 MAX_RANKED = 30  # a longer list is an address book, not a crisis team to call out
 
 
-def build_deputies(principals: Sequence[Entry], drafts: Sequence[EntryDraft], cells: Sequence[str]) -> list[EntryDraft]:
-    """Build a draft entry for each deputy named in `cells`.
-
-    If a deputy also has their own row in the file, that row's contact details are reused.
-    """
-    contacts = {
-        frozenset(tokenize(label)): draft.contact
-        for draft in drafts
-        if draft.contact
-        for label in (draft.fields["function"], draft.contact.name)
+def index_contacts(people: Iterable[tuple[str, ContactDetails]]) -> Contacts:
+    """Index (job title, contact) pairs by the words of the title and of the name. A later pair wins."""
+    return {
+        frozenset(tokenize(label)): contact
+        for function, contact in people
+        if contact
+        for label in (function, contact.name)
         if label
     }
-    deputies = []
-    for principal, cell in zip(principals, cells, strict=True):
-        if not tokenize(cell):
-            continue
-        name = _parse_deputy_name(cell)
-        own = contacts.get(frozenset(tokenize(name)), ContactDetails(name=name[:80]))
-        phone = ", ".join(PHONE.findall(cell))[:100] or own.phone
-        function = _("Deputy: %(function)s") % {"function": principal}
-        fields = {"function": function[:120], "stands_in_for": principal}
-        deputies.append(EntryDraft(fields, ContactDetails(name=own.name, phone=phone, email=own.email)))
-    return deputies
+
+
+def build_deputy(principal: Entry, cell: str, contacts: Contacts) -> EntryDraft:
+    """Build the entry of the deputy named in `cell`. A deputy who has their own row reuses its contact details."""
+    name = _parse_deputy_name(cell)
+    own = contacts.get(frozenset(tokenize(name)), ContactDetails(name=name[:80]))
+    phone = ", ".join(PHONE.findall(cell))[:100] or own.phone
+    fields = {"function": _format_deputy_function(principal), "stands_in_for": principal}
+    return EntryDraft(fields, ContactDetails(name=own.name, phone=phone, email=own.email))
+
+
+def _format_deputy_function(principal: Entry) -> str:
+    return (_("Deputy: %(function)s") % {"function": principal})[:120]
 
 
 def _parse_deputy_name(cell: str) -> str:
     return " ".join(PHONE.sub("", cell).replace("()", "").split()).strip(" ,;:/–-")
 
 
+def list_deputy_changes(
+    person: Person, parsed: ParsedRow, people: Sequence[Person]
+) -> Iterator[tuple[str, Person | None]]:
+    """Yield each deputy cell that differs from the plan, with the stored deputy whom it replaces, if any.
+
+    A deputy who has a job title of their own is never overwritten. The row gets a note instead.
+    """
+    stored = sorted((each for each in people if each.stands_in_for_id == person.pk), key=lambda each: each.position)
+    same = {cell: [each for each in stored if _is_same_deputy(each, cell, people)] for cell in parsed.deputies if cell}
+    taken = {each for found in same.values() for each in found}
+    for index, cell in enumerate(parsed.deputies):
+        if not cell or same[cell]:
+            continue
+        name = _parse_deputy_name(cell)
+        namesakes = [each for each in stored if name and _is_same_deputy(each, name, people)]
+        former = next((each for each in (*namesakes, *stored[index : index + 1]) if each not in taken), None)
+        if former is None or former.function == _format_deputy_function(person):
+            taken |= {former} if former else set()
+            yield cell, former
+        else:
+            parsed.notes.append(_("The deputy differs from the plan’s, and is not updated: change it by hand."))
+
+
+def correct_deputy(former: Person, new: ContactDetails, *, is_staff: bool) -> Correction:
+    """Return the correction that gives a deputy's entry new details. Another person inherits none of the old ones."""
+    old = get_details(former)
+    if set(tokenize(new.name)) <= set(tokenize(old.name)):
+        new = ContactDetails(name=old.name, phone=new.phone or old.phone, email=new.email or old.email)
+    change = " → ".join(f"{each.name} {each.phone}".strip() for each in (old, new))
+    note = _("Changed: %(fields)s.") % {"fields": f"{former} ({change})" if is_staff else former}
+    return Correction(former, {}, new, note, quotes_contact=is_staff)
+
+
 def list_unapplied_changes(person: Person, parsed: ParsedRow, people: Sequence[Person]) -> list[str]:
-    """Return a note if the row names a deputy other than the stored one, because imports never change deputies."""
-    notes = []
-    deputies = (each for each in people if each.stands_in_for_id == person.pk)
-    if tokenize(parsed.deputy) and not any(_is_same_deputy(each, parsed.deputy, people) for each in deputies):
-        notes.append(_("The deputy differs from the plan’s, and is not updated: change it by hand."))
+    """Return a note if the row says that this person stands in for somebody else than in the plan."""
     principal = next((each for each in people if each.pk == person.stands_in_for_id), None)
     labels = (principal.function, getattr(principal.contact, "name", "")) if principal else ()
     if (words := set(tokenize(parsed.deputy_of))) and all(words != set(tokenize(each)) for each in labels):
-        notes.append(_("The person whom they replace differs from the plan’s, and is not updated: change it by hand."))
-    return notes
+        return [_("The person whom they replace differs from the plan’s, and is not updated: change it by hand.")]
+    return []
 
 
 def correct_deputies(corrections: list[Correction], entries: Iterable[Entry]) -> list[str]:
     """Extend `corrections` to the deputy entries that copy a corrected person's details, and return a note on each."""
     corrected = {
-        _get_details(each.entry): each.contact
+        get_details(each.entry): each.contact
         for each in corrections
-        if each.contact and each.contact.name and each.contact.name == _get_details(each.entry).name
+        if each.contact and each.contact.name and each.contact.name == get_details(each.entry).name
     }
     listed = {each.entry.pk for each in corrections}
     copies = [
-        Correction(each, {}, corrected[_get_details(each)], "")
+        Correction(each, {}, corrected[get_details(each)], "")
         for each in entries
-        if getattr(each, "stands_in_for_id", None) and each.pk not in listed and _get_details(each) in corrected
+        if getattr(each, "stands_in_for_id", None) and each.pk not in listed and get_details(each) in corrected
     ]
     corrections += copies
     note = _("“%(entry)s” is the same person as a corrected row, and gets the same contact details.")
     return [note % {"entry": each.entry} for each in copies]
 
 
-def _get_details(entry: Entry) -> ContactDetails:
+def get_details(entry: Entry) -> ContactDetails:
     return ContactDetails(**{part: getattr(getattr(entry, "contact", None), part, "") for part in CONTACT_PARTS})
 
 
@@ -113,6 +142,8 @@ def rank_unlisted(people: Iterable[Person], taken: Collection[int]) -> dict[Pers
     `taken` holds the ranks that the file uses. If it includes 1, these people come after everybody in the file.
     Otherwise they keep their rank, and move down only as far as needed to avoid a rank in use.
     """
+    if not taken:
+        return {each: each.rank for each in people if each.rank}
     ranks, last = {}, max(taken) if 1 in taken else 0
     for person in sorted((each for each in people if each.rank), key=lambda each: (each.rank, each.position)):
         last = max(last + 1, person.rank or 0)

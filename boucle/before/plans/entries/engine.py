@@ -22,6 +22,7 @@ PHONE_HEADERS = "telephone|tel|phone|numero"  # generic headers, which do not sa
 PHONE_WORDS = frozenset("tel telephone portable gsm mobile".split())
 OTHER_PHONE_WORDS = frozenset("suppleant suppleante remplacant conjoint fax".split())
 DEPUTY_WORDS = frozenset("suppleant suppleante suppleants remplacant remplacante adjoint adjointe deputy".split())
+DEPUTY_FIELDS = {"deputy_name": "deputy_phone", "second_deputy_name": "second_deputy_phone"}
 FULL_PHONE_NUMBER = re.compile(r"(\+3[23]\s?|0)?[1-9]([\s./-]?\d){8}|0[1-9]([\s./-]?\d){7}")
 POSITION_WORDS = (frozenset({"lat", "latitude", "y"}), frozenset({"lon", "long", "lng", "longitude", "x"}))
 SYSTEM_WORDS = frozenset("coord coordonnee coordonnees gps wgs wgs84 84 lambert lambert93 l93 93 72 2008".split())
@@ -61,6 +62,9 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "|suppleant 1|remplacante",
         "deputy_phone": "telephone du suppleant|telephone suppleant|tel suppleant|tel du suppleant|portable suppleant"
         "|portable du suppleant|gsm suppleant|deputy phone|tel suppleant 1|telephone suppleant 1",
+        "second_deputy_name": "suppleant 2|suppleante 2|remplacant 2|2e suppleant|2eme suppleant|second suppleant"
+        "|deuxieme suppleant|nom du suppleant 2|deputy 2",
+        "second_deputy_phone": "telephone suppleant 2|tel suppleant 2|portable suppleant 2|gsm suppleant 2",
         "on_call": "periodes d'astreinte|dates d'astreinte|periodes de garde|on call|on_call"
         "|periode d'astreinte|jours d'astreinte|astreinte|astreintes|garde|permanence",
         **CONTACT_HEADERS,
@@ -84,8 +88,10 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "address": ADDRESS_HEADERS,
         "point": POINT_HEADERS,
         "seats": "places|places assises|capacite assis|capacite assise|seats|capacite|capacite d'accueil|accueil",
-        "beds": "lits|couchages|capacite couchage|capacite couches|beds|lits de camp",
-        "hours_without_power": "autonomie|heures|autonomie en heures|hours",
+        "beds": "lits|couchages|capacite couchage|capacite couches|beds|lits de camp"
+        "|hebergement|capacite d'hebergement|places d'hebergement|nombre de lits|nb lits|nb de lits",
+        "hours_without_power": "autonomie|heures|autonomie en heures|hours|autonomie du groupe"
+        "|autonomie du groupe electrogene|autonomie electrique",
         "access": "acces|accessibilite|access|acces pmr|accessibilite pmr|accessible pmr|pmr",
         **CONTACT_HEADERS,
     },
@@ -101,7 +107,7 @@ def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]
         matches = [
             each for words in wanted for each in columns if folded[each] == words and each not in fields_by_column
         ]
-        if not field.startswith(("contact_", "deputy_")):
+        if not field.startswith(("contact_", "deputy_", "second_deputy_")):
             matches = [each for each in matches if not is_private_header(each) or content == "directory"]
         fields_by_column |= dict.fromkeys(matches if field in ("contact_phone", "remark") else matches[:1], field)
     fields = set(fields_by_column.values())
@@ -113,6 +119,9 @@ def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]
             fields_by_column[column] = "contact_phone"
         elif "astreinte" in folded[column] and "on_call" in HEADERS[content].keys() - fields_by_column.values():
             fields_by_column[column] = "on_call"
+    if content == "directory" and "contact_name" in fields and "deputy_name" not in fields:
+        # Without another column of names, “Adjoint” names the row's own person, a deputy mayor.
+        fields_by_column |= {each: "deputy_name" for each in columns if folded[each] in ({"adjoint"}, {"adjointe"})}
     fields_by_column |= _find_address_parts(columns, fields_by_column)
     position = [each for words in POSITION_WORDS for each in columns if _names_axis(each, words)]
     if len(position) == 2 and "point" in HEADERS[content] and "point" not in fields:
@@ -154,11 +163,11 @@ def _reassign_deputy_phones(mapping: Mapping[str, str]) -> dict[str, str]:
     for column, field in mapping.items():
         names_deputy = bool(_list_words(column) & DEPUTY_WORDS)
         if field not in ("contact_phone", "public_phone"):
-            if field != "deputy_phone":
+            if field not in DEPUTY_FIELDS.values():
                 deputy_column = column if names_deputy and field != "stands_in_for" else ""
         elif names_deputy or (deputy_column and has_holder_phone):
-            is_free = mapping.get(deputy_column) == "deputy_name" and "deputy_phone" not in result.values()
-            result[column] = "deputy_phone" if is_free else ""
+            phone_field = DEPUTY_FIELDS.get(mapping.get(deputy_column, ""), "")
+            result[column] = "" if phone_field in result.values() else phone_field
         else:
             has_holder_phone = True
     return result

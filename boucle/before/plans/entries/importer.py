@@ -76,8 +76,12 @@ def _save_rows(row_importer: RowImporter, drafts: list[editing.EntryDraft], user
         created = editing.add_entries(section=section, user=user, model=row_importer.type.model, drafts=drafts)
         if principals := {each.pk: label for each, label in zip(created, row_importer.deputies, strict=True) if label}:
             report.notes += _link_deputies(section, principals)
-        if any(row_importer.deputy_cells):
-            deputies = directory_import.build_deputies(created, drafts, row_importer.deputy_cells)
+        deputies = row_importer.new_deputies + [
+            directory_import.build_deputy(principal, cell, row_importer.contacts)
+            for principal, cells in zip(created, row_importer.deputy_cells, strict=True)
+            for cell in cells
+        ]
+        if deputies:
             editing.add_entries(section=section, user=user, model=Person, drafts=deputies)
         # Saving an entry renumbers the call order, so the file's ranks are set last.
         ranks = {each.pk: draft.fields.get("rank") for each, draft in zip(created, drafts, strict=True)}
@@ -95,7 +99,7 @@ def _link_deputies(section: Section, principals: Mapping[int, str]) -> list[str]
 def parse_file(file: BinaryIO, content: str) -> tuple[list[files.Row], list[str], list[str]]:
     try:
         table = files.read_table(file, known=engine.list_headers(content))
-        rows = list(map(csv_text.restore_origin, table.rows))
+        rows = [csv_text.restore_origin(row, table.columns) for row in table.rows]
     except files.UnreadableFileError as error:
         raise NotAllowedError(_(error.message) % error.values) from error
     if len(rows) > MAX_ROWS:

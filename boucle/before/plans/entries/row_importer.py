@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Container, Iterable, Mapping, Sequence
+from functools import cached_property
 from typing import Any
 
 from django.forms import ChoiceField
@@ -12,7 +13,14 @@ from django.utils.translation import override
 from boucle.before.plans.entries import corrections, directory_import, namesakes, publication
 from boucle.before.plans.entries.actions import editing
 from boucle.before.plans.entries.import_report import ImportedRow, ImportReport
-from boucle.before.plans.entries.row_parser import PHONE_FIELDS, REMARK_SEPARATOR, ParsedRow, RowParser, revise_name
+from boucle.before.plans.entries.row_parser import (
+    PHONE_FIELDS,
+    REMARK_SEPARATOR,
+    SUMMED_FIELDS,
+    ParsedRow,
+    RowParser,
+    revise_name,
+)
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.models import Entry, Means, Person, Section
 from boucle.commons.opendata.actions import rows as opendata_rows
@@ -34,7 +42,7 @@ class RowImporter:
         variety: str,
         public: Container[str],
     ) -> None:
-        self.section, self.type, self.public = section, type_, public
+        self.section, self.type, self.public, self.rows = section, type_, public, rows
         self.check = publication.PublicationCheck(columns, rows, section.plan.territory.country)
         self.offers: list[publication.Offer] = []
         self.form_class: Any = import_string(type_.form_class)
@@ -45,7 +53,8 @@ class RowImporter:
         }
         self.cells = RowParser(section.content, columns, rows, choices, variety, section.plan.territory.name)
         self.deputies: list[str] = []  # for each imported row, the person whose deputy it is
-        self.deputy_cells: list[str] = []  # for each imported row, its deputy
+        self.deputy_cells: list[list[str]] = []  # for each imported row, its deputies
+        self.new_deputies: list[editing.EntryDraft] = []  # those of people who are already in the plan
         entries = type_.model._default_manager.filter(section=section)
         related = ("contact",) if type_.has_contact else ()
         self.existing = {self.get_key(entry): entry for entry in entries.select_related(*related)}
@@ -105,7 +114,7 @@ class RowImporter:
         first = self.first_lines.setdefault(key, row.line)
         if first != row.line:
             sentence = _("Same entry as line %(line)s, whose values are kept.") % {"line": first}
-            sentence = f"{sentence} {_format_ignored_remark(parsed.remark)}".strip()
+            sentence = " ".join(filter(None, [sentence, self.quote_counts(row), _format_ignored_remark(parsed.remark)]))
             report.rows.append(ImportedRow(row.line, title, Outcome.KNOWN, sentence, has_altered_cell=True))
             return None
         if key in self.existing:
@@ -119,8 +128,14 @@ class RowImporter:
             ImportedRow(row.line, title, Outcome.IMPORTED, " ".join(parsed.notes), has_altered_cell=is_altered)
         )
         self.deputies.append(parsed.deputy_of)
-        self.deputy_cells.append(parsed.deputy)
+        self.deputy_cells.append(list(filter(None, parsed.deputies)))
         return editing.EntryDraft({**form.get_entry_values(), "is_open": is_open}, form.get_contact_details())
+
+    def quote_counts(self, row: files.Row) -> str:
+        counts = [
+            f"{name} : {cell}" for name, cell in row.cells.items() if self.cells.columns.get(name) in SUMMED_FIELDS
+        ]
+        return _("Not added to it: “%(counts)s”.") % {"counts": ", ".join(counts)[:200]} if counts else ""
 
     def queue_correction(self, entry: Entry, form: Any, row: files.Row, parsed: ParsedRow) -> tuple[Outcome, str]:
         """Queue the changes that a row makes to an existing entry, and return (outcome, note for the report).
@@ -133,11 +148,10 @@ class RowImporter:
             form = self.build_form({**parsed.data, "name": revised}, [])
             given |= {"name": revised, "quantity": parsed.amount or given.get("quantity", "")}
         if isinstance(entry, Person):
-            people = [each for each in self.existing.values() if isinstance(each, Person)]
-            parsed.notes += directory_import.list_unapplied_changes(entry, parsed, people)
-            self.with_deputy |= {entry.pk} if parsed.deputy else set()
             self.ranks |= {entry.pk: form.cleaned_data["rank"]} if given.get("rank") else {}
         correction = corrections.find_correction(entry, form, given, is_staff=self.is_staff)
+        if isinstance(entry, Person) and self.queue_deputies(entry, parsed):
+            correction = correction or corrections.Correction(entry, {}, None, "")
         kept = corrections.list_kept_notes(entry, form, correction, self.cells.columns.values(), parsed)
         parsed.notes += kept
         is_public = entry.is_open and self.type.is_public_by_default
@@ -154,6 +168,32 @@ class RowImporter:
                 parsed.notes.append(_("This public entry becomes private, unless you tick it below."))
         self.corrections.append(correction)
         return Outcome.REVISED, " ".join([correction.note, *parsed.notes]).strip()
+
+    def queue_deputies(self, person: Person, parsed: ParsedRow) -> bool:
+        """Queue the deputies that a row adds to an existing person or replaces, and return whether there are any."""
+        people = [each for each in self.existing.values() if isinstance(each, Person)]
+        parsed.notes += directory_import.list_unapplied_changes(person, parsed, people)
+        self.with_deputy |= {person.pk} if any(parsed.deputies) else set()
+        changes = list(directory_import.list_deputy_changes(person, parsed, people))
+        for cell, former in changes:
+            draft = directory_import.build_deputy(person, cell, self.contacts)
+            if former and draft.contact is not None:
+                self.corrections.append(directory_import.correct_deputy(former, draft.contact, is_staff=self.is_staff))
+                parsed.notes.append(self.corrections[-1].note)
+            else:
+                self.new_deputies.append(draft)
+                parsed.notes.append(_("New deputy: %(deputy)s.") % {"deputy": cell[:120]})
+        return bool(changes)
+
+    @cached_property
+    def contacts(self) -> directory_import.Contacts:
+        """The contact details of a directory's people, from the file or else from the plan."""
+        stored = [(str(each), directory_import.get_details(each)) for each in self.existing.values()]
+        forms = (self.build_form(self.cells.parse(row).data, []) for row in self.rows if not row.problem)
+        listed = [(form.cleaned_data["function"], form.get_contact_details()) for form in forms if not form.errors]
+        reachable = {contact.name: contact for _function, contact in stored if contact.name and contact.phone}
+        listed = [(function, each if each.phone else reachable.get(each.name, each)) for function, each in listed]
+        return directory_import.index_contacts(stored + listed)
 
     def build_form(self, data: dict[str, str], notes: list[str]) -> Any:
         """Return the entry form, bound to a row's data.
@@ -191,15 +231,19 @@ class RowImporter:
     def move_unlisted(self, drafts: Sequence[editing.EntryDraft]) -> list[str]:
         """Make room in the call order for the file's ranks, and return a note naming the people who move down."""
         taken = {*self.ranks.values(), *filter(None, (each.fields.get("rank") for each in drafts))}
-        if not taken or not (drafts or self.corrections):
+        if self.type.model is not Person or not (drafts or self.corrections):
             return []
         others = self.section.persons.exclude(pk__in=self.ranks).select_related("contact")
         ranks = directory_import.rank_unlisted(others, taken)
         self.ranks |= {person.pk: rank for person, rank in ranks.items()}
         self.moved = [person for person, rank in ranks.items() if rank != person.rank]
-        names = " ; ".join(f"{_format_entry(each)} {each.rank} → {ranks[each]}" for each in self.moved)
-        note = _("The call order follows the file. These people have no rank in it, and move down: %(names)s.")
-        return [note % {"names": names}] if names else []
+        unranked = _("The call order follows the file. These people have no rank in it, and move down: %(names)s.")
+        absent = _("These people are not in this file. They stay in the plan, lower in the call order: %(names)s.")
+        moves = defaultdict(list)
+        for each in self.moved:
+            note = unranked if self.get_key(each) in self.first_lines else absent
+            moves[note].append(f"{_format_entry(each)} {each.rank} → {ranks[each]}")
+        return [note % {"names": " ; ".join(names)} for note, names in moves.items()]
 
     def list_missing_entry_notes(self) -> list[str]:
         """Return a note that lists the existing entries missing from the file. The import does not delete them."""

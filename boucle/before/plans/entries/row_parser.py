@@ -3,7 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any
 
@@ -18,7 +18,8 @@ from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.cells import kinds, numbers, scalars, statuses, units
 from boucle.foundation.files.cells.result import ParsedCell
 
-COUNT_FIELDS = frozenset({"quantity", "people", "seats", "beds", "rank"})
+SUMMED_FIELDS = frozenset({"quantity", "people", "seats", "beds"})
+COUNT_FIELDS = SUMMED_FIELDS | {"rank"}
 PHONE_FIELDS = frozenset({"public_phone", "contact_phone"})
 ALWAYS_ON_CALL = re.compile(
     r"(astreinte )?((oui|x|yes|true|toujours|permanente|h24|24 ?h? ?(/|sur) ?(24|7)|7 ?j? ?(/|sur) ?7)( et |[ ,-]*))+"
@@ -54,7 +55,7 @@ class ParsedRow:
     has_inferred_type: bool = False  # True if one of the notes merely reports a guessed type
     is_guess: bool = False  # the row states no known type
     deputy_of: str = ""
-    deputy: str = ""  # the name and phone number of this person's deputy
+    deputies: list[str] = field(default_factory=list)  # each deputy column's name and phone number, or ""
     remark: str = ""
     amount: str = ""  # a quantity with its unit, which is stored in the name
     condition: str | None = None  # stored in the name; "" if in working order, None if the row does not say
@@ -105,6 +106,7 @@ class RowParser:
 
     def parse(self, row: files.Row) -> ParsedRow:
         parsed = ParsedRow({})
+        row = self.drop_merged_counts(row, parsed.notes)
         for name, columns in self.columns_by_field.items():
             cells = [row.cells[column] for column in columns if column in row.cells]
             cells = [line for cell in cells for line in cell.splitlines()] if name == "on_call" else cells
@@ -123,7 +125,7 @@ class RowParser:
         if any(map(statuses.mentions_death, row.cells.values())):
             parsed.notes.append(_("The row mentions a death: check it."))
         parsed.deputy_of = parsed.data.pop("stands_in_for", "")
-        parsed.deputy = " ".join(parsed.data.pop(name, "") for name in ("deputy_name", "deputy_phone")).strip()
+        parsed.deputies = [_pop_deputy(parsed, *names) for names in engine.DEPUTY_FIELDS.items()]
         _normalize_contact(parsed.data)
         if self.has_mixed_phones:
             _move_service_phone(parsed.data)
@@ -134,6 +136,14 @@ class RowParser:
             self.fill_ownership(parsed)
         _append_to_name(parsed)
         return parsed
+
+    def drop_merged_counts(self, row: files.Row, notes: list[str]) -> files.Row:
+        """Return the row without the counts that it shares with the row above, which a total would count twice."""
+        fields = {self.columns.get(each) for each in row.merged if row.cells.get(each, "")[:1].isdigit()}
+        shared = [each for each in row.cells if self.columns.get(each) in fields & SUMMED_FIELDS]
+        note = _("“%(cell)s” is merged with the row above, and is counted only there.")
+        notes += [note % {"cell": row.cells[each][:60]} for each in shared if each in row.merged]
+        return replace(row, cells={column: cell for column, cell in row.cells.items() if column not in shared})
 
     def list_remarks(self, row: files.Row) -> list[str]:
         """Return the cells in which to look for words such as “closed”. Counts and on-call periods are excluded."""
@@ -168,9 +178,9 @@ class RowParser:
             return _format_parsed_number(cell, parsed, notes, lambda value: f"{value:.0f}")
         if name == "access":
             return _format_access(column, cell)
-        if name == "deputy_phone" and not phones.is_acceptable(cell):
+        if name in engine.DEPUTY_FIELDS.values() and not phones.is_acceptable(cell):
             notes.append(_("Check the deputy’s phone number “%(number)s”.") % {"number": cell[:60]})
-        if name in (*PHONE_FIELDS, "deputy_phone"):
+        if name in (*PHONE_FIELDS, *engine.DEPUTY_FIELDS.values()):
             return scalars.format_phones(cell, max_length=30 if name == "public_phone" else 100)
         if name in self.choices and name not in ("variety", "ownership"):
             return engine.find_choice(cell, self.choices[name]) or cell
@@ -298,6 +308,15 @@ def revise_name(stored: str, parsed: ParsedRow) -> str:
     if set(revised) == set(parts):
         return stored
     return REMARK_SEPARATOR.join(filter(None, [name, ", ".join(revised)]))[:MAX_NAME_LENGTH]
+
+
+def _pop_deputy(parsed: ParsedRow, name_field: str, phone_field: str) -> str:
+    name, phone = parsed.data.pop(name_field, ""), parsed.data.pop(phone_field, "")
+    answer = None if scalars.has_remark(name) else scalars.parse_boolean(name)
+    if answer:
+        parsed.notes.append(_("Remark not imported: “%(remark)s”.") % {"remark": name})
+    cell = f"{name if answer is None else ''} {phone}".strip()
+    return cell if text.tokenize(cell) else ""
 
 
 def _normalize_contact(data: dict[str, Any]) -> None:

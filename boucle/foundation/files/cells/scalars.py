@@ -19,6 +19,7 @@ OUTDATED = re.compile(
     r"|ne (marche|fonctionne) plus|ne (plus|pas) utiliser|ne plus appeler|old)\b"
 )
 PHONE_NUMBER = re.compile(r"\+?\(?\d[\d\s.()\u00a0\u202f-]*")
+SECOND_ENDING = re.compile(r"(?<![\d/])(0\d(?:[ .]?\d\d){3}[ .]?)(\d\d) ?/ ?(\d\d)(?=\s*(?:$|[,;(]))")
 
 
 def parse_boolean(cell: str) -> bool | None:
@@ -54,7 +55,15 @@ def find_first_email(cell: str) -> str:
 
 
 def parse_phones(cell: str, country: str = "FR") -> list[str]:
-    return [restore_phone_prefix(part, country) for part in phones.split(text.clean_line(cell))]
+    expanded = SECOND_ENDING.sub(_expand_second_ending, text.clean_line(cell))
+    return [restore_phone_prefix(part, country) for part in phones.split(expanded)]
+
+
+def _expand_second_ending(found: re.Match[str]) -> str:
+    """Write both numbers of `04 65 71 00 04/05` in full. In `04 65 71 00 04 / 18`, 18 is an emergency number."""
+    start, first, second = found.groups()
+    is_emergency = second in phones.TWO_DIGIT_NUMBERS and int(second) != int(first) + 1
+    return found[0] if is_emergency else f"{start}{first}, {start}{second}"
 
 
 def format_phones(cell: str, country: str = "FR", max_length: int = 30) -> str:

@@ -1,42 +1,56 @@
 """Convert an uploaded list to CSV text."""
 
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import BinaryIO
 
 from boucle.foundation.core import csv_writer
 from boucle.foundation.files.engine import encodings
 from boucle.foundation.files.engine.readers import OLE_MAGIC, ZIP_MAGIC, read_table
-from boucle.foundation.files.engine.table import Note, Row
+from boucle.foundation.files.engine.table import Note, Row, Table
 
-ORIGIN_COLUMN, WITHDRAWN = "workbook_row", " withdrawn"
+ORIGIN_COLUMN, WITHDRAWN = "workbook_row", "withdrawn"
 
 
 def read_as_csv(file: BinaryIO, notes: list[Note] | None = None, *, with_origin: bool = False) -> str:
     """Return a text file's decoded content, or a workbook's table as CSV. Raise UnreadableFileError.
 
-    The workbook's parser notes, such as cell comments, are appended to `notes`. With `with_origin`, an extra column
-    gives each row's line in the workbook, and whether it is hidden or struck through. `restore_origin` reads it back.
+    The workbook's parser notes, such as cell comments, are appended to `notes`. Each row stays on the line that it has
+    in the workbook. With `with_origin`, an extra column gives that line and the row's marks instead, so that cells keep
+    their line breaks. `restore_origin` reads it back.
     """
     file.seek(0)
     if not file.read(8).startswith((ZIP_MAGIC, OLE_MAGIC)):
         return "".join(encodings.decode_lines(file, encodings.detect(file).name))
     table = read_table(file)
-    extra = [ORIGIN_COLUMN] * with_origin
-    lines = (
-        [row.cells.get(name, "") for name in table.columns]
-        + [f"{row.line}{WITHDRAWN * row.is_withdrawn}"] * with_origin
-        for row in table.rows
-    )
-    text = csv_writer.format_rows([table.columns + extra, *lines], escape=False)
+    text = csv_writer.format_rows(_iter_with_origin(table) if with_origin else _iter_aligned(table), escape=False)
     if notes is not None:
         notes += table.notes
     return text
 
 
-def restore_origin(row: Row) -> Row:
-    """Give a row converted by `read_as_csv` the line number and the mark that it had in its workbook."""
+def restore_origin(row: Row, columns: Sequence[str]) -> Row:
+    """Give a row converted by `read_as_csv` the line number and the marks that it had in its workbook."""
     cells = dict(row.cells)
-    origin = cells.pop(ORIGIN_COLUMN, "")
-    if not (line := origin.removesuffix(WITHDRAWN)[:9]).isdecimal():
+    line, *marks = cells.pop(ORIGIN_COLUMN, "").split(" ")
+    if not line[:9].isdecimal():
         return row
-    return replace(row, line=int(line), cells=cells, is_withdrawn=origin.endswith(WITHDRAWN))
+    merged = tuple(name for index, name in enumerate(columns) if str(index) in marks)
+    return replace(row, line=int(line[:9]), cells=cells, is_withdrawn=WITHDRAWN in marks, merged=merged)
+
+
+def _iter_with_origin(table: Table) -> Iterator[list[str]]:
+    yield [*table.columns, ORIGIN_COLUMN]
+    for row in table.rows:
+        merged = [str(index) for index, name in enumerate(table.columns) if name in row.merged]
+        origin = " ".join([str(row.line), *[WITHDRAWN] * row.is_withdrawn, *merged])
+        yield [*(row.cells.get(name, "") for name in table.columns), origin]
+
+
+def _iter_aligned(table: Table) -> Iterator[list[str]]:
+    yield [" ".join(name.splitlines()) for name in table.columns]
+    last = 1
+    for row in table.rows:
+        yield from ([] for _line in range(last + 1, row.line))
+        yield [" ".join(row.cells.get(name, "").splitlines()) for name in table.columns]
+        last = row.line

@@ -62,6 +62,7 @@ class Row:
     second header, with other columns), "empty" or "".
     `heading` is the nearest section heading above the row.
     `is_withdrawn` is true if the row is hidden or struck through in its workbook.
+    `merged` names the columns whose value repeats a merged cell above.
     """
 
     line: int
@@ -69,6 +70,7 @@ class Row:
     problem: str = ""
     heading: str = ""
     is_withdrawn: bool = False
+    merged: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)

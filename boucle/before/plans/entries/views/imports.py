@@ -34,7 +34,12 @@ CONTACT_LABELS = {
     "contact_phone": gettext_lazy("Their telephone"),
     "contact_email": gettext_lazy("Their email address"),
 }
-DEPUTY_LABELS = {"deputy_name": gettext_lazy("Name of the deputy"), "deputy_phone": gettext_lazy("Phone of the deputy")}
+DEPUTY_LABELS = {
+    "deputy_name": gettext_lazy("Name of the deputy"),
+    "deputy_phone": gettext_lazy("Phone of the deputy"),
+    "second_deputy_name": gettext_lazy("Name of the second deputy"),
+    "second_deputy_phone": gettext_lazy("Phone of the second deputy"),
+}
 POINT_LABELS = {"point": gettext_lazy("Coordinates (latitude, longitude or both)")}
 EXTRA_LABELS: dict[str, dict[str, Any]] = {
     Content.STAKES: POINT_LABELS,
