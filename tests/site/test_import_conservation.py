@@ -16,8 +16,9 @@ from boucle.during.watch.models import AlertSubscriber
 from boucle.during.watch.subscribers.actions import importer as subscribers_importer
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.together.consultations.budget import actions as budget_actions
-from boucle.together.consultations.budget import import_report, spreadsheets
+from boucle.together.consultations.budget import ballot_files, import_report, spreadsheets
 from boucle.together.consultations.enums import Method
+from boucle.together.consultations.models import Item
 from boucle.together.consultations.panel import imports as panel_imports
 from tests.before.plans import test_entries_import
 from tests.commons.opendata import test_import
@@ -95,6 +96,25 @@ def import_services(text):
     return dump(inventory.services), [str(problem) for _file, problem in parsed.problems]
 
 
+def import_dominos_links(is_schedule, text):
+    inventory, file = dominos.inventory(), io.BytesIO(text.encode())
+    for code in ("Nomx1", "Nomx2", "Nomx3", "Postex"):
+        dominos.service(inventory, code)
+    parsed = dominos_parser.parse_files(
+        inventory, None, None if is_schedule else file, "liste", file if is_schedule else None
+    )
+    days = [str(each.day) for each in parsed.schedules]
+    return str([parsed.needs, parsed.schedules, days]), [str(problem) for _file, problem in parsed.problems]
+
+
+def import_ballots(text):
+    items, notes = [Item(pk=1, number=1, text="Verger")], []
+    columns, rows = ballot_files.read_rows(io.BytesIO(text.encode()), items, notes)
+    guessed = ballot_files.guess_mapping(columns, items)
+    mapping = {column: name if name in ("code", "1") else "" for column, name in guessed.items()}
+    return str(ballot_files.parse_ballots(rows, mapping, items, notes)), notes
+
+
 NAME = {"Nom": "Nomx{}"}
 PERSON = {**NAME, "Portable": "063998000{}"}
 IMPORTERS = {
@@ -108,6 +128,12 @@ IMPORTERS = {
     "panel": (import_panel, {**NAME, "Courriel": "x{}@example.org", "Groupe": "Groupex{}"}),
     "projects": (import_projects, {**NAME, "Coût": "852{}"}),
     "services": (import_services, {**NAME, "Type": "other", "Nb de personnes": "852{}"}),
+    "dependencies": (partial(import_dominos_links, False), {"Service": "Nomx{}", "Fournisseur": "Postex"}),
+    "schedules": (
+        partial(import_dominos_links, True),
+        {"Service": "Nomx{}", "Horaire": "Soirx", "Jour": "2031-03-01", "Début": "1", "Fin": "2"},
+    ),
+    "ballots": (import_ballots, {"Code": "Codex{}", "Verger": "852{}"}),
 }
 
 
@@ -119,4 +145,4 @@ def test_every_cell_is_stored_or_reported(db, name):
     stored, report = stored.replace("+33", "0"), " ".join(said)
     cells = [(column, cell) for row in rows for column, cell in row.items() if column != "Thème"]
     assert [(column, cell) for column, cell in cells if cell not in stored + report and column not in report] == []
-    assert rows[0]["Nom"] in stored
+    assert rows[0][next(iter(required))] in stored

@@ -41,6 +41,7 @@ AUTONOMY_OUT_OF_RANGE = _("The likely autonomy must be between the minimum and m
 MISSING_AUTONOMY = _("A minimum or maximum autonomy needs a likely value in the column “autonomy”.")
 INVALID_PROBABILITY = _("“%(value)s” is not a probability, from 0 to 1.")
 INVALID_K = _("“%(value)s” is not a number of suppliers, 1 or more, in the column “k”.")
+UNUSED_K = _("“%(value)s” in the column “k” is ignored, because the gate is not “some”.")
 DUPLICATE_DEPENDENCY = _("This dependency is a duplicate: the first row is used.")
 TOO_FEW_SUPPLIERS = _("The gate needs %(need)s suppliers and has %(size)s: its rows are rejected.")
 INCONSISTENT_GATE = _("The figures differ from this gate’s first row, which is the one used.")
@@ -109,6 +110,10 @@ def _select_valid_rows(block: Block, part: Dependencies, problems: list[Problem]
     reject((part.failure < 0) | (part.failure > 1), INVALID_PROBABILITY, "failure")
     count = cells.parse_numbers(block.get("k"), units={})
     reject((part.gate == GATES.index(SOME)) & ~((count >= 1) & (count == np.rint(count))), INVALID_K, "k")
+    unused = np.flatnonzero(is_valid & (part.gate != GATES.index(SOME)) & (count > 1)).tolist()
+    problems += [
+        Problem(int(block.lines[row]), UNUSED_K, {"value": block.get("k")[row]}, is_kept=True) for row in unused
+    ]
     return np.flatnonzero(is_valid)
 
 

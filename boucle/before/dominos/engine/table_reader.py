@@ -33,7 +33,10 @@ BOUND = re.compile(r"\((min|max)i?\.?\)", re.IGNORECASE)
 MINIMUM = re.compile(r"(?<![a-z])(?<!en )min(?![a-z])", re.IGNORECASE)
 NO_AUTONOMY = ("aucune", "aucun", "nulle", "sans", "néant", "neant", "none")
 LIKE_MINUTES = re.compile(r"\d+[.,][1-4]0")  # “2.30” may have been meant as 2 h 30
+LIKE_CLOCK_TIME = re.compile(r"\d\d?[.,](?:[1-4]0|15|45)")
 PLAIN_DURATION = re.compile(rf"(?!{LIKE_MINUTES.pattern}$)[\d.,:]*")
+BLANKS = frozenset({"", "-", "--", "–", "—", "/"})
+UNKNOWN_FIGURE = _("“%(cell)s” is read as an empty cell.")
 PRUDENT_BOUND = _("“%(cell)s” is a range: its prudent end, %(value)s, is used.")
 
 
@@ -91,6 +94,7 @@ def iter_blocks(
         resolved = {name: _add_unit(block.get(name), written[name]) for name in NUMBER_COLUMNS & written.keys()}
         for name in sorted(DURATION_COLUMNS & written.keys()):
             resolved[name] = _resolve_durations(block, name, written[name], problems)
+        problems += [note for name in ("from", "to") if name in written for note in _list_time_notes(block, name)]
         yield replace(block, columns=block.columns | resolved, headers=written)
     if ignored := ", ".join(column for name, column in written.items() if name in filled):
         problems.append(Problem(1, IGNORED_COLUMNS, {"names": ignored}, is_kept=True))
@@ -130,8 +134,9 @@ def _resolve_durations(block: Block, column: str, header: str, problems: list[Pr
             bounds[cell] = "0"
             notes[cell] = numbers.APPROXIMATION_NOTE, {"cell": cell, "value": "0 h"}
         elif unit in ("", "h") and LIKE_MINUTES.fullmatch(cell):
-            hours, minutes = divmod(round(60 * float(cell.replace(",", "."))), 60)
-            notes[cell] = numbers.APPROXIMATION_NOTE, {"cell": cell, "value": f"{hours} h {minutes:02}"}
+            notes[cell] = numbers.APPROXIMATION_NOTE, {"cell": cell, "value": _format_decimal_hours(cell)}
+        elif text.fold(cell) in numbers.EMPTY_VALUES - BLANKS:
+            notes[cell] = UNKNOWN_FIGURE, {"cell": cell}
         elif (parsed := numbers.parse_hours(cell)).note:
             notes[cell] = parsed.note, parsed.values
     if notes:
@@ -139,6 +144,22 @@ def _resolve_durations(block: Block, column: str, header: str, problems: list[Pr
         problems += [Problem(line, *notes[cell], is_kept=True) for line, cell in listed if cell in notes]
         cells = [bounds.get(cell, cell) for cell in cells]
     return _add_unit(cells, header, is_duration=True)
+
+
+def _format_decimal_hours(cell: str) -> str:
+    return "{} h {:02}".format(*divmod(round(60 * float(cell.replace(",", "."))), 60))
+
+
+def _list_time_notes(block: Block, column: str) -> Iterator[Problem]:
+    """Return a note for each time that may not be read as it was meant: `8.30` is 8 h 18, and `environ 8h` is 8 h."""
+    notes: dict[str, tuple[str, Mapping[str, Any]]] = {}
+    for cell in set(block.columns[column]):
+        if LIKE_CLOCK_TIME.fullmatch(cell):
+            notes[cell] = numbers.APPROXIMATION_NOTE, {"cell": cell, "value": _format_decimal_hours(cell)}
+        elif not PLAIN_DURATION.fullmatch(cell) and (parsed := numbers.parse_hours(cell)).note:
+            notes[cell] = parsed.note, parsed.values
+    listed = zip(block.lines.tolist(), block.columns[column], strict=True) if notes else ()
+    return (Problem(line, *notes[cell], is_kept=True) for line, cell in listed if cell in notes)
 
 
 def _add_unit(cells: Sequence[str], header: str, *, is_duration: bool = False) -> Sequence[str]:

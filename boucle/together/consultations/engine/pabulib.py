@@ -6,6 +6,7 @@ Votes may be approval, choose-1, cumulative, scoring or ordinal (the first of k 
 Amounts are scaled to integers: `unit` is the factor (1 without decimals, 100 for cents).
 """
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -17,6 +18,7 @@ APPROVAL_TYPES = ("approval", "choose-1")
 POINT_TYPES = ("cumulative", "scoring")
 ORDINAL = "ordinal"
 VOTE_TYPES = (*APPROVAL_TYPES, *POINT_TYPES, ORDINAL)
+LIKE_THOUSANDS = re.compile(r"[1-9]\d{0,2}\.\d{3}")
 
 UNKNOWN_VOTE_TYPE = _("META, “vote_type”: “%(value)s” is not a known vote type. Known: %(known)s.")
 NO_BUDGET = _("META has no line “budget”.")
@@ -50,6 +52,7 @@ class Election:
     voters: tuple[str, ...]
     given: tuple[Mapping[str, int], ...]
     threshold: int
+    ambiguous_amounts: tuple[str, ...] = ()  # such as “12.000”, which is read as twelve
 
     def to_currency(self, amount: float) -> float:
         return amount // self.unit if amount % self.unit == 0 else amount / self.unit
@@ -64,6 +67,10 @@ def read(text: str) -> Election:
     if "budget" not in meta:
         raise errors.TranslatableError(NO_BUDGET)
     lines = {row["key"]: line for line, row in sections["META"]}
+    if len({row["value"] for _, row in sections["META"] if row["key"] == "budget"}) > 1:
+        raise errors.TranslatableError(
+            pabulib_sections.DUPLICATE_VALUE, section="META", line=lines["budget"], value="budget"
+        )
     unit = pabulib_sections.compute_unit(sections)
     projects = tuple(
         _parse_project(row, line, unit)
@@ -72,6 +79,7 @@ def read(text: str) -> Election:
     project_ids = frozenset(parsed_project.id for parsed_project in projects)
     votes = list(pabulib_sections.iter_unique_rows(sections["VOTES"], "VOTES", "voter_id"))
     max_length = _get_meta_int(meta, lines, "max_length")
+    amounts = [meta["budget"], *(row["cost"] for _, row in sections["PROJECTS"])]
     election = Election(
         meta=meta,
         vote_type=vote_type,
@@ -81,6 +89,7 @@ def read(text: str) -> Election:
         voters=tuple(row["voter_id"] for _, row in votes),
         given=tuple(_parse_ballot(row, line, vote_type, project_ids, max_length) for line, row in votes),
         threshold=_get_meta_int(meta, lines, "min_project_score_threshold") or 0,
+        ambiguous_amounts=tuple(filter(LIKE_THOUSANDS.fullmatch, amounts)),
     )
     _check_counts(election, lines)
     return election

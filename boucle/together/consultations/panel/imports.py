@@ -263,7 +263,9 @@ def preview_invitations(
         transaction.set_rollback(True)
     # The notes may quote a stored email address, and the record of that access was rolled back too.
     quoted = [row.panellist.contact_id for row in rows if row.panellist and row.notes]
-    lifecycle_actions.log_contact_access(contacts=Contact.objects.filter(pk__in=quoted), reader=user)
+    lifecycle_actions.log_contact_access(
+        contacts=Contact.objects.filter(pk__in=list(filter(None, quoted))), reader=user
+    )
     return rows
 
 

@@ -2,6 +2,7 @@
 
 import re
 from argparse import ArgumentParser
+from collections import Counter
 from pathlib import Path
 from typing import Any
 
@@ -22,9 +23,13 @@ NEED_DEFAULTS = {"moments": ANY_TIME_SLOT, "trust": 0, "waited": 0}
 OFFER_DEFAULTS = {"moments": ANY_TIME_SLOT, "trust": 0, "reach": 5, "people": 1, "helped": 0, "asked": 0}
 COLUMN_ALIASES = {
     "latitude": "lat", "longitude": "lon", "lng": "lon", "materiel": "theme", "categorie": "theme", "type": "theme",
-    "quantite": "people", "quantity": "people", "rayon": "reach",
+    "quantite": "people", "quantity": "people", "rayon": "reach", "personnes": "people", "places": "people",
+    "nombre de personnes": "people", "nb de personnes": "people", "attente": "waited", "jours d attente": "waited",
+    "confiance": "trust", "identifiant": "id",
 }  # fmt: skip
 UNITS = {"reach": numbers.KILOMETRES, "waited": numbers.DAYS, "people": numbers.PEOPLE, "helped": numbers.PEOPLE}
+RANGES = {"lat": (-90, 90), "lon": (-180, 180), "moments": (0, ANY_TIME_SLOT), "trust": (0, 3)}
+OTHER_RANGE = (0, 10**9)
 MAX_THEME_LENGTH = 60
 MAX_THEMES = 62  # bits available in an int64 mask
 
@@ -107,11 +112,8 @@ def _load_rows(path: str, defaults: dict[str, int], notes: list[str]) -> list[di
     try:
         with Path(path).open("rb") as file:
             table = files.read_table(file, known=[*wanted, *COLUMN_ALIASES])
-            names = {
-                column: COLUMN_ALIASES.get(normalize_header(column), normalize_header(column))
-                for column in table.columns
-            }
-            rows = [(row.line, _rename_cells(row, names)) for row in table.rows]
+            names = _name_columns(table.columns)
+            rows = [(row.line, _rename_cells(path, row, names)) for row in table.rows]
     except OSError as error:
         message = _("“%(path)s” cannot be read: %(reason)s.")
         raise CommandError(message % {"path": path, "reason": error.strerror}) from None
@@ -121,12 +123,27 @@ def _load_rows(path: str, defaults: dict[str, int], notes: list[str]) -> list[di
     filled = {name for _line, cells in rows for name in cells} - wanted
     if ignored := ", ".join(column for column, name in names.items() if name in filled):
         notes.append(_("%(file)s: ignored columns: %(names)s.") % {"file": Path(path).name, "names": ignored})
+    ids = Counter(cells["id"] for _line, cells in rows if "id" in cells)
+    note = _("%(file)s: “%(id)s” is on several rows, and each is matched separately.")
+    notes += [note % {"file": Path(path).name, "id": each} for each, count in ids.items() if count > 1]
     has_point = any("lat" in cells or "lon" in cells for _line, cells in rows)
     return [_parse_row(path, line, cells, defaults, notes, has_point=has_point) for line, cells in rows]
 
 
-def _rename_cells(row: files.Row, names: dict[str, str]) -> dict[str, str]:
+def _name_columns(columns: list[str]) -> dict[str, str]:
+    """Map each header to its standard name. Of several with the same name, only the standard or first one is read."""
+    names: dict[str, str] = {}
+    for column in sorted(columns, key=lambda each: normalize_header(each) in COLUMN_ALIASES):
+        name = COLUMN_ALIASES.get(normalize_header(column), normalize_header(column))
+        names[column] = f"#{column}" if name in names.values() else name
+    return names
+
+
+def _rename_cells(path: str, row: files.Row, names: dict[str, str]) -> dict[str, str]:
     """Return a row's cells under their standard column names, adding the header's unit to bare numbers."""
+    if row.problem:
+        message = _("“%(path)s”, line %(line)s: the cells do not fit the columns. Check commas and quotation marks.")
+        raise CommandError(message % {"path": path, "line": row.line})
     return {
         name: units.add_unit(cell, column, is_duration=name == "waited") if name in UNITS else cell
         for column, cell in row.cells.items()
@@ -144,7 +161,8 @@ def _parse_row(
         if parsed.note and name in defaults:
             notes.append(f"{Path(path).name}:{line}: {name}: {files_queries.format_cell_note(parsed)}")
     for name, value in values.items():
-        if value is None or (name in defaults and name != "reach" and value != int(value)):
+        low, high = RANGES.get(name, OTHER_RANGE)
+        if value is None or not low <= value <= high or (name in defaults and name != "reach" and value != int(value)):
             message = _("“%(path)s”, line %(line)s: “%(column)s” is missing or is not a valid number.")
             raise CommandError(message % {"path": path, "line": line, "column": name})
     themes = {text.fold(theme).strip() for theme in re.split("[|,;]", cells.get("theme", ""))} - {""}

@@ -7,6 +7,7 @@ from typing import Any
 from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
+from boucle.foundation.files.cells import numbers
 from boucle.foundation.files.engine import encodings
 from boucle.together.consultations.engine import allocation, equal_shares, errors, pabulib, payments
 from boucle.together.consultations.management.recompute import inputs
@@ -50,6 +51,7 @@ def run(options: dict[str, Any]) -> dict[str, Any]:
         election = pabulib.read(_read_text(options["file"]))
     except errors.TranslatableError as error:
         raise CommandError(_(error.message) % error.values) from None
+    _warn_about_projects(options["file"], election)
     rule = options["rule"] or _get_declared_rule(election)
     problem = _build_problem(election, options)
     return _serialize_result(election, problem, rule, _allocate(problem, rule, election, options))
@@ -62,6 +64,14 @@ def _read_text(path: str) -> str:
     except OSError as error:
         message = _("“%(path)s” cannot be read: %(reason)s.")
         raise CommandError(message % {"path": path, "reason": error.strerror}) from None
+
+
+def _warn_about_projects(path: str, election: pabulib.Election) -> None:
+    for project in election.projects:
+        if inputs.SUMMARY.fullmatch(project.id):
+            inputs.warn(path, _("“%(id)s” is counted as a project: delete it if it is a total.") % {"id": project.id})
+    for amount in election.ambiguous_amounts:
+        inputs.warn(path, _(numbers.DECIMALS_NOTE) % {"cell": amount})
 
 
 def _get_declared_rule(election: pabulib.Election) -> str:

@@ -16,6 +16,7 @@ import orjson
 from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core.text import fold
 from boucle.together.consultations.engine import delphi_rounds, delphi_rule
 from boucle.together.consultations.engine.delphi_rounds import Answer, ItemResult, Round
 from boucle.together.consultations.engine.delphi_types import Rule
@@ -91,7 +92,10 @@ def _read_rule(path: Path) -> Rule:
 
 def _read_answers(path: Path, rule: Rule) -> Iterator[Answer]:
     seen: dict[tuple[str, int, str], int] = {}
+    spellings: dict[tuple[str, str], list[str]] = {}
     for line, row in _iter_rows(path):
+        inputs.check_not_summary(path, line, "participant", row["participant"])
+        _warn_about_spellings(path, row, spellings)
         answer = Answer(
             participant=_get_required_cell(path, line, row, "participant"),
             round=_parse_round(path, line, row),
@@ -106,6 +110,15 @@ def _read_answers(path: Path, rule: Rule) -> Iterator[Answer]:
         yield answer
 
 
+def _warn_about_spellings(path: Path, row: Mapping[str, str], spellings: dict[tuple[str, str], list[str]]) -> None:
+    for column in ("participant", "item", "group"):
+        cell = row.get(column, "")
+        if cell not in (seen := spellings.setdefault((column, fold(cell)), [cell])):
+            seen.append(cell)
+            message = _("“%(first)s” and “%(second)s” are counted separately: use one spelling if they are the same.")
+            inputs.warn(path, message % {"first": seen[0], "second": cell})
+
+
 def _iter_rows(path: Path) -> Iterator[tuple[int, dict[str, str]]]:
     text = inputs.read_text(path)
     first = text.split("\n", 1)[0]
@@ -113,9 +126,11 @@ def _iter_rows(path: Path) -> Iterator[tuple[int, dict[str, str]]]:
     try:
         header = [name.strip().lower() for name in next(lines)]
         _check_header(path, header)
+        inputs.warn_about_columns(path, header, COLUMNS)
         for cells in lines:
             if any(cell.strip() for cell in cells):
-                _check_width(path, lines.line_num, cells, header)
+                if len(cells) != len(header):
+                    inputs.raise_width_error(path, lines.line_num, len(cells), len(header))
                 yield lines.line_num, dict(zip(header, (cell.strip() for cell in cells), strict=True))
     except csv.Error:
         params = {"file": path, "line": lines.line_num}
@@ -129,12 +144,6 @@ def _check_header(path: Path, header: list[str]) -> None:
             raise CommandError(
                 _("%(file)s: exactly one column must be called “%(column)s”. Columns: %(known)s.") % params
             )
-
-
-def _check_width(path: Path, line: int, cells: list[str], header: list[str]) -> None:
-    if len(cells) != len(header):
-        params = {"file": path, "line": line, "found": len(cells), "expected": len(header)}
-        raise CommandError(_("%(file)s, line %(line)s: %(found)s cells, where the header has %(expected)s.") % params)
 
 
 def _get_required_cell(path: Path, line: int, row: Mapping[str, str], column: str) -> str:

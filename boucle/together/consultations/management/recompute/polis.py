@@ -18,6 +18,7 @@ from boucle.together.consultations.engine.votes import Id
 from boucle.together.consultations.management.recompute import inputs
 
 VOTE_COLUMNS = ("timestamp", "comment-id", "voter-id", "vote")
+KNOWN_VOTE_COLUMNS = (*VOTE_COLUMNS, "datetime")  # Polis repeats the timestamp in words
 GROUP_COLUMNS = ("participant", "group-id")
 INTEGER_PATTERN = re.compile(r"-?\d{1,18}", re.ASCII)
 
@@ -75,6 +76,9 @@ def _read_votes_fast(path: Path) -> VoteColumns | None:
         return None
     if len(set(names)) < len(names) or not np.isin(table[:, 3], (-1, 0, 1)).all():
         return None
+    if path.read_bytes().count(delimiter.encode()) != (len(names) - 1) * (len(table) + 1):  # a row has extra cells
+        return None
+    inputs.warn_about_columns(path, names, KNOWN_VOTE_COLUMNS)
     timestamps, statements, participants, values = table.T
     return VoteColumns(participants, statements, values, timestamps)
 
@@ -101,11 +105,15 @@ def _iter_rows(path: Path, required: tuple[str, ...]) -> Iterator[tuple[int, lis
             raise CommandError(
                 _("%(file)s: exactly one column must be called “%(column)s”. Columns: %(known)s.") % params
             )
+    if required == VOTE_COLUMNS:  # a file of groups has a column per statement
+        inputs.warn_about_columns(path, names, KNOWN_VOTE_COLUMNS)
     indexes = [names.index(name) for name in required]
     lines = csv.reader(StringIO(text, newline=""), delimiter=delimiter, strict=True)
     try:
         next(lines)
         for cells in lines:
+            if any(cell.strip() for cell in cells[len(names) :]):
+                inputs.raise_width_error(path, lines.line_num, len(cells), len(names))
             if any(cell.strip() for cell in cells):
                 padded = cells + [""] * len(names)
                 yield lines.line_num, [padded[index].strip() for index in indexes]
@@ -122,6 +130,7 @@ def _parse_header(header: str) -> tuple[list[str], str]:
 def _parse_id(path: Path, line: int, column: str, text: str) -> Id:
     if not text:
         inputs.raise_cell_error(path, line, column, _("the cell is empty"))
+    inputs.check_not_summary(path, line, column, text)
     return int(text) if INTEGER_PATTERN.fullmatch(text) else text
 
 
