@@ -89,6 +89,10 @@ def test_a_changed_deputy_is_updated_and_an_unchanged_one_is_not(db):
         ("Tom Brun", "0639980004"),
     ]
     assert outcomes(run_import(section, text)) == ["known", "known"]
+    text = text.replace("Tom Brun;0639980004", "Léa Vert;0639980005")
+    assert "Tom Brun 0639980004 → Léa Vert 0639980005" in run_import(section, text).rows[0].sentence
+    assert list(deputies.values_list("contact__name", flat=True)) == ["Eva Gris", "Léa Vert"]
+    assert outcomes(run_import(section, text)) == ["known", "known"]
 
 
 def test_a_bare_number_among_durations_is_reported(db):

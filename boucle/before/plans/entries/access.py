@@ -82,7 +82,7 @@ def log_contact_access(*, entry: Entry, reader: User) -> None:
 
 @transaction.atomic
 def export_entries(*, model: type[Entry], plan: Plan, reader: User) -> list[Any]:
-    """Return all of the plan's people or means for export, and log access to each contact."""
+    """Return all of the plan's directory or resource entries for export, and log access to each contact."""
     check_export(plan, reader)
     entries = queries.list_all_entries(model, plan)
     rows: list[Any] = list(queries.select_related_columns(entries, types.BY_MODEL[model], is_staff=True))

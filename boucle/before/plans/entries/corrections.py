@@ -22,13 +22,14 @@ class Correction:
     fields: dict[str, Any]
     contact: ContactDetails | None
     note: str
-    quotes_contact: bool = False
+    quotes_contact: bool = False  # the note shows stored contact details, so the access must be logged
 
 
 def find_correction(entry: Entry, form: Any, given: Mapping[str, str], *, is_staff: bool) -> Correction | None:
     """Return the changes that an imported row (`form`) makes to `entry`, or None.
 
-    Only the fields that have a value in `given` are compared. The note shows old and new values only to crisis staff.
+    `given` maps field names to the row's cells, and only non-empty cells are compared. The correction's note shows old
+    and new values only to crisis staff.
     """
     filled = {name for name, value in given.items() if value} - KEPT_FIELDS
     values = {name: value for name, value in form.get_entry_values().items() if _get_form_name(name) in filled}
@@ -49,7 +50,11 @@ def find_correction(entry: Entry, form: Any, given: Mapping[str, str], *, is_sta
 def list_kept_notes(
     entry: Entry, form: Any, correction: Correction | None, mapped: Collection[str], parsed: ParsedRow
 ) -> list[str]:
-    """Return a note naming the file's fields whose stored value stays, although a first import would give another."""
+    """Return a note naming the stored values that the import keeps although the row lacks them or differs.
+
+    For example, an empty phone cell leaves the stored number in place. `mapped` lists the fields that have a column in
+    the file.
+    """
     given = form.get_entry_values()
     stored = {name: getattr(entry, name) for name in given} | (correction.fields if correction else {})
     contact = correction.contact if correction and correction.contact is not None else getattr(entry, "contact", None)

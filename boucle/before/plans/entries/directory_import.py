@@ -13,6 +13,7 @@ from boucle.foundation.core.text import tokenize
 from boucle.foundation.lifecycle.actions import ContactDetails
 
 Contacts = Mapping[frozenset[str], ContactDetails]
+Holders = Mapping[frozenset[str], set[str]]
 PHONE = re.compile(r"\+?\d[\d\s./-]{6,}\d")
 MAX_RANKED = 30  # a longer list is an address book, not a crisis team to call out
 
@@ -26,6 +27,15 @@ def index_contacts(people: Iterable[tuple[str, ContactDetails]]) -> Contacts:
         for label in (function, contact.name)
         if label
     }
+
+
+def index_holders(people: Iterable[tuple[str, ContactDetails]]) -> dict[frozenset[str], set[str]]:
+    """Map the words of each job title to the names of its holders, given (job title, contact) pairs."""
+    holders: dict[frozenset[str], set[str]] = {}
+    for function, contact in people:
+        if contact.name:
+            holders.setdefault(frozenset(tokenize(function)), set()).add(contact.name)
+    return holders
 
 
 def build_deputy(principal: Entry, cell: str, contacts: Contacts) -> EntryDraft:
@@ -46,20 +56,21 @@ def _parse_deputy_name(cell: str) -> str:
 
 
 def list_deputy_changes(
-    person: Person, parsed: ParsedRow, people: Sequence[Person]
+    person: Person, parsed: ParsedRow, people: Sequence[Person], holders: Holders
 ) -> Iterator[tuple[str, Person | None]]:
-    """Yield each deputy cell that differs from the plan, with the stored deputy whom it replaces, if any.
+    """Yield (cell, stored deputy to replace or None) for each deputy cell that differs from the plan.
 
-    A deputy who has a job title of their own is never overwritten. The row gets a note instead.
+    `people` is the stored directory. A stored deputy who has a job title of their own is never overwritten: a note is
+    added to `parsed` instead.
     """
     stored = sorted((each for each in people if each.stands_in_for_id == person.pk), key=lambda each: each.position)
-    same = {cell: [each for each in stored if _is_same_deputy(each, cell, people)] for cell in parsed.deputies if cell}
+    same = {cell: [each for each in stored if _is_same_deputy(each, cell, holders)] for cell in parsed.deputies if cell}
     taken = {each for found in same.values() for each in found}
     for index, cell in enumerate(parsed.deputies):
         if not cell or same[cell]:
             continue
         name = _parse_deputy_name(cell)
-        namesakes = [each for each in stored if name and _is_same_deputy(each, name, people)]
+        namesakes = [each for each in stored if name and _is_same_deputy(each, name, holders)]
         former = next((each for each in (*namesakes, *stored[index : index + 1]) if each not in taken), None)
         if former is None or former.function == _format_deputy_function(person):
             taken |= {former} if former else set()
@@ -69,7 +80,10 @@ def list_deputy_changes(
 
 
 def correct_deputy(former: Person, new: ContactDetails, *, is_staff: bool) -> Correction:
-    """Return the correction that gives a deputy's entry new details. Another person inherits none of the old ones."""
+    """Return the correction that gives new contact details to a deputy's entry.
+
+    If the name is the same, the old phone number and email address fill any blanks.
+    """
     old = get_details(former)
     if set(tokenize(new.name)) <= set(tokenize(old.name)):
         new = ContactDetails(name=old.name, phone=new.phone or old.phone, email=new.email or old.email)
@@ -78,8 +92,8 @@ def correct_deputy(former: Person, new: ContactDetails, *, is_staff: bool) -> Co
     return Correction(former, {}, new, note, quotes_contact=is_staff)
 
 
-def list_unapplied_changes(person: Person, parsed: ParsedRow, people: Sequence[Person]) -> list[str]:
-    """Return a note if the row says that this person stands in for somebody else than in the plan."""
+def list_principal_notes(person: Person, parsed: ParsedRow, people: Sequence[Person]) -> list[str]:
+    """Return a note if the row and the plan disagree on whom `person` stands in for."""
     principal = next((each for each in people if each.pk == person.stands_in_for_id), None)
     labels = (principal.function, getattr(principal.contact, "name", "")) if principal else ()
     if (words := set(tokenize(parsed.deputy_of))) and all(words != set(tokenize(each)) for each in labels):
@@ -87,8 +101,11 @@ def list_unapplied_changes(person: Person, parsed: ParsedRow, people: Sequence[P
     return []
 
 
-def correct_deputies(corrections: list[Correction], entries: Iterable[Entry]) -> list[str]:
-    """Extend `corrections` to the deputy entries that copy a corrected person's details, and return a note on each."""
+def queue_deputy_copies(corrections: list[Correction], entries: Iterable[Entry]) -> list[str]:
+    """Append to `corrections` the deputy entries of people whose own entry is corrected, and return a note on each.
+
+    A person who is also a deputy has two entries, each with its own copy of their contact details.
+    """
     corrected = {
         get_details(each.entry): each.contact
         for each in corrections
@@ -109,20 +126,20 @@ def get_details(entry: Entry) -> ContactDetails:
     return ContactDetails(**{part: getattr(getattr(entry, "contact", None), part, "") for part in CONTACT_PARTS})
 
 
-def _is_same_deputy(deputy: Person, cell: str, people: Sequence[Person]) -> bool:
+def _is_same_deputy(deputy: Person, cell: str, holders: Holders) -> bool:
     name, phone = (getattr(deputy.contact, part, "") for part in ("name", "phone"))
     digits = re.sub(r"\D", "", phone)
     has_numbers = all(re.sub(r"\D", "", each)[-8:] in digits for each in PHONE.findall(cell))
     words = set(tokenize(_parse_deputy_name(cell)))
     # The cell may give the job title of a deputy who has their own row.
-    functions = (set(tokenize(each.function)) for each in people if each.contact and each.contact.name == name)
-    return has_numbers and (words <= set(tokenize(name)) or words in functions)
+    return has_numbers and (words <= set(tokenize(name)) or name in holders.get(frozenset(words), ()))
 
 
 def rank_in_file_order(drafts: list[EntryDraft], principals: Sequence[str]) -> bool:
     """Set the call order from the order of the rows, and return whether any draft was ranked.
 
-    Deputies and people without a name or phone number are not ranked.
+    `principals` gives, for each draft, whom it stands in for, or "". Deputies and people without a name or phone number
+    are not ranked.
     """
     ranked = [
         index

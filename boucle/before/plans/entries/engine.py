@@ -155,9 +155,9 @@ def add_phone_columns(mapping: Mapping[str, str], samples: Mapping[str, Sequence
 
 
 def _reassign_deputy_phones(mapping: Mapping[str, str]) -> dict[str, str]:
-    """Keep a deputy's number from the holder, in layouts such as `Titulaire;Tél;Suppléant;Tél`.
+    """Stop a deputy's phone column from being read as the post holder's, as in `Titulaire;Tél;Suppléant;Tél`.
 
-    It goes to the deputy's phone field, or is left unmapped if there is no such field or it is taken.
+    The column is mapped to the deputy's phone field. It is left unmapped if that field is missing or already used.
     """
     result, deputy_column, has_holder_phone = dict(mapping), "", False
     for column, field in mapping.items():

@@ -12,9 +12,9 @@ class ImportedRow:
     line: int
     title: str
     outcome: Outcome
-    sentence: str = ""
+    sentence: str = ""  # notes or error messages for the user
     is_outside_plan: bool = False  # the row's commune is not in the plan, as happens with national files
-    has_altered_cell: bool = False
+    has_altered_cell: bool = False  # a cell was changed or left out
 
 
 @dataclass

@@ -53,13 +53,13 @@ def import_entries(
         return report
     row_importer = RowImporter(section, type_, mapping, rows, variety, public)
     row_importer.is_staff = bool(row_importer.existing) and rules.is_staff(section.plan, user)
-    report.variety, report.offers = row_importer.cells.variety, row_importer.offers
+    report.variety, report.offers = row_importer.parser.variety, row_importer.offers
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
-    report.notes += directory_import.correct_deputies(row_importer.corrections, row_importer.existing.values())
+    report.notes += directory_import.queue_deputy_copies(row_importer.corrections, row_importer.existing.values())
     report.notes += row_importer.move_unlisted(drafts)
     report.notes += row_importer.list_missing_entry_notes()
     if type_.model is Person and "rank" not in mapping.values() and not section.persons.exclude(rank=None).exists():
-        report.is_ranked_by_row = directory_import.rank_in_file_order(drafts, row_importer.deputies)
+        report.is_ranked_by_row = directory_import.rank_in_file_order(drafts, row_importer.principals)
     _save_rows(row_importer, drafts, user, report)
     quoted = (getattr(each.entry, "contact", None) for each in row_importer.corrections if each.quotes_contact)
     lifecycle_actions.log_contact_access(contacts=filter(None, quoted), reader=user)
@@ -72,9 +72,11 @@ def _save_rows(row_importer: RowImporter, drafts: list[editing.EntryDraft], user
     for each in () if report.is_dry_run else row_importer.corrections:
         editing.update_entry(entry=each.entry, user=user, fields=each.fields, contact=each.contact)
     # A preview also links deputies, to report those who cannot be linked.
-    if not report.is_dry_run or any(row_importer.deputies):
+    if not report.is_dry_run or any(row_importer.principals):
         created = editing.add_entries(section=section, user=user, model=row_importer.type.model, drafts=drafts)
-        if principals := {each.pk: label for each, label in zip(created, row_importer.deputies, strict=True) if label}:
+        if principals := {
+            each.pk: label for each, label in zip(created, row_importer.principals, strict=True) if label
+        }:
             report.notes += _link_deputies(section, principals)
         deputies = row_importer.new_deputies + [
             directory_import.build_deputy(principal, cell, row_importer.contacts)
@@ -97,6 +99,7 @@ def _link_deputies(section: Section, principals: Mapping[int, str]) -> list[str]
 
 
 def parse_file(file: BinaryIO, content: str) -> tuple[list[files.Row], list[str], list[str]]:
+    """Return the file's (rows, column names, notes for the user). Raises if it is unreadable, empty or too long."""
     try:
         table = files.read_table(file, known=engine.list_headers(content))
         rows = [csv_text.restore_origin(row, table.columns) for row in table.rows]

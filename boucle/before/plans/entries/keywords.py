@@ -1,4 +1,4 @@
-"""Keywords for guessing the type and the owner of imported sites (stakes) and resources (means)."""
+"""Keywords for guessing the type and the owner of imported sites at risk (`Stake`) and resources (`Means`)."""
 
 from collections.abc import Mapping
 

@@ -39,7 +39,7 @@ class Offer:
 
     @property
     def token(self) -> str:
-        """The value of the row's "publish" checkbox: a hash, so that a row changed after the preview is unticked."""
+        """The value of the row's "publish" checkbox. It hashes the row, so editing the file cancels the tick."""
         return hashlib.sha256(repr((self.line, self.fields)).encode()).hexdigest()[:16]
 
 

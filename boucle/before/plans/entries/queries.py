@@ -167,7 +167,10 @@ def _sum_by_type(rows: Iterable[EntryRow]) -> list[tuple[Any, str]]:
 
 
 def _count_items(entry: Entry) -> int | None:
-    """Return an entry's quantity, or None if it is unknown. Imports write a stock of zero in the entry's name."""
+    """Return an entry's quantity, or None if it is unknown.
+
+    The quantity field cannot hold zero, so an import writes "· 0 in stock" in the entry's name.
+    """
     return getattr(entry, "quantity", None) or (0 if " · 0 " in getattr(entry, "name", "") else None)
 
 
@@ -179,6 +182,7 @@ def _format_total(counts: Sequence[int | None]) -> str:
 
 
 def _build_call_chain(rows: Sequence[EntryRow]) -> dict[str, Any]:
+    """Return `chain` (the ranked people with their deputies) and `others` (the rest of the directory)."""
     people = [row for row in rows if isinstance(row.entry, Person)]
     deputies_by_id: dict[int, list[EntryRow]] = {}
     for row in people:
@@ -290,6 +294,7 @@ def find_verification_date(plan: Plan) -> date | None:
 
 
 def find_unrecorded_verification(plan: Plan) -> date | None:
+    """Return the date on which the directory was last verified, unless a milestone already records it."""
     day = find_verification_date(plan)
     if day is None or plan.milestones.filter(type=MilestoneType.CONTACTS, on__gte=day - VERIFICATION_WINDOW).exists():
         return None

@@ -1,4 +1,4 @@
-"""Import the risks of a plan's communes from the national register (GASPAR in France). Idempotent."""
+"""Import the risks of a plan's communes from GASPAR, the French national register. Known risks are skipped."""
 
 import json
 from collections.abc import Iterable, Sequence
@@ -121,9 +121,9 @@ def import_risks(*, section: Section, user: User | None, file: BinaryIO, is_dry_
     if section.plan.territory.country != "FR":
         raise NotAllowedError(_("No national list of risks is available for this country: enter them one by one."))
     rows = parse_gaspar_file(file)
-    reader = RiskImporter(section, rows)
+    risk_importer = RiskImporter(section, rows)
     report = ImportReport(is_dry_run)
-    drafts = [reader.build_draft(row) for row in rows if reader.accept_row(row, report)]
+    drafts = [risk_importer.build_draft(row) for row in rows if risk_importer.accept_row(row, report)]
     if not is_dry_run:
         editing.add_entries(section=section, user=user, model=Risk, drafts=drafts)
     return report
@@ -140,14 +140,15 @@ class RiskImporter:
     def __init__(self, section: Section, rows: Iterable[RiskRow]) -> None:
         codes = {row.commune for row in rows}
         self.section = section
-        self.here = {
+        self.communes = {
             territory.code: territory for territory in queries.list_communes(section.plan).filter(code__in=codes)
         }
-        self.known = set(Territory.objects.filter(code__in=codes).values_list("code", flat=True))
+        self.known_codes = set(Territory.objects.filter(code__in=codes).values_list("code", flat=True))
         risks = Risk.objects.filter(section=section).exclude(code="").values_list("territory__code", "code")
         self.seen = set(risks)
 
     def accept_row(self, row: RiskRow, report: ImportReport) -> bool:
+        """Add the row's outcome to the report, and return whether the row is to be imported."""
         imported_row = self.classify_row(row)
         report.rows.append(imported_row)
         return imported_row.outcome == Outcome.IMPORTED
@@ -157,7 +158,7 @@ class RiskImporter:
         reason = self.get_rejection_reason(row)
         if reason:
             return ImportedRow(
-                row.line, title, Outcome.SKIPPED, reason, row.problem == "" and row.commune not in self.here
+                row.line, title, Outcome.SKIPPED, reason, row.problem == "" and row.commune not in self.communes
             )
         if (row.commune, row.code) in self.seen:
             return ImportedRow(row.line, title, Outcome.KNOWN)
@@ -169,14 +170,14 @@ class RiskImporter:
             return opendata_rows.format_parse_error(row.problem)
         if row.problem == "commune":
             return _("No commune is named.")
-        if row.commune not in self.known:
+        if row.commune not in self.known_codes:
             return _("Unknown commune “%(code)s”.") % {"code": row.commune[:20]}
-        if row.commune not in self.here:
+        if row.commune not in self.communes:
             return _("This commune lies outside the territories of the plan.")
         if row.problem == "code":
             return _("“%(code)s” is not a code in the list of risks.") % {"code": row.code[:20]}
         return ""
 
     def build_draft(self, row: RiskRow) -> editing.EntryDraft:
-        fields = {"territory": self.here[row.commune], "code": row.code[:20], "label": row.label[:160]}
+        fields = {"territory": self.communes[row.commune], "code": row.code[:20], "label": row.label[:160]}
         return editing.EntryDraft({**fields, "hazard": row.hazard, "source": GASPAR_SOURCE})

@@ -27,6 +27,7 @@ from boucle.commons.opendata.actions import rows as opendata_rows
 from boucle.commons.opendata.enums import Outcome
 from boucle.foundation import files
 from boucle.foundation.core import text
+from boucle.foundation.lifecycle.actions import ContactDetails
 
 MAX_MISSING = 20
 CHOICE_LANGUAGES = ("fr", "en")  # files may label choices in either language
@@ -51,17 +52,17 @@ class RowImporter:
             for name, base_field in self.form_class.base_fields.items()
             if _has_choices(base_field)
         }
-        self.cells = RowParser(section.content, columns, rows, choices, variety, section.plan.territory.name)
-        self.deputies: list[str] = []  # for each imported row, the person whose deputy it is
-        self.deputy_cells: list[list[str]] = []  # for each imported row, its deputies
-        self.new_deputies: list[editing.EntryDraft] = []  # those of people who are already in the plan
+        self.parser = RowParser(section.content, columns, rows, choices, variety, section.plan.territory.name)
+        self.principals: list[str] = []  # for each new row, the job title or name of the person it stands in for
+        self.deputy_cells: list[list[str]] = []  # for each new row, the cells that name its deputies
+        self.new_deputies: list[editing.EntryDraft] = []  # new deputies of people who are already in the plan
         entries = type_.model._default_manager.filter(section=section)
         related = ("contact",) if type_.has_contact else ()
         self.existing = {self.get_key(entry): entry for entry in entries.select_related(*related)}
-        self.first_lines: dict[tuple[str, ...], int] = {}
-        self.with_deputy: set[int] = set()  # the existing entries whose row names a deputy
+        self.first_lines: dict[tuple[str, ...], int] = {}  # duplicate key → first line of the file that has it
+        self.with_deputy: set[int] = set()  # ids of the existing entries whose row names a deputy
         self.ranks: dict[int, int] = {}  # the call order of the existing people after the import, by id
-        self.moved: list[Person] = []  # those whose rank changes though the file gives them none
+        self.moved: list[Person] = []  # people whose rank changes though the file gives them none
         self.corrections: list[corrections.Correction] = []
         self.is_staff = False  # whether the report may quote stored values
         self.suffixes = self.find_suffixes(rows) if type_.model is Means else {}
@@ -71,14 +72,14 @@ class RowImporter:
         groups: dict[tuple[str, ...], list[files.Row]] = defaultdict(list)
         suffixes = {}
         for row in (row for row in rows if not row.problem):
-            data = self.cells.parse(row).data
+            data = self.parser.parse(row).data
             name, *others = (data.get(each, "") for each in self.type.key)
             groups[self.build_key([name, *others])].append(row)
-            for identifier in namesakes.list_identifiers(row, self.cells.columns):
+            for identifier in namesakes.list_identifiers(row, self.parser.columns):
                 if self.build_key([namesakes.add_suffix(name, identifier), *others]) in self.existing:
                     suffixes[row.line] = identifier
         for group in groups.values():
-            suffixes = namesakes.find_suffixes(group, self.cells.columns) | suffixes
+            suffixes = namesakes.find_suffixes(group, self.parser.columns) | suffixes
         return suffixes
 
     def get_key(self, entry: Entry) -> tuple[str, ...]:
@@ -93,12 +94,16 @@ class RowImporter:
         return _fold_values([first.partition(REMARK_SEPARATOR)[0] if self.type.model is Means else first, *others])
 
     def build_draft(self, row: files.Row, report: ImportReport) -> editing.EntryDraft | None:
+        """Report the row's outcome, and return its new entry. Return None if it is rejected or already known.
+
+        A row that changes an existing entry is queued in `self.corrections`.
+        """
         if row.problem:
             report.rows.append(
                 ImportedRow(row.line, "", Outcome.SKIPPED, opendata_rows.format_parse_error(row.problem))
             )
             return None
-        parsed = self.cells.parse(row)
+        parsed = self.parser.parse(row)
         if (suffix := self.suffixes.get(row.line)) and parsed.data.get("name"):
             parsed.data["name"] = namesakes.add_suffix(parsed.data["name"], suffix)
             parsed.notes.append(_("“%(words)s” is added to the name.") % {"words": suffix})
@@ -114,7 +119,9 @@ class RowImporter:
         first = self.first_lines.setdefault(key, row.line)
         if first != row.line:
             sentence = _("Same entry as line %(line)s, whose values are kept.") % {"line": first}
-            sentence = " ".join(filter(None, [sentence, self.quote_counts(row), _format_ignored_remark(parsed.remark)]))
+            sentence = " ".join(
+                filter(None, [sentence, self.format_ignored_counts(row), _format_ignored_remark(parsed.remark)])
+            )
             report.rows.append(ImportedRow(row.line, title, Outcome.KNOWN, sentence, has_altered_cell=True))
             return None
         if key in self.existing:
@@ -127,13 +134,13 @@ class RowImporter:
         report.rows.append(
             ImportedRow(row.line, title, Outcome.IMPORTED, " ".join(parsed.notes), has_altered_cell=is_altered)
         )
-        self.deputies.append(parsed.deputy_of)
+        self.principals.append(parsed.deputy_of)
         self.deputy_cells.append(list(filter(None, parsed.deputies)))
         return editing.EntryDraft({**form.get_entry_values(), "is_open": is_open}, form.get_contact_details())
 
-    def quote_counts(self, row: files.Row) -> str:
+    def format_ignored_counts(self, row: files.Row) -> str:
         counts = [
-            f"{name} : {cell}" for name, cell in row.cells.items() if self.cells.columns.get(name) in SUMMED_FIELDS
+            f"{name} : {cell}" for name, cell in row.cells.items() if self.parser.columns.get(name) in SUMMED_FIELDS
         ]
         return _("Not added to it: “%(counts)s”.") % {"counts": ", ".join(counts)[:200]} if counts else ""
 
@@ -142,7 +149,7 @@ class RowImporter:
 
         A type that the parser only guessed does not replace the stored type.
         """
-        mapped = set(self.cells.columns.values()) - set(self.type.key) - ({"variety"} if parsed.is_guess else set())
+        mapped = set(self.parser.columns.values()) - set(self.type.key) - ({"variety"} if parsed.is_guess else set())
         given = {name: parsed.data.get(name, "") for name in mapped}
         if isinstance(entry, Means) and (revised := revise_name(entry.name, parsed)) != entry.name:
             form = self.build_form({**parsed.data, "name": revised}, [])
@@ -152,7 +159,7 @@ class RowImporter:
         correction = corrections.find_correction(entry, form, given, is_staff=self.is_staff)
         if isinstance(entry, Person) and self.queue_deputies(entry, parsed):
             correction = correction or corrections.Correction(entry, {}, None, "")
-        kept = corrections.list_kept_notes(entry, form, correction, self.cells.columns.values(), parsed)
+        kept = corrections.list_kept_notes(entry, form, correction, self.parser.columns.values(), parsed)
         parsed.notes += kept
         is_public = entry.is_open and self.type.is_public_by_default
         if is_public and (refusal := self.check.find_file_refusal(row)):
@@ -172,9 +179,11 @@ class RowImporter:
     def queue_deputies(self, person: Person, parsed: ParsedRow) -> bool:
         """Queue the deputies that a row adds to an existing person or replaces, and return whether there are any."""
         people = [each for each in self.existing.values() if isinstance(each, Person)]
-        parsed.notes += directory_import.list_unapplied_changes(person, parsed, people)
-        self.with_deputy |= {person.pk} if any(parsed.deputies) else set()
-        changes = list(directory_import.list_deputy_changes(person, parsed, people))
+        parsed.notes += directory_import.list_principal_notes(person, parsed, people)
+        if not any(parsed.deputies):
+            return False
+        self.with_deputy.add(person.pk)
+        changes = list(directory_import.list_deputy_changes(person, parsed, people, self.holders))
         for cell, former in changes:
             draft = directory_import.build_deputy(person, cell, self.contacts)
             if former and draft.contact is not None:
@@ -186,11 +195,23 @@ class RowImporter:
         return bool(changes)
 
     @cached_property
+    def stored_people(self) -> list[tuple[str, ContactDetails]]:
+        return [(str(each), directory_import.get_details(each)) for each in self.existing.values()]
+
+    @cached_property
+    def file_people(self) -> list[tuple[str, ContactDetails]]:
+        forms = (self.build_form(self.parser.parse(row).data, []) for row in self.rows if not row.problem)
+        return [(form.cleaned_data["function"], form.get_contact_details()) for form in forms if not form.errors]
+
+    @cached_property
+    def holders(self) -> directory_import.Holders:
+        """The names of the holders of each job title, from the file or else from the plan."""
+        return directory_import.index_holders(self.stored_people) | directory_import.index_holders(self.file_people)
+
+    @cached_property
     def contacts(self) -> directory_import.Contacts:
         """The contact details of a directory's people, from the file or else from the plan."""
-        stored = [(str(each), directory_import.get_details(each)) for each in self.existing.values()]
-        forms = (self.build_form(self.cells.parse(row).data, []) for row in self.rows if not row.problem)
-        listed = [(form.cleaned_data["function"], form.get_contact_details()) for form in forms if not form.errors]
+        stored, listed = self.stored_people, self.file_people
         reachable = {contact.name: contact for _function, contact in stored if contact.name and contact.phone}
         listed = [(function, each if each.phone else reachable.get(each.name, each)) for function, each in listed]
         return directory_import.index_contacts(stored + listed)
@@ -223,7 +244,7 @@ class RowImporter:
             return False
         values = {name: parsed.data.get(name, "") for name in (*self.type.labels, "point")}
         if "variety" in values:
-            values["variety"] = self.cells.choices["variety"][values["variety"]][0]
+            values["variety"] = self.parser.choices["variety"][values["variety"]][0]
         shown = tuple((str(form.fields[name].label), value) for name, value in values.items() if value)
         self.offers.append(publication.Offer(row.line, shown))
         return self.offers[-1].token in self.public

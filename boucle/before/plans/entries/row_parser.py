@@ -59,7 +59,7 @@ class ParsedRow:
     remark: str = ""
     amount: str = ""  # a quantity with its unit, which is stored in the name
     condition: str | None = None  # stored in the name; "" if in working order, None if the row does not say
-    closure: str = ""  # the words that say it is closed or unusable
+    closure: str = ""  # the row's words that say the site or resource is closed or unusable
 
 
 class RowParser:
@@ -78,7 +78,7 @@ class RowParser:
         territory_name: str = "",
     ) -> None:
         self.territory_words = " ".join(text.tokenize(territory_name))
-        self.columns, self.choices, self.names = columns, choices, TYPE_KEYWORDS.get(content, {})
+        self.columns, self.choices, self.type_keywords = columns, choices, TYPE_KEYWORDS.get(content, {})
         self.decimal_separators = {
             column: numbers.detect_decimal_separator({row.cells.get(column, "") for row in rows})
             for column, name in columns.items()
@@ -100,7 +100,7 @@ class RowParser:
 
     def guess_default_type(self, rows: Sequence[files.Row]) -> str:
         column = next((column for column, name in self.columns.items() if name == "name"), "")
-        guessed = Counter(kinds.guess_kind(row.cells.get(column, ""), self.names) for row in rows)
+        guessed = Counter(kinds.guess_kind(row.cells.get(column, ""), self.type_keywords) for row in rows)
         del guessed[""]
         return guessed.most_common(1)[0][0] if guessed else ""
 
@@ -130,7 +130,7 @@ class RowParser:
         if self.has_mixed_phones:
             _move_service_phone(parsed.data)
         _normalize_on_call(parsed)
-        if self.names:
+        if self.type_keywords:
             self.fill_type(parsed)
         if "ownership" in self.choices:
             self.fill_ownership(parsed)
@@ -208,11 +208,13 @@ class RowParser:
     def fill_type(self, parsed: ParsedRow) -> None:
         """Set the row's `variety`. Add a note if it had to be guessed or defaulted."""
         cell, name = parsed.data.get("variety", ""), parsed.data.get("name", "")
-        found = engine.find_choice(cell, self.choices["variety"]) or kinds.find_kind(cell, self.names)
+        found = engine.find_choice(cell, self.choices["variety"]) or kinds.find_kind(cell, self.type_keywords)
         if not found:
             parsed.is_guess = True
-            guessed = kinds.guess_kind(cell, self.names) or kinds.guess_kind(name, self.names)
-            guessed = guessed or ("vulnerable" if "vulnerable" in self.names and privacy.is_person_name(name) else "")
+            guessed = kinds.guess_kind(cell, self.type_keywords) or kinds.guess_kind(name, self.type_keywords)
+            guessed = guessed or (
+                "vulnerable" if "vulnerable" in self.type_keywords and privacy.is_person_name(name) else ""
+            )
             if found := guessed or self.variety:
                 note = (
                     _("Kind: “%(kind)s” is a guess from the row’s words, to be checked.")

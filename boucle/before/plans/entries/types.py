@@ -28,8 +28,8 @@ class EntryType:
     is_never_public: bool = False
     has_contact: bool = False
     totals: tuple[str, ...] = ()  # columns to sum
-    groups: str = ""  # field name
-    body: str = "plans/entries/table.html"
+    groups: str = ""  # the field by which the list is grouped
+    body: str = "plans/entries/table.html"  # template of the list
 
     @property
     def fields(self) -> tuple[str, ...]:

@@ -39,11 +39,13 @@ def index_phones(entries: Sequence[Entry]) -> None:
 
 
 def link_accounts(entries: Sequence[Entry], replaced_phone: str = "") -> None:
+    """Link the plan's directory to user accounts again, if one of these entries has a private phone number."""
     if any(isinstance(each, Person) and each.contact and each.contact.phone for each in entries):
         team_actions.link_accounts(entries[0].section.plan, replaced_phone=replaced_phone)
 
 
 def update_contact(entry: Entry, details: ContactDetails) -> bool:
+    """Create, update or delete an entry's contact, and return whether it changed. Empty details delete it."""
     contact: Contact | None = entry.contact  # type: ignore[attr-defined]  # the caller checked has_contact
     if not details:
         if contact is not None:
@@ -57,9 +59,8 @@ def update_contact(entry: Entry, details: ContactDetails) -> bool:
 
 
 def save_unlinked_contact(details: ContactDetails, contact: Contact | None) -> Contact | None:
-    """Save an entry's contact without linking it to the section's contribution.
+    """Save an entry's contact without linking it to the section's contribution (its moderated text).
 
-    If it were linked to a published section, it would never be purged, and referents would see it in the moderation
-    queue.
+    A contact linked to a published contribution would never be purged, and moderators would see it in their queue.
     """
     return lifecycle_actions.save_contact(contribution=None, purpose=Purpose.DIRECTORY, details=details, known=contact)

@@ -36,9 +36,10 @@ def add_entry(
     contact: ContactDetails | None = None,
     form_key: UUID | None = None,
 ) -> Entry:
-    """Append an entry to a section. Idempotent on `form_key`; `user` is None from the command line.
+    """Append an entry to a section. A repeated `form_key` returns the entry that the first submission created.
 
-    Raises if the user cannot edit the section, it holds another content type, or a constraint fails.
+    `user` is None from the command line. Raises if the user cannot edit the section, the section holds another type of
+    entry, or a constraint fails.
     """
     locking.lock_for_edit(section, user)
     access.check_section_content(section, model)
@@ -98,8 +99,8 @@ def update_entry(
 ) -> Entry:
     """Update an entry, if anything changed.
 
-    Pass `contact=None` to keep the entry's contact, or empty details to delete the contact. Raises StaleEntryError if
-    the entry changed since the form was opened.
+    Pass `contact=None` to keep the entry's contact, or empty details to delete the contact. `seen` is the version that
+    the user's form showed. Raises StaleEntryError if the entry has changed since.
     """
     locking.lock_for_edit(entry.section, user)
     entry = locking.reload_entry(entry)

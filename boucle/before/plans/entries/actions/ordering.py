@@ -14,6 +14,7 @@ from boucle.foundation.accounts.models import User
 
 @transaction.atomic
 def move_entry(*, entry: Entry, user: User, is_up: bool) -> bool:
+    """Move an entry up or down one place. Return False if it is already first or last."""
     locking.lock_for_edit(entry.section, user)
     entry = locking.reload_entry(entry)
     if not _swap_with_neighbour(entry, is_up=is_up):

@@ -26,6 +26,7 @@ def verify_entry(*, entry: Entry, user: User) -> None:
 
 @transaction.atomic
 def verify_entries(*, section: Section, user: User) -> int:
+    """Mark a section's entries as checked today, and return how many were not already."""
     locking.lock_for_edit(section, user)
     type_ = types.BY_CONTENT.get(section.content)
     if type_ is None:

@@ -30,7 +30,7 @@ CONTACT_COLUMNS = ("contact_name", "contact_phone", "contact_email")
 
 @require_safe
 def download_public_geojson(request: HttpRequest, slug: str, model: type[Entry]) -> HttpResponse:
-    """Download a plan's public stakes or means as GeoJSON."""
+    """Download a plan's public sites at risk or resources as GeoJSON."""
     plan = detail.get_plan_or_404(slug)
     if not plan.is_public:
         raise Http404
@@ -43,7 +43,7 @@ def download_public_geojson(request: HttpRequest, slug: str, model: type[Entry])
 @require_safe
 @current_user.require_sign_in
 def download_staff_geojson(request: HttpRequest, slug: str, model: type[Entry]) -> HttpResponseBase:
-    """Download all of a plan's stakes or means as GeoJSON, for crisis staff."""
+    """Download all of a plan's sites at risk or resources as GeoJSON, for crisis staff."""
     plan, _user = _get_exportable_plan(request, slug)
     body = _serialize_geojson(queries.list_all_entries(model, plan))
     response = HttpResponse(body, content_type=GEOJSON_CONTENT_TYPE)
@@ -63,7 +63,7 @@ def download_directory(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_safe
 @current_user.require_sign_in
 def download_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Download the inventory of means as CSV. Access to each contact is logged."""
+    """Download the inventory of resources as CSV. Access to each contact is logged."""
     plan, user = _get_exportable_plan(request, slug)
     return _build_csv_response(
         request, plan, "means", _list_inventory_rows(access.export_entries(model=Means, plan=plan, reader=user))
@@ -88,7 +88,7 @@ def _as_attachment(response: HttpResponse, plan: Plan, name: str, suffix: str) -
 
 @require_safe
 def neighbour_list(request: HttpRequest, slug: str) -> HttpResponse:
-    """List the means pooled by neighbouring plans. Crisis staff also see those that are not public."""
+    """List the resources pooled by neighbouring plans. Crisis staff also see those that are not public."""
     plan = detail.get_readable_plan(request, slug)
     is_staff = rules.is_staff(plan, request.user)
     context = {
