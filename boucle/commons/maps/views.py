@@ -77,7 +77,10 @@ def _serialize_cluster(cluster: clusters.Cluster, page: str, card: str) -> dict[
 def _serialize_commune_cluster(
     marker: dict[str, Any], cluster: clusters.Cluster, search_filter: filters.Filter
 ) -> dict[str, Any]:
-    """Serialize the cluster at a commune's centre. It links to a list, because zooming in would never split it."""
+    """Adapt the marker of the contributions that are located only by their commune.
+
+    They all share the commune's centre, so zooming in would never separate them. The marker links to a list instead.
+    """
     row = cluster.row
     if cluster.count == 1 or row is None:
         return marker

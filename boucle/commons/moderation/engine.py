@@ -1,4 +1,4 @@
-"""Word-level text diff (longest common blocks: J. W. Ratcliff and J. A. Obershelp, 1988)."""
+"""Compute a word-level diff of two texts with difflib, and render it as Markdown."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence

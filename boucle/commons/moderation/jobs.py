@@ -1,4 +1,4 @@
-"""Periodic moderation tasks."""
+"""Periodic tasks: escalate overdue contributions, and ask authors whether their fiches are still true."""
 
 from boucle.commons.moderation.actions import escalation, review
 

@@ -1,4 +1,4 @@
-"""Registry through which higher-level packages add data to the dashboard."""
+"""Let higher-level packages list their shortages of volunteers on the dashboard."""
 
 from collections.abc import Callable, Sequence
 

@@ -25,6 +25,6 @@ def check_export(user: User) -> None:
 
 
 def check_see(contribution: Contribution, user: User) -> None:
-    """Require the fiche to be in the user's scope, even if it is public."""
+    """Raise PermissionDenied unless the user moderates the contribution's territory and theme, even if it is public."""
     if not lifecycle_rules.has_right(contribution, user, Right.SEE):
         raise PermissionDenied(lifecycle_rules.get_out_of_scope_message())

@@ -1,4 +1,8 @@
-"""Pure search functions: tokenising, BM25 scoring, index keys and tile geometry."""
+"""Pure search functions: tokenising, BM25 scoring, index keys, map geometry and plain-text summaries.
+
+A *lane* is an index partition: one kind of contribution, for the public site or for one situation. A *tile* is a small
+map square, identified by its Morton code (the interleaved bits of its column and row).
+"""
 
 import math
 import re
@@ -45,8 +49,8 @@ def compute_lane(kind_number: int, situation_id: int = 0) -> int:
     return situation_id * MAX_KINDS + kind_number
 
 
-def is_public_lane(lane_: int) -> bool:
-    return lane_ < MAX_KINDS
+def is_public_lane(lane: int) -> bool:
+    return lane < MAX_KINDS
 
 
 def compute_index_tile(tile: int | None, commune: tuple[float, float] | None) -> int:
@@ -60,18 +64,21 @@ def compute_index_tile(tile: int | None, commune: tuple[float, float] | None) ->
     return APPROXIMATE_OFFSET + tiles.encode(*commune) if commune else NO_TILE
 
 
-def scope_token(lane_: int, territory_id: int) -> str:
-    """Return the full-text token of a lane and territory. It starts with an underscore, so no user query matches it."""
-    return f"_l{lane_}t{territory_id}"
+def format_scope_token(lane: int, territory_id: int) -> str:
+    """Return the pseudo-word that marks a document as belonging to a lane and a territory.
+
+    It starts with an underscore, so no user query matches it.
+    """
+    return f"_l{lane}t{territory_id}"
 
 
-def theme_token(theme_id: int) -> str:
+def format_theme_token(theme_id: int) -> str:
     return f"_h{theme_id}"
 
 
-def regional_suffix(lane_: int, territory_id: int) -> str:
+def format_regional_suffix(lane: int, territory_id: int) -> str:
     """Return the suffix that restricts a stem to one region or department. A suffixed stem matches fewer documents."""
-    return f"_{lane_}r{territory_id}"
+    return f"_{lane}r{territory_id}"
 
 
 def tokenize_query(query: str) -> list[str]:
@@ -123,7 +130,7 @@ def compute_idf(documents: int, all_documents: int) -> int:
 
 
 def estimate_document_frequency(word: WeightedStem) -> float:
-    """Estimate the share of documents that contain a term, from the term's weight.
+    """Estimate the share of documents that contain a stem, by inverting `compute_idf` on the stem's weight.
 
     The estimate lies between half of the true share and the true share.
     """
@@ -131,7 +138,10 @@ def estimate_document_frequency(word: WeightedStem) -> float:
 
 
 def compute_bm25(groups: Sequence[StemGroup], title: str, body: str, names: str) -> int:
-    """Return a document's relevance to a query, as an integer."""
+    """Return a document's relevance to a query, as an integer.
+
+    `title`, `body` and `names` (of its theme and territories) are strings of space-separated stems.
+    """
     heading, rest = _pad_stems(title), _pad_stems(f"{body} {names}")
     length = title.count(" ") + body.count(" ") + 2
     length_norm = BM25_K1 * (1 - BM25_B + BM25_B * length / AVERAGE_LENGTH)
@@ -147,6 +157,7 @@ def compute_bm25(groups: Sequence[StemGroup], title: str, body: str, names: str)
 
 
 def matches_all(words: Iterable[Iterable[str]], stems: Collection[str]) -> bool:
+    """Return whether each query word, given as a list of its variants, has a variant in `stems`."""
     return all(any(variant in stems for variant in variants) for variants in words)
 
 
@@ -244,10 +255,6 @@ def summarize(markdown: str, length: int = 160) -> str:
 
 def strip_markdown(markdown: str) -> str:
     return " ".join(MARKDOWN.sub(lambda match: match.group(1) or "", markdown).split())
-
-
-def kilometres_between(point: tuple[float, float], lat: float, lon: float) -> float:
-    return tiles.distance_metres(*point, lat, lon) / 1000
 
 
 def parse_number(value: str) -> float | None:

@@ -1,4 +1,4 @@
-"""Outbox jobs that run after a transition: reindex the contribution, and match it against saved searches."""
+"""Background jobs that run when a contribution changes state: reindex it, and match it against saved searches."""
 
 from boucle.commons.search.global_search import actions as global_search_actions
 from boucle.commons.search.indexing.actions import update

@@ -1,8 +1,11 @@
-"""Search models. `boucle reindex` rebuilds `IndexRow`, `Document`, `Term` and `Neighbour`.
+"""Models of the search index, of search and visit statistics, and of saved searches.
 
-An `IndexRow` lists a contribution under one lane, territory and theme. A `Document` holds a contribution's stems. A
-`Term` counts the documents that contain a stem. `EmptySearch` counts zero-result searches, and `Visit` counts page
-views. An `Alert` is a saved search, and an `AlertHit` is a contribution that matched it.
+An `IndexRow` lists a contribution under one lane (a kind and a situation), one territory and one theme. A `Document`
+holds a contribution's stems. A `Term` counts the documents that contain a stem. `boucle reindex` rebuilds these three
+tables and `Neighbour`.
+
+`EmptySearch` counts zero-result searches, and `Visit` counts page views. An `Alert` is a saved search, and an
+`AlertHit` is a contribution that matched it.
 """
 
 from django.db import models
@@ -45,7 +48,7 @@ class Document(models.Model):
     title = models.TextField(blank=True)  # stems, separated by spaces
     body = models.TextField(blank=True)
     names = models.TextField(blank=True)  # stems of its theme and enclosing territories
-    shelf = models.TextField(blank=True)  # scope tokens, see engine.scope_token
+    shelf = models.TextField(blank=True)  # scope tokens, see engine.format_scope_token
 
     class Meta:
         ordering = ["contribution"]
@@ -86,8 +89,8 @@ class Searcher(models.Model):
     """
 
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")
-    words = models.CharField(max_length=32)
-    person = models.CharField(max_length=32)  # differs per query, so one person's searches cannot be linked
+    words = models.CharField(max_length=32)  # hash of the query
+    person = models.CharField(max_length=32)  # hash of the IP address and query, so searches cannot be linked
     day = models.DateField()
     is_counted = models.BooleanField(default=False)  # already added to an `EmptySearch` row
 

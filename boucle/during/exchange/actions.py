@@ -1,6 +1,7 @@
-"""Flag needs and welfare calls as urgent, claim them, and lock and update needs.
+"""Flag emergencies, let staff claim them, and lock and update needs.
 
-Automatic checks may raise urgency, but only a person can lower it.
+A *need* is a request for help. A *callee* is a vulnerable person to phone in a campaign of welfare calls. A *circle* is
+a private group of neighbours. Automatic checks may raise urgency, but only a person can lower it.
 """
 
 from typing import Any
@@ -29,7 +30,7 @@ from boucle.foundation.territories.models import Territory
 def flag_danger_by_key(key: str) -> None:
     """Flag a text as an emergency, unless staff have dealt with it meanwhile.
 
-    `key` identifies the text, and comes from `screening.list_recent_texts`.
+    `key` identifies the text, such as "need:12". It comes from `screening.list_recent_texts`.
     """
     kind, pk = key.split(":")
     if kind == "need" and (need := screening.select_unflagged_needs().filter(pk=int(pk)).first()):
@@ -140,6 +141,7 @@ def flag_callee_as_urgent(*, callee: Callee) -> None:
 
 
 def claim_need(*, need: Need, user: User) -> None:
+    """Make the user the need's owner, and record that staff have read its latest information."""
     save_need_fields(need, owner=user, acknowledged_at=clock.now(), attention_at=None, needs_review=False)
 
 
@@ -161,9 +163,9 @@ def select_requester_calls(need: Need) -> QuerySet[Notification]:
 
 
 def claim_callee(*, callee: Callee, user: User) -> None:
-    """Make the user the callee's owner, and snooze the reminders.
+    """Make the user responsible for the callee, and snooze the reminders to staff.
 
-    The person's other open calls are claimed too if they have the same outcome and urgency.
+    If the same person is in other campaigns with the same outcome and urgency, those entries are claimed too.
     """
     snooze = URGENT_SNOOZE if callee.is_urgent else SNOOZE
     same_status_ids = [
@@ -179,7 +181,7 @@ def lock_need(need: Need) -> Need:
 
 
 def save_need_fields(need: Need, **fields: Any) -> None:
-    """Set and save only these fields, so that a stale instance cannot overwrite the need's urgency."""
+    """Set and save only these fields, so that a stale instance cannot overwrite the need's other fields."""
     for name, value in fields.items():
         setattr(need, name, value)
     need.save(update_fields=list(fields))

@@ -68,7 +68,7 @@ def _build_need_kind() -> "registry.Kind":
         label=_("need"),
         plural=_("needs"),
         model=Need,
-        content=content.get_need_content,
+        content=content.serialize_need,
         apply=needs_actions.save_need_content,
         before_erase=erasure.check_hold_and_end_matches,
         labels=exports.LABELS,

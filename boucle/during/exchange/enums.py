@@ -30,6 +30,8 @@ ACTIVE_STATUSES = (MatchStatus.ASKED, MatchStatus.AGREED)
 
 
 class TrustLevel(models.IntegerChoices):
+    """How thoroughly a volunteer has been verified, from least to most."""
+
     NEW = 0, pgettext_lazy("trust", "not verified")
     REACHED = 1, _("contact details confirmed")
     VOUCHED = 2, _("recommended by a known person")
@@ -87,6 +89,8 @@ ANY_TIME_SLOT = sum(TimeSlot.values)
 
 
 class Outcome(models.TextChoices):
+    """The result of a welfare call."""
+
     WAITING = "waiting", pgettext_lazy("call", "to ring")
     AGAIN = "again", pgettext_lazy("call", "to ring again")
     VISIT = "visit", pgettext_lazy("call", "to be visited")
@@ -100,6 +104,8 @@ SAFE_OUTCOMES = (Outcome.FINE, Outcome.REFERRED)
 
 
 class Event(models.TextChoices):
+    """What a notification tells a requester or a volunteer."""
+
     ASKED = "asked", pgettext_lazy("notification", "proposed match")
     UNANSWERED = "unanswered", pgettext_lazy("notification", "reminder to answer")
     AGREED = "agreed", pgettext_lazy("notification", "confirmed match")
@@ -114,6 +120,8 @@ class Event(models.TextChoices):
 
 
 class Access(models.TextChoices):
+    """An action recorded in the access log of the register of vulnerable people."""
+
     VIEW = "view", pgettext_lazy("register", "viewed")
     IMPORT = "import", pgettext_lazy("register", "imported")
     EDIT = "edit", pgettext_lazy("register", "added or edited")

@@ -1,4 +1,4 @@
-"""Django signals that the exchange app sends to the apps that depend on it."""
+"""Django signals through which the mutual aid app informs higher-level apps, such as the crisis room."""
 
 from django.dispatch import Signal
 

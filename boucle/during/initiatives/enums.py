@@ -1,4 +1,4 @@
-"""An initiative's type, side and audiences."""
+"""Choices for an initiative: its type, whether it offers or seeks help, and its audiences."""
 
 from functools import cache
 

@@ -16,6 +16,7 @@ MINUTES_IN_WEEK = 7 * 24 * 60
 class Initiative(models.Model):
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="initiative")
     variety = models.CharField(max_length=10, choices=InitiativeType.choices, default=InitiativeType.INITIATIVE)
+    # Whether the fiche is for people who need help, people who want to help, or both.
     side = models.CharField(max_length=4, choices=Side.choices, default=Side.NEED)
     audiences = models.PositiveSmallIntegerField(default=0)  # bits of enums.Audience; 0 is everybody
     starts_on = models.DateField(null=True, blank=True)
@@ -136,8 +137,8 @@ class Claim(models.Model):
 class PendingProposal(models.Model):
     """A proposal that awaits confirmation through an emailed link. It is deleted if not confirmed in time.
 
-    Visitors without JavaScript cannot compute a proof of work. When their network sends many forms, they confirm by
-    email instead.
+    When a network sends many forms, its visitors must send an anti-spam proof of work. That needs JavaScript, so
+    visitors without it confirm by email instead.
     """
 
     secret_hash = models.CharField(max_length=64, unique=True)

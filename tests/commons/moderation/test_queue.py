@@ -143,7 +143,7 @@ def test_a_page_of_the_queue_leads_to_the_next_without_a_gap_or_a_repeat(bron: T
     second = found.get_page(after=first[-1])
     assert first + second == found.order
     page = signed_in(coordinator).get(f"/moderation/?vue=moi&apres={first[-1]}")
-    assert [line.row.reference for line in page.context["lines"]] == list(second)
+    assert [line.row.reference for line in page.context["entries"]] == list(second)
     assert found.get_page(shown=second[0]) == second
     assert found.get_neighbours(first[0]) == ("", first[1])
     assert found.get_neighbours(second[0]) == (first[-1], second[1])
@@ -194,7 +194,7 @@ def test_an_empty_queue_shows_an_empty_state(signed_in: SignedIn) -> None:
 
 def test_a_tab_that_does_not_exist_is_the_first_one(signed_in: SignedIn) -> None:
     page = signed_in(accounts.coordinator(contributions.commune())).get("/moderation/?vue=tout&apres=x")
-    assert (page.status_code, page.context["part"]) == (200, Tab.MINE)
+    assert (page.status_code, page.context["tab"]) == (200, Tab.MINE)
 
 
 def test_the_dashboard_requires_a_scope(bron: Territory, db: None) -> None:

@@ -37,7 +37,7 @@ def test_an_unread_message_is_an_open_item_until_its_page_was_read(pair, client)
     client.force_login(accounts.coordinator(match.need.contribution.territory))
     page = client.get(exchange.staff_path(match.need))
     assert first.text in page.text and "Merci, à jeudi" in page.text
-    client.post(page.context["press"], {"do": "read", "last_note": first.pk})
+    client.post(page.context["command_url"], {"do": "read", "last_note": first.pk})
     assert [item.title for item in exchange.items("note")] == ["Merci, à jeudi"]
 
 

@@ -1,4 +1,4 @@
-"""A map's background: commune borders and names, and projection between degrees and drawing units."""
+"""Build a map's background of commune borders and names, and project degrees to SVG drawing units."""
 
 import math
 from collections.abc import Sequence
@@ -34,18 +34,18 @@ class TownLabel:
 
 def compute_padded_box(points: Sequence[Point]) -> tiles.Box:
     lats, lons = [lat for lat, _ in points], [lon for _, lon in points]
-    tall = max((max(lats) - min(lats)) * (1 + 4 * MARGIN), MIN_SPAN_DEGREES) / 2
-    wide = max((max(lons) - min(lons)) * (1 + 4 * MARGIN), MIN_SPAN_DEGREES) / 2
+    half_height = max((max(lats) - min(lats)) * (1 + 4 * MARGIN), MIN_SPAN_DEGREES) / 2
+    half_width = max((max(lons) - min(lons)) * (1 + 4 * MARGIN), MIN_SPAN_DEGREES) / 2
     lat, lon = (max(lats) + min(lats)) / 2, (max(lons) + min(lons)) / 2
-    return tiles.Box(lat - tall, lon - wide, lat + tall, lon + wide)
+    return tiles.Box(lat - half_height, lon - half_width, lat + half_height, lon + half_width)
 
 
 def project_points(view: outlines.Viewport, points: Sequence[Point]) -> list[Point]:
     """Project `(lat, lon)` pairs to drawing units."""
     if not points:
         return []
-    placed = view.project(np.array([[lon, lat] for lat, lon in points]))
-    return [(round(float(x), 1), round(float(y), 1)) for x, y in placed]
+    positions = view.project(np.array([[lon, lat] for lat, lon in points]))
+    return [(round(float(x), 1), round(float(y), 1)) for x, y in positions]
 
 
 def list_largest_communes(territory: Territory) -> list[Territory]:
@@ -77,16 +77,17 @@ def build_border_paths(communes: Sequence[Territory], box: tiles.Box, width: int
 
 
 def place_town_labels(communes: Sequence[Territory], view: outlines.Viewport) -> list[TownLabel]:
-    placed: list[TownLabel] = []
+    """Position the names of the first communes that fit in the view without overlapping."""
+    positions: list[TownLabel] = []
     for commune in communes:
-        if commune.lat is None or commune.lon is None or len(placed) == MAX_TOWN_LABELS:
+        if commune.lat is None or commune.lon is None or len(positions) == MAX_TOWN_LABELS:
             continue
         x, y = project_points(view, [(commune.lat, commune.lon)])[0]
         half = 4 * len(commune.name)
-        is_free = all(abs(y - other.y) > 20 or abs(x - other.x) > half + 4 * len(other.name) for other in placed)
+        is_free = all(abs(y - other.y) > 20 or abs(x - other.x) > half + 4 * len(other.name) for other in positions)
         if half < x < view.width - half and 16 < y < view.height - 8 and is_free:
-            placed.append(TownLabel(commune.name, x, y))
-    return placed
+            positions.append(TownLabel(commune.name, x, y))
+    return positions
 
 
 def serialize_background(territory: Territory) -> dict[str, object]:

@@ -1,4 +1,4 @@
-"""Server-rendered maps: borders, clusters and the numbered pins of a list."""
+"""Compute the borders, numbered pins and clusters of SVG maps: for a list, for given places or for one address."""
 
 import math
 from collections.abc import Callable, Iterable, Sequence
@@ -35,7 +35,7 @@ class Pin:
     x: float
     y: float
     label: str
-    target: str
+    target: str  # link to the pin's row in the list, such as `#f3`
 
     @property
     def y_text(self) -> float:
@@ -66,7 +66,7 @@ class StaticMap:
     pins: list[Pin] = field(default_factory=list)
     groups: list[ClusterMarker] = field(default_factory=list)
     towns: list[TownLabel] = field(default_factory=list)
-    here: Point | None = None
+    here: Point | None = None  # the point that distances are measured from
     box: str = ""  # degrees: west, south, east, north
     streets: list[StreetTile] = field(default_factory=list)
 
@@ -74,7 +74,7 @@ class StaticMap:
 def build_list_map(
     page: pagination.ListPage, labels: MapLabels, start: int = 1, *, by_commune: bool = False
 ) -> StaticMap | None:
-    """Build a map with a pin for each row of the page and clusters for the other rows.
+    """Build a map with a pin for each row of the page, numbered from `start`, and clusters for the other rows.
 
     Return None if there is no area to show. With `by_commune`, rows without a point are placed at their commune's
     centre.
@@ -88,8 +88,8 @@ def build_list_map(
     pins = _place_pins(page.rows, points, view, start, labels)
     groups = _place_clusters(search_filter, page.rows, box, view, labels)
     here = background.project_points(view, [search_filter.point])[0] if search_filter.point else None
-    drawn = background.build_background(search_filter.territory, box, WIDTH, HEIGHT)
-    return StaticMap(WIDTH, HEIGHT, drawn.borders, pins, groups, drawn.towns, here)
+    backdrop = background.build_background(search_filter.territory, box, WIDTH, HEIGHT)
+    return StaticMap(WIDTH, HEIGHT, backdrop.borders, pins, groups, backdrop.towns, here)
 
 
 def _get_row_point(row: projection.ListRow, *, by_commune: bool) -> tuple[float | None, float | None]:
@@ -152,8 +152,8 @@ def build_places_map(territory: Territory, places: Sequence[tuple[int, str, floa
     pins: list[Pin] = []
     for (number, title, _lat, _lon), (x, y) in zip(places, background.project_points(view, points), strict=True):
         pins.append(Pin(number, *_find_free_spot(view, pins, x, y), f"{number}. {title}", f"#f{number}"))
-    drawn = background.build_background(territory, box, WIDTH, HEIGHT)
-    return StaticMap(WIDTH, HEIGHT, drawn.borders, pins, towns=drawn.towns, streets=streets.place_tiles(view))
+    backdrop = background.build_background(territory, box, WIDTH, HEIGHT)
+    return StaticMap(WIDTH, HEIGHT, backdrop.borders, pins, towns=backdrop.towns, streets=streets.place_tiles(view))
 
 
 def _place_clusters(
@@ -197,6 +197,7 @@ def _format_box(box: tiles.Box) -> str:
 
 
 def build_detail_map(territory: Territory, lat: float | None, lon: float | None, title: str) -> StaticMap | None:
+    """Build the small map of a contribution's page. Without a point, show the whole territory."""
     has_point = lat is not None and lon is not None
     if lat is not None and lon is not None:
         street_tiles = streets.place_tiles(
@@ -211,8 +212,8 @@ def build_detail_map(territory: Territory, lat: float | None, lon: float | None,
         return None
     view = outlines.fit_viewport(box, SMALL_WIDTH, SMALL_HEIGHT)
     pins = [Pin(0, SMALL_WIDTH / 2, SMALL_HEIGHT / 2, title, "")] if has_point else []
-    drawn = background.build_border_paths([territory], box, SMALL_WIDTH, SMALL_HEIGHT)
-    if not drawn and not pins:
+    backdrop = background.build_border_paths([territory], box, SMALL_WIDTH, SMALL_HEIGHT)
+    if not backdrop and not pins:
         return None
     towns = [] if street_tiles else background.place_town_labels([territory], view)
-    return StaticMap(SMALL_WIDTH, SMALL_HEIGHT, drawn, pins, towns=towns, streets=street_tiles)
+    return StaticMap(SMALL_WIDTH, SMALL_HEIGHT, backdrop, pins, towns=towns, streets=street_tiles)

@@ -11,14 +11,17 @@ MIN_TILE_SIZE = 190  # drawing units, so that labels are legible
 
 @dataclass(frozen=True)
 class StreetTile:
-    address: str
+    address: str  # the tile's URL
     x: float
     y: float
     side: float
 
 
 def place_tiles(view: outlines.Viewport) -> list[StreetTile]:
-    """Position the local tiles under the map. Return [] without a local basemap: no other server is ever used."""
+    """Return the street tiles that cover the view, with their positions in drawing units.
+
+    Return [] if this server has no basemap of its own, because tiles are never loaded from another server.
+    """
     config = tile_source.get_tile_config()
     if not config["zooms"]:
         return []

@@ -1,7 +1,8 @@
-"""Close a situation, then take a snapshot of each fiche and either archive it or hand it over.
+"""Close a situation (a crisis or an exercise), then archive or hand over each of its fiches (contributions).
 
-A fiche that is handed over is detached from the situation and stays in use. Each fiche is processed in its own
-transaction, so the worker can resume after a crash.
+A fiche that is *handed over* is detached from the situation and stays in use. A snapshot of each published fiche is
+saved for the situation's downloadable archive. Each fiche is processed in its own transaction, so the worker can resume
+after a crash.
 """
 
 from typing import Any
@@ -66,15 +67,18 @@ def close_situation(*, situation: Situation, by: User, hand_over: HandOver | Non
 
 
 def process_closing(*, situation: Situation, limit: int = BATCH_SIZE) -> int:
-    """Process up to `limit` fiches of a closed situation and return the count. Safe with concurrent workers."""
+    """Archive or hand over up to `limit` fiches of a closed situation, and return how many.
+
+    After the last batch, the situation is marked as settled. Several workers may run this at once.
+    """
     if not situation.is_closed:
         return 0
     ids = list(moderation_situation.select_affected_by_closing(situation).values_list("pk", flat=True)[: limit + 1])
     contributions = moderation_situation.select_affected_by_closing(situation).filter(
         moderation_situation.match_handed_over(situation, _load_hand_over(situation)), pk__in=ids[:limit]
     )
-    staying = set(contributions.values_list("pk", flat=True))
-    done = sum(close_fiche(situation, pk, stays=pk in staying) for pk in ids[:limit])
+    handed_over_ids = set(contributions.values_list("pk", flat=True))
+    done = sum(close_fiche(situation, pk, is_handed_over=pk in handed_over_ids) for pk in ids[:limit])
     if len(ids) <= limit:
         situations_situation.mark_settled(situation=situation)
     return done
@@ -92,8 +96,8 @@ def _load_hand_over(situation: Situation) -> HandOver:
 
 
 @transaction.atomic
-def close_fiche(situation: Situation, pk: int, *, stays: bool) -> bool:
-    """Archive one fiche of a closed situation, or hand it over if `stays` is true.
+def close_fiche(situation: Situation, pk: int, *, is_handed_over: bool) -> bool:
+    """Archive one fiche of a closed situation, or hand it over if `is_handed_over` is true.
 
     A snapshot of the fiche is saved first. Return False if there was nothing to do.
     """
@@ -103,7 +107,7 @@ def close_fiche(situation: Situation, pk: int, *, stays: bool) -> bool:
     if contribution.situation_id != situation.pk or contribution.state not in moderation_situation.LIVE_STATES:
         return False
     _create_archive_row(situation, contribution)
-    if stays:
+    if is_handed_over:
         _hand_over_fiche(contribution)
     else:
         lifecycle_actions.archive(contribution=contribution, by=rules.SYSTEM, note=_("The situation is closed."))
@@ -112,9 +116,9 @@ def close_fiche(situation: Situation, pk: int, *, stays: bool) -> bool:
 
 def _create_archive_row(situation: Situation, contribution: Contribution) -> None:
     """Save a snapshot of a published fiche's public columns. Exercise data is never saved."""
-    found = records.get_record(contribution)
-    if found is not None:
-        content: dict[str, Any] = orjson.loads(json_page.encode_json(columns.serialize_record(found)))
+    public_record = records.get_record(contribution)
+    if public_record is not None:
+        content: dict[str, Any] = orjson.loads(json_page.encode_json(columns.serialize_record(public_record)))
         ArchiveRow.objects.get_or_create(situation=situation, uid=contribution.uid, defaults={"content": content})
 
 

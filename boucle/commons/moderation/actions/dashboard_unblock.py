@@ -1,4 +1,4 @@
-"""Coordinator actions on a stuck fiche: assign it or send a reminder."""
+"""Let a coordinator unblock a contribution that is overdue for moderation: assign it, or send a reminder."""
 
 from datetime import timedelta
 

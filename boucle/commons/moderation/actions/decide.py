@@ -13,11 +13,13 @@ from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
 
-HOLD = "hold"
+HOLD = "hold"  # the bulk action that claims items instead of deciding on them
 
 
 @dataclass(frozen=True)
 class Outcome:
+    """The result of a bulk decision for one contribution. `error` is empty if the decision succeeded."""
+
     row: Contribution
     error: str = ""
 
@@ -32,6 +34,10 @@ def decide_item(
     reason: str = "",
     note: str = "",
 ) -> Contribution:
+    """Apply a lifecycle verb, such as publish or reject, as `user`.
+
+    `seen` is the contribution's version on the user's page. StaleError is raised if it has changed since.
+    """
     arguments_by_verb: dict[Verb, dict[str, str]] = {
         Verb.RETURN: {"question": question},
         Verb.REJECT: {"reason": reason, "note": note},
@@ -53,7 +59,10 @@ def decide_item(
 def decide_many(
     *, contributions: Sequence[Contribution], seen: Sequence[int | None], verb: str, user: User, reason: str = ""
 ) -> list[Outcome]:
-    """Apply a verb to each item in its own transaction; one failure does not stop the others."""
+    """Apply a verb to each item in its own transaction; one failure does not stop the others.
+
+    `seen` holds the version of each item on the user's page, in the same order as `contributions`.
+    """
     return [
         _try_decide(contribution, verb=verb, user=user, seen=number, reason=reason)
         for contribution, number in zip(contributions, seen, strict=True)

@@ -1,4 +1,4 @@
-"""Escalate overdue items and reassign those with no available referent."""
+"""Escalate the contributions that are overdue for moderation, and reassign those whose referents are all absent."""
 
 from collections.abc import Iterable
 
@@ -42,13 +42,14 @@ def _escalate(id_: int) -> bool:
 
 
 def _save_assignment(contribution: Contribution, before: ScopeKey) -> None:
-    """Save the assignment, and notify the assignees if it differs from `before`."""
+    """Save the assignment. Notify the new assignees if its (territory id, theme id) differs from `before`."""
     contribution.save(update_fields=ASSIGNMENT_FIELDS)
     if (contribution.asked_territory_id, contribution.asked_theme_id) != before:
         messages_actions.notify_assignees(contribution=contribution)
 
 
 def reassign_unattended() -> int:
+    """Reassign the pending items whose territory and theme have no available referent, and return the count."""
     available = Scope.objects.filter(accounts_queries.match_present(), accounts_queries.match_right(Right.DECIDE))
     staffed: set[ScopeKey] = set(available.values_list("territory", "theme"))
     pairs = queue.select_waiting().order_by().values_list("asked_territory", "asked_theme").distinct()
@@ -70,12 +71,13 @@ def _match_assigned(territory: int | None, theme: int | None) -> Q:
 
 
 def _filter_assignable(rows: Iterable[tuple[int, int, int | None]]) -> list[int]:
-    chains: dict[tuple[int, int | None], bool] = {}
+    """Given (id, territory id, theme id) rows, return the ids of the items that somebody could decide on."""
+    has_decider: dict[tuple[int, int | None], bool] = {}
     ids = []
     for id_, territory, theme in rows:
-        if (territory, theme) not in chains:
-            chains[territory, theme] = bool(accounts_queries.list_escalation_chain(territory, theme))
-        if chains[territory, theme]:
+        if (territory, theme) not in has_decider:
+            has_decider[territory, theme] = bool(accounts_queries.list_escalation_chain(territory, theme))
+        if has_decider[territory, theme]:
             ids.append(id_)
     return ids
 

@@ -1,4 +1,4 @@
-"""Reopen a closed situation. The worker then restores its fiches in batches."""
+"""Reopen a closed situation, and restore in batches the fiches (contributions) that closing it had archived."""
 
 from datetime import datetime
 
@@ -34,7 +34,10 @@ def reopen_situation(*, situation: Situation, by: User) -> Situation:
 
 @transaction.atomic
 def restore_fiches(*, situation: Situation, limit: int = BATCH_SIZE) -> int:
-    """Restore the next batch of fiches that were archived at closing. Return how many were examined."""
+    """Restore the next batch of fiches that were archived at closing. Return how many were examined.
+
+    Progress is stored in `situation.report`, which is emptied after the last batch.
+    """
     locked = situations_situation.lock_situation(situation)
     progress = locked.report
     if locked.is_closed or "last_id" not in progress:

@@ -1,4 +1,4 @@
-"""Ask authors to confirm their fiches before the review date, and archive those left unconfirmed."""
+"""Ask authors to confirm that their published fiches are still true, and archive the fiches left unconfirmed."""
 
 from datetime import date, timedelta
 from itertools import islice
@@ -64,6 +64,7 @@ def send_review_requests() -> int:
 
 
 def compute_request_date(contribution: Contribution) -> date:
+    """Return the day on which the author will be asked to confirm the fiche."""
     assert contribution.review_on is not None and contribution.verified_at is not None, "a public fiche has both"
     interval_days = (contribution.review_on - timezone.localdate(contribution.verified_at)).days
     return contribution.review_on - timedelta(days=max(0, min(MAX_NOTICE_DAYS, interval_days // 2)))
@@ -107,6 +108,7 @@ def build_confirmation_path(contribution: Contribution) -> str:
 
 
 def parse_token(token: str) -> UUID | None:
+    """Return the contribution's uid from a confirmation link's token, or None if the token is invalid or expired."""
     try:
         return UUID(signing.loads(token, salt=SALT, max_age=LINK_MAX_AGE))
     except (signing.BadSignature, ValueError):
@@ -116,7 +118,7 @@ def parse_token(token: str) -> UUID | None:
 def confirm_still_true(*, contribution: Contribution) -> Contribution:
     """Confirm a fiche on its author's behalf, restoring it if it was archived.
 
-    Raises NotAllowedError if it was removed for another reason.
+    Raises NotAllowedError if the fiche is not published and its author may not restore it.
     """
     by = rules.Principal(author_of=contribution.uid)
     if contribution.state == State.ARCHIVED and rules.can_move(contribution, Verb.RESTORE, by):

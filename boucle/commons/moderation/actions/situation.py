@@ -1,4 +1,7 @@
-"""Coordinator actions on a situation: activation, texts, phase and end review."""
+"""Let a coordinator activate a situation, edit its texts, change its phase or postpone its end review.
+
+The *end review* is the day on which coordinators are asked whether the situation should be closed.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -37,7 +40,7 @@ def activate(
     form_key: UUID | None = None,
     **fields: Unpack[queries.SituationFields],
 ) -> Situation:
-    """Activate a situation and invite `guests` as referents. Idempotent on `form_key`.
+    """Activate a situation and invite `guests` as referents. A second call with the same `form_key` does nothing.
 
     Raises PermissionDenied for non-coordinators, and ValidationError for invalid fields.
     """
@@ -63,7 +66,10 @@ def _invite(by: User, territory: Territory, invitee: Invitee) -> None:
 def update_texts(
     *, situation: Situation, by: User, seen: str = "", **fields: Unpack[queries.SituationFields]
 ) -> Situation:
-    """Save the situation's fields. A change of its banner or instructions is announced by `action_recorded`."""
+    """Save the situation's fields. If its banner or instructions changed, send the `action_recorded` signal.
+
+    `seen` is the situation's version on the user's page, used to detect a concurrent edit.
+    """
     accounts_rules.check_coordinate(by, situation.territory_id)
     updated = situations_actions.update_texts(situation=situation, seen=seen, **fields)
     if (updated.banner, updated.instructions) != (situation.banner, situation.instructions):

@@ -1,4 +1,4 @@
-"""Ask coordinators by email whether a situation should continue, on the date set for that decision."""
+"""Email coordinators on a situation's `end_review_on` date, to ask whether the situation should continue."""
 
 from django.conf import settings
 from django.core.mail import get_connection, send_mail

@@ -1,4 +1,4 @@
-"""Stream the archive of a closed situation. It holds the fiches' open data columns as they were at closing."""
+"""Stream a closed situation's archive as CSV, JSON or GeoJSON: its public fiches, as they were at closing."""
 
 from collections.abc import Iterable, Iterator
 from itertools import chain
@@ -33,7 +33,7 @@ def _stream_csv(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
 
 
 def _stream_json(head: dict[str, str], key: str, items: Iterable[dict[str, Any]]) -> Iterator[bytes]:
-    """Stream one JSON object: `head`, the licence, then `items` as a list under `key`."""
+    """Stream one JSON object that holds the keys of `head`, the licence, and `items` as a list under `key`."""
     head = {**head, "licence": LICENCE_URL, "attribution": geojson.get_attribution()}
     yield orjson.dumps({**head, key: []}).removesuffix(b"]}")
     for index, item in enumerate(items):

@@ -77,6 +77,7 @@ def _list_rows(user: User) -> Iterator[Sequence[object]]:
 
 
 def _iter_lookup_annotations(kind: registry.Kind) -> Iterator[tuple[str, RawSQL]]:
+    """Yield (name, SQL expression) for each computed value that the kind's export columns read."""
     table = connection.ops.quote_name(kind.model._meta.db_table)
     for name, sql in kind.lookups.items():
         yield name, RawSQL(KIND_TABLE_ALIAS.sub(f"{table}.", sql), [])

@@ -13,7 +13,10 @@ NO_REASON = ("", _("Choose a reason"))
 
 
 class DecisionForm(forms.Form):
-    """A decision on one item. `seen` is the last transition number that the page showed, to detect a stale form."""
+    """A moderation decision on one contribution.
+
+    `seen` is the contribution's version on the page, to detect a stale form. `vue` is the queue tab to return to.
+    """
 
     verb = forms.ChoiceField(choices=[(verb.value, verb.label) for verb in SINGLE_ITEM_VERBS], widget=forms.HiddenInput)
     seen = forms.IntegerField(min_value=0, widget=forms.HiddenInput)

@@ -27,6 +27,8 @@ OPTIONAL_FIELD_LABELS = {
 
 
 class LinesField(forms.CharField):
+    """A textarea whose cleaned value is the list of its non-empty lines."""
+
     widget = forms.Textarea
 
     def prepare_value(self, value: Any) -> Any:
@@ -146,7 +148,7 @@ class TranslatedTextsForm(TextsForm):
     def get_situation_fields(self) -> queries.SituationFields:
         """Return the situation's fields, including the translations of its instructions.
 
-        Each translation is stored with the source text that it translates, so that outdated translations can be
+        Each translation stores its source text under the key "of", so that outdated translations can be
         detected. A translation that was not edited keeps its old source text.
         """
         translations = {}
@@ -188,18 +190,18 @@ class ActivateForm(TextsForm):
 
 
 def _parse_invitee(line: str, themes_by_name: dict[str, Theme]) -> Invitee:
-    address, _separator, wanted = (part.strip() for part in line.partition(";"))
+    address, _separator, theme_name = (part.strip() for part in line.partition(";"))
     try:
         validate_email(address)
     except ValidationError as error:
         message = _("“%(line)s” does not begin with an email address: correct it or remove the line.")
         raise ValidationError(message % {"line": line[:60]}) from error
-    if not wanted:
+    if not theme_name:
         return Invitee(address.lower())
-    theme = themes_by_name.get(text.fold(wanted))
+    theme = themes_by_name.get(text.fold(theme_name))
     if theme is None:
         message = _("“%(name)s” is not a theme: write it as in the list above, or remove it.")
-        raise ValidationError(message % {"name": wanted[:60]})
+        raise ValidationError(message % {"name": theme_name[:60]})
     return Invitee(address.lower(), theme)
 
 

@@ -9,7 +9,7 @@ from boucle.commons.moderation.queries.situation import HandOver, ThemeGroup
 
 
 class IdSetField(forms.MultipleChoiceField):
-    """A field that returns the submitted ids as a set. It accepts ids that were deleted after the page was opened."""
+    """Checkboxes that return the submitted ids as a set. Unknown ids, such as those of deleted rows, are ignored."""
 
     widget = forms.CheckboxSelectMultiple
 

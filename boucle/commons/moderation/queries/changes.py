@@ -29,6 +29,8 @@ SHARED_LABELS = {
 
 @dataclass(frozen=True)
 class FieldDiff:
+    """One field's label and new value. `pieces` is the diff from the old value, and is empty if nothing changed."""
+
     name: str
     label: Any
     value: str
@@ -76,6 +78,7 @@ def _load_contents(contribution: Contribution) -> tuple[dict[str, Any], dict[str
 
 
 def _merge_coordinates(content: Mapping[str, Any]) -> dict[str, Any]:
+    """Replace the `lat` and `lon` fields with a single `point` field."""
     fields = {name: value for name, value in content.items() if name not in {"lat", "lon"}}
     lat, lon = content.get("lat"), content.get("lon")
     fields["point"] = f"{lat:.5f}, {lon:.5f}" if lat is not None and lon is not None else ""
@@ -83,6 +86,7 @@ def _merge_coordinates(content: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _load_names(*contents: Mapping[str, Any]) -> dict[tuple[str, Any], str]:
+    """Map ("theme", slug) and ("territory", code) to the names to display."""
     slugs = {content.get("theme") for content in contents} - {None, ""}
     codes = {content.get("territory") for content in contents} - {None, ""}
     themes = {("theme", theme.slug): theme.name for theme in Theme.objects.filter(slug__in=slugs)}

@@ -1,4 +1,8 @@
-"""Data for the dashboard page, its charts and CSV files, in a constant number of queries."""
+"""Compute the figures of a territory's moderation dashboard, in a constant number of queries.
+
+A *stuck* item is a contribution that is overdue, unassigned, or left unanswered by its author. A *silent* commune has
+submitted no contribution.
+"""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -18,7 +22,6 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Theme
-from boucle.foundation.territories.models import Territory
 
 MAX_STUCK_SHOWN = 12
 MIN_P90_SAMPLE = 10  # with fewer decisions, the 90th percentile is just the slowest one
@@ -76,14 +79,15 @@ class Dashboard:
         return [commune for commune in self.communes if commune.has_no_fiches]
 
 
-def build_dashboard(scope: Scope, *, is_whole: bool = False) -> Dashboard:
+def build_dashboard(scope: Scope, *, is_complete: bool = False) -> Dashboard:
+    """Build the dashboard. With `is_complete`, list every stuck item, commune and search, as exports need."""
     tree = situations_queries.get_theme_tree()
     roots = map_root_themes(tree)
     counts = stats.compute_counts(scope)
     decided = delays.list_recent_decisions(scope)
     recent = [decision for decision in decided if decision.is_recent]
-    communes, amounts = dashboard_places.summarize_communes(scope, is_whole=is_whole)
-    contributions = list(stats.select_stuck(scope)[: None if is_whole else MAX_STUCK_SHOWN])
+    communes, amounts = dashboard_places.summarize_communes(scope, is_complete=is_complete)
+    contributions = list(stats.select_stuck(scope)[: None if is_complete else MAX_STUCK_SHOWN])
     return Dashboard(
         scope=scope,
         counts=counts,
@@ -91,7 +95,7 @@ def build_dashboard(scope: Scope, *, is_whole: bool = False) -> Dashboard:
         delay=summarize_delays(None, recent),
         before=summarize_delays(None, [decision for decision in decided if not decision.is_recent]),
         by_theme=_summarize_delays_by_theme(recent, roots),
-        stuck=_build_stuck_items(contributions, scope.territory),
+        stuck=_build_stuck_items(contributions),
         stuck_total=stats.select_stuck(scope).count(),
         flow=dashboard_flow.compute_flow(scope, counts.to_decide),
         communes=communes.shown,
@@ -100,13 +104,14 @@ def build_dashboard(scope: Scope, *, is_whole: bool = False) -> Dashboard:
         themes=[branch.theme for branch in tree],
         coverage=dashboard_places.count_published_by_root_theme(amounts, {pk: root.pk for pk, root in roots.items()}),
         searches=dashboard_searches.list_zero_result_searches(
-            scope.territory, None if is_whole else dashboard_searches.MAX_SEARCHES_SHOWN
+            scope.territory, None if is_complete else dashboard_searches.MAX_SEARCHES_SHOWN
         ),
         visits=dashboard_searches.list_daily_visits(scope.territory),
     )
 
 
 def map_root_themes(tree: Sequence[situations_queries.Branch]) -> dict[int, Theme]:
+    """Map each theme's id to its root theme."""
     return {theme.pk: branch.theme for branch in tree for theme in branch.list_themes()}
 
 
@@ -118,9 +123,9 @@ def summarize_delays(theme: Theme | None, decided: Sequence[Decision]) -> DelayS
 
 def compute_delay_since(scope: Scope, since: datetime) -> DelayStats:
     """Return the median and 90th percentile of the time to a first decision, for decisions made after `since`."""
-    spread = delays.compute_delay_percentiles(scope, since)
-    p90 = spread.p90 if spread.decided >= MIN_P90_SAMPLE else None
-    return DelayStats(None, spread.decided, spread.median, p90)
+    percentiles = delays.compute_delay_percentiles(scope, since)
+    p90 = percentiles.p90 if percentiles.decided >= MIN_P90_SAMPLE else None
+    return DelayStats(None, percentiles.decided, percentiles.median, p90)
 
 
 def _summarize_delays_by_theme(decided: Sequence[Decision], roots: Mapping[int, Theme]) -> list[DelayStats]:
@@ -133,10 +138,10 @@ def _summarize_delays_by_theme(decided: Sequence[Decision], roots: Mapping[int, 
     return sorted(found, key=lambda one: (one.median or 0, one.theme.rank if one.theme else 0))
 
 
-def _build_stuck_items(contributions: Sequence[Contribution], territory: Territory) -> list[StuckItem]:
-    away = _load_absences(contributions, territory)
+def _build_stuck_items(contributions: Sequence[Contribution]) -> list[StuckItem]:
+    absences = _load_absences(contributions)
     return [
-        _build_stuck_item(contribution, away.get((contribution.territory_id, contribution.theme_id)))
+        _build_stuck_item(contribution, absences.get((contribution.territory_id, contribution.theme_id)))
         for contribution in contributions
     ]
 
@@ -157,7 +162,8 @@ def _get_stuck_reason(contribution: Contribution) -> StuckReason:
     return StuckReason.ESCALATED if contribution.climbs else StuckReason.LATE
 
 
-def _load_absences(contributions: Sequence[Contribution], territory: Territory) -> dict[tuple[int, int | None], date]:
+def _load_absences(contributions: Sequence[Contribution]) -> dict[tuple[int, int | None], date]:
+    """Map the (territory id, theme id) of each contribution to the last day of its referents' absence, if any."""
     pairs = {(contribution.territory_id, contribution.theme_id) for contribution in contributions}
     scopes = MemberScope.objects.filter(
         absent_until__gte=clock.today(), territory__in={place for place, _theme in pairs}, user__is_active=True

@@ -1,4 +1,4 @@
-"""Daily submissions, publications and backlog."""
+"""Count each day's submissions, publications and moderation backlog, for the dashboard."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -24,24 +24,24 @@ def compute_flow(scope: stats.Scope, to_decide: int, count: int = 11) -> list[Da
 
     Past backlogs are computed backwards from `to_decide`, which is today's backlog.
     """
-    span = stats.list_last_days(count)
+    dates = stats.list_last_days(count)
     bucket = Case(
-        *(When(at__gte=clock.start_of_day(day), then=Value(rank)) for rank, day in reversed(list(enumerate(span)))),
+        *(When(at__gte=clock.start_of_day(day), then=Value(index)) for index, day in reversed(list(enumerate(dates)))),
         default=Value(-1),
     )
     transitions = Transition.objects.filter(
-        stats.match_scope(scope, "contribution__"), at__gte=clock.start_of_day(span[0])
+        stats.match_scope(scope, "contribution__"), at__gte=clock.start_of_day(dates[0])
     ).order_by()
     grouped = transitions.annotate(bucket=bucket).values_list("bucket", "verb", "source", "target")
-    days = {rank: [0, 0, 0] for rank in range(-1, count)}
-    for rank, verb, source, target, amount in grouped.annotate(amount=Count("id")):
+    days = {index: [0, 0, 0] for index in range(-1, count)}  # proposed, published, change in backlog
+    for index, verb, source, target, amount in grouped.annotate(amount=Count("id")):
         enters, leaves = (target == State.PROPOSED), (source == State.PROPOSED)
-        days[rank][0] += amount * (verb == Verb.PROPOSE)
-        days[rank][1] += amount * (verb == Verb.PUBLISH and leaves)
-        days[rank][2] += amount * (enters - leaves)
+        days[index][0] += amount * (verb == Verb.PROPOSE)
+        days[index][1] += amount * (verb == Verb.PUBLISH and leaves)
+        days[index][2] += amount * (enters - leaves)
     backlog, result = to_decide, []
-    for rank in range(count - 1, -1, -1):
-        proposed, published, gain = days[rank]
-        result.append(DailyFlow(span[rank], proposed, published, max(0, backlog)))
+    for index in range(count - 1, -1, -1):
+        proposed, published, gain = days[index]
+        result.append(DailyFlow(dates[index], proposed, published, max(0, backlog)))
         backlog -= gain
     return result[::-1]

@@ -1,4 +1,4 @@
-"""Activity and theme coverage per commune."""
+"""Count fiches (contributions) by commune, by day and by theme, for the dashboard."""
 
 import heapq
 from collections import defaultdict
@@ -26,9 +26,9 @@ class CommuneStats:
     name: str
     code: str
     population: int | None
-    total: int
-    public: int
-    by_day: tuple[int, ...]
+    total: int  # fiches in any state
+    public: int  # published fiches
+    by_day: tuple[int, ...]  # fiches submitted on each of the last RECENT_DAYS, oldest first
     last: date | None  # day of the latest fiche, if within RECENT_DAYS
 
     @property
@@ -50,7 +50,7 @@ class CommuneSummary:
 
 @dataclass(frozen=True)
 class ThemeCount:
-    place: int
+    place: int  # territory id
     theme_id: int | None
     total: int
     public: int
@@ -63,26 +63,30 @@ def _count_by_theme(scope: stats.Scope, places: QuerySet[Territory]) -> list[The
     return [ThemeCount(*row) for row in counted]
 
 
-def _count_by_day(scope: stats.Scope, span: Sequence[date]) -> dict[int, list[int]]:
-    ranked = reversed(list(enumerate(span)))
+def _count_by_day(scope: stats.Scope, days: Sequence[date]) -> dict[int, list[int]]:
+    ranked = reversed(list(enumerate(days)))
     bucket = Case(*(When(at__gte=clock.start_of_day(day), then=Value(rank)) for rank, day in ranked))
-    transitions = stats.select_proposals(scope, clock.start_of_day(span[0]))
+    transitions = stats.select_proposals(scope, clock.start_of_day(days[0]))
     counted = transitions.annotate(bucket=bucket).values_list("contribution__territory", "bucket")
-    found: dict[int, list[int]] = defaultdict(lambda: [0] * len(span))
+    found: dict[int, list[int]] = defaultdict(lambda: [0] * len(days))
     for place, rank, amount in counted.annotate(amount=Count("id")):
         found[place][rank] = amount
     return found
 
 
-def summarize_communes(scope: stats.Scope, *, is_whole: bool = False) -> tuple[CommuneSummary, list[ThemeCount]]:
-    span = stats.list_last_days(RECENT_DAYS)
-    by_day = _count_by_day(scope, span)
+def summarize_communes(scope: stats.Scope, *, is_complete: bool = False) -> tuple[CommuneSummary, list[ThemeCount]]:
+    """Return the statistics of the scope's communes, and their counts by theme.
+
+    Unless `is_complete` is true, a large territory lists only a selection of its communes.
+    """
+    days = stats.list_last_days(RECENT_DAYS)
+    by_day = _count_by_day(scope, days)
     inside = Territory.objects.filter(level=Level.COMMUNE, pk__in=stats.select_descendant_ids(scope.territory))
     ordered = inside.order_by(Coalesce("population", 0).desc(), "name", "pk")
     fiches = stats.select_in_territories(scope, OuterRef("pk")).filter(stats.match_fiches())
     silent = list(ordered.filter(~Exists(fiches)).values_list("pk", flat=True))
     total = inside.count()
-    if not is_whole and total > MAX_COMMUNES_SHOWN:
+    if not is_complete and total > MAX_COMMUNES_SHOWN:
         most_active = heapq.nlargest(MAX_COMMUNES_SHOWN, by_day, key=lambda place: sum(by_day[place]))
         largest = ordered.values_list("pk", flat=True)[:MAX_COMMUNES_SHOWN]
         ordered = ordered.filter(pk__in={*most_active, *largest, *silent[:MAX_SILENT_SHOWN]})
@@ -92,14 +96,14 @@ def summarize_communes(scope: stats.Scope, *, is_whole: bool = False) -> tuple[C
         before = sums[amount.place]
         sums[amount.place] = before[0] + amount.total, before[1] + amount.public
     shown = [
-        CommuneStats(pk, name, code, population, *sums[pk], tuple(by_day[pk]), _find_last_active_day(by_day[pk], span))
+        CommuneStats(pk, name, code, population, *sums[pk], tuple(by_day[pk]), _find_last_active_day(by_day[pk], days))
         for pk, name, code, population in ordered.values_list("pk", "name", "code", "population")
     ]
     return CommuneSummary(shown, total, len(silent)), counted
 
 
-def _find_last_active_day(by_day: Sequence[int], span: Sequence[date]) -> date | None:
-    active_days = [day for day, amount in zip(span, by_day, strict=True) if amount]
+def _find_last_active_day(by_day: Sequence[int], days: Sequence[date]) -> date | None:
+    active_days = [day for day, amount in zip(days, by_day, strict=True) if amount]
     return active_days[-1] if active_days else None
 
 

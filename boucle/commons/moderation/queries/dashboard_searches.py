@@ -35,14 +35,14 @@ def list_zero_result_searches(territory: Territory, limit: int | None = MAX_SEAR
         territory__in=stats.select_descendant_ids(territory), day__gt=clock.today() - timedelta(days=SEARCH_DAYS)
     )
     grouped = recent.order_by().values("words").annotate(times=Sum("count"), places=Count("territory", distinct=True))
-    often = grouped.filter(times__gte=MIN_SEARCHERS).order_by("-times", "words")[:limit]
-    found = list(often)
-    most = max((row["times"] for row in found), default=1)
-    return [ZeroResultSearch(row["words"], row["times"], row["places"], row["times"] / most) for row in found]
+    frequent = grouped.filter(times__gte=MIN_SEARCHERS).order_by("-times", "words")[:limit]
+    found = list(frequent)
+    max_times = max((row["times"] for row in found), default=1)
+    return [ZeroResultSearch(row["words"], row["times"], row["places"], row["times"] / max_times) for row in found]
 
 
 def list_daily_visits(territory: Territory) -> list[DailyVisits]:
-    span = stats.list_last_days(VISIT_DAYS)
-    counted = Visit.objects.filter(territory__in=stats.select_descendant_ids(territory), day__gte=span[0]).order_by()
+    days = stats.list_last_days(VISIT_DAYS)
+    counted = Visit.objects.filter(territory__in=stats.select_descendant_ids(territory), day__gte=days[0]).order_by()
     found = dict(counted.values_list("day").annotate(pages=Sum("count")))
-    return [DailyVisits(day, found.get(day, 0)) for day in span]
+    return [DailyVisits(day, found.get(day, 0)) for day in days]

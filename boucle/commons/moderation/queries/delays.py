@@ -61,6 +61,7 @@ class DelayPercentiles:
 
 
 def list_recent_decisions(scope: Scope) -> list[Decision]:
+    """Return the first decision on each fiche, for the decisions of the last two weeks."""
     now = clock.now()
     is_recent = Case(When(at__gte=now - WEEK, then=Value(True)), default=Value(False))
     queryset = _select_first_decisions(scope, now - 2 * WEEK).annotate(is_recent=is_recent)
@@ -71,7 +72,7 @@ def list_recent_decisions(scope: Scope) -> list[Decision]:
 def compute_delay_percentiles(scope: Scope, since: datetime) -> DelayPercentiles:
     """Compute the median and 90th percentile in the database, for any number of decisions."""
     ranked = _select_first_decisions(scope, since).annotate(
-        rank=Window(RowNumber(), order_by="seconds"), among=Window(Count("pk"))
+        rank=Window(RowNumber(), order_by="seconds"), row_count=Window(Count("pk"))
     )
     return DelayPercentiles(
         **ranked.aggregate(
@@ -99,9 +100,9 @@ def _select_first_decisions(scope: Scope, since: datetime) -> QuerySet[Transitio
 def _build_percentile_aggregate(share: int) -> Min:
     """Build the SQL equivalent of `compute_percentile`, with `share` as a percentage.
 
-    The rows must be annotated with their `rank` and with the total number of rows, `among`.
+    Each row must be annotated with `rank` (its position by delay, from 1) and `row_count` (the number of rows).
     """
-    return Min("seconds", filter=Q(GreaterThanOrEqual(F("rank") * 100, F("among") * share)))
+    return Min("seconds", filter=Q(GreaterThanOrEqual(F("rank") * 100, F("row_count") * share)))
 
 
 def compute_percentile(seconds: Sequence[int], share: float) -> int | None:

@@ -1,4 +1,4 @@
-"""Data for an item's page: history, possible duplicates, allowed decisions and extra panels."""
+"""Load what a moderator sees about one contribution: history, possible duplicates, allowed decisions and panels."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -24,14 +24,14 @@ DECIDING_VERBS = frozenset(DECISIONS) - {Verb.REVISE}
 @dataclass(frozen=True)
 class HistoryEntry:
     transition: Transition
-    done: Any
+    done: Any  # label of the action, such as "Published"
     who: Any  # the staff member's name or role; "" for the author; None for the system
 
 
 @dataclass(frozen=True)
 class SimilarItem:
     row: Contribution
-    why: str
+    why: str  # such as "Similar title"
     distance_m: int | None
     can_merge: bool
 
@@ -44,8 +44,8 @@ class Item:
     steps: tuple[HistoryEntry, ...]  # newest first
     fingerprint: str  # the first and last characters of the history's latest hash
     broken: int | None  # number of the first transition that breaks the hash chain
-    near: tuple[SimilarItem, ...]
-    may: frozenset[Verb]
+    similar: tuple[SimilarItem, ...]
+    allowed_verbs: frozenset[Verb]
     contacts: tuple[str, ...]  # the contact fields that are filled in ("name", "email", "phone"), without their values
     panels: tuple[registry.Panel, ...]
 
@@ -55,13 +55,14 @@ class Item:
 
     @property
     def seen(self) -> int:
+        """The contribution's version, which forms post back so that a stale decision can be detected."""
         return self.steps[0].transition.number if self.steps else 0
 
 
 def build_item(contribution: Contribution, user: User) -> Item:
     transitions = list(contribution.transitions.select_related("actor").order_by("number"))
     by = rules.Principal(user=user)
-    may = rules.list_allowed_verbs(contribution, DECISIONS, by)
+    allowed_verbs = rules.list_allowed_verbs(contribution, DECISIONS, by)
     kind = registry.get_kind(contribution.kind)
     return Item(
         row=contribution,
@@ -70,8 +71,8 @@ def build_item(contribution: Contribution, user: User) -> Item:
         steps=tuple(build_history_entry(transition) for transition in reversed(transitions)),
         fingerprint=_format_fingerprint(transitions),
         broken=lifecycle_queries.find_history_break(contribution, transitions),
-        near=tuple(_list_similar_items(contribution, user, can_merge=Verb.MERGE in may)),
-        may=may,
+        similar=tuple(_list_similar_items(contribution, user, can_merge=Verb.MERGE in allowed_verbs)),
+        allowed_verbs=allowed_verbs,
         contacts=tuple(_list_contact_fields(contribution)),
         panels=tuple(panel for each in kind.panels if (panel := each(contribution)) is not None),
     )
@@ -140,4 +141,4 @@ def _is_mergeable(contribution: Contribution, other: Contribution) -> bool:
 
 def can_edit(item: Item) -> bool:
     """Return whether the user may revise the item and its kind provides a prefilled form."""
-    return Verb.REVISE in item.may and item.kind.initial is not None and bool(item.kind.form_class)
+    return Verb.REVISE in item.allowed_verbs and item.kind.initial is not None and bool(item.kind.form_class)

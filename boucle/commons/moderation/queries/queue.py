@@ -33,10 +33,10 @@ class QueueEntry:
 
     row: Contribution
     kind: Any  # lazy label
-    since: datetime
+    since: datetime  # time of the last transition
     share: int  # percentage of the allowed time that has elapsed; 100 once escalated
     due_in: timedelta | None
-    delay: timedelta
+    delay: timedelta  # time allowed for the decision
     hold_left: timedelta | None
     is_held_by_me: bool
 
@@ -55,11 +55,13 @@ class QueueEntry:
 
 @dataclass(frozen=True)
 class Queue:
+    """One tab of a user's queue. `counts` has the size of every tab; the other fields describe this tab only."""
+
     tab: Tab
     counts: dict[str, int]
     order: tuple[str, ...]  # references
-    urgent: int
-    oldest: datetime | None
+    urgent: int  # number of urgent items
+    oldest: datetime | None  # start of the longest wait
 
     def find_index(self, reference: str) -> int | None:
         return self.order.index(reference) if reference in self.order else None
@@ -117,6 +119,7 @@ def select_in_scope(user: User, right: Right = Right.SEE) -> Rows:
 
 
 def select_waiting() -> Rows:
+    """Select the contributions that await a decision, leaving out those of closed situations."""
     is_open = Q(situation__isnull=True) | Q(situation__closed_at__isnull=True)
     return Contribution.objects.filter(is_open, due_at__isnull=False, erased_at__isnull=True)
 
@@ -137,9 +140,9 @@ def _match_assigned(user: User, scopes: Iterable[Scope] | None = None) -> Q:
 
 
 def _list_assigned_scopes(scopes: Iterable[Scope]) -> list[ScopeKey]:
-    """Return the scopes whose items are assigned to the user.
+    """Return the (territory id, theme id) pairs whose items are assigned to the user who has these scopes.
 
-    A deputy gets a scope's items only when all of its regular holders are absent.
+    A deputy gets a pair's items only when all the regular referents for that pair are absent.
     """
     held = [scope for scope in scopes if scope.can_decide]
     as_deputy = {scope.territory_id for scope in held if scope.is_deputy}

@@ -1,4 +1,7 @@
-"""A situation's contents, closing preview, report and archive."""
+"""Select the fiches (contributions) affected by closing a situation; build the closing preview, report and archive.
+
+At closing, each fiche is either archived or *handed over*: detached from the situation and kept in use.
+"""
 
 from dataclasses import dataclass, field
 from typing import Any
@@ -21,7 +24,7 @@ MAX_LISTED_FICHES = 200  # with more, the page would be too heavy, so fiches are
 class HandOver:
     """The root themes and individual fiches to keep when a situation closes. Other fiches are archived."""
 
-    theme_ids: frozenset[int] = frozenset()
+    theme_ids: frozenset[int] = frozenset()  # 0 stands for the fiches without a theme
     contribution_ids: frozenset[int] = frozenset()
 
 
@@ -41,7 +44,7 @@ class ThemeGroup:
 class ClosingPreview:
     handed_over: int
     archived: int
-    published: int  # what the archive will hold
+    published: int  # number of fiches that the downloadable archive will hold
 
 
 def select_affected_by_closing(situation: Situation) -> QuerySet[Contribution]:
@@ -53,6 +56,7 @@ def select_affected_by_closing(situation: Situation) -> QuerySet[Contribution]:
 
 
 def can_hand_over(situation: Situation) -> bool:
+    """Return False for an exercise or a test, whose fiches are all archived and never reach open data."""
     return situation.nature in PUBLIC_NATURES
 
 
@@ -133,6 +137,7 @@ def _count_published_by_theme(contributions: QuerySet[Contribution]) -> list[lis
 
 
 def count_remaining(situation: Situation) -> int:
+    """Count the fiches that have yet to be archived or handed over."""
     return select_affected_by_closing(situation).order_by().count()
 
 

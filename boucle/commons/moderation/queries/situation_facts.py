@@ -1,4 +1,4 @@
-"""A situation's moderation statistics, as facts for debriefs."""
+"""Compute a situation's moderation statistics, as the labelled figures (`Fact`) that its debrief shows."""
 
 from dataclasses import dataclass
 
@@ -25,7 +25,8 @@ HOURS_LABEL = pgettext_lazy("facts", "hours")
 class SituationCounts:
     """A situation's moderation counts.
 
-    `decisions` counts every decision. `delay` measures only the first decision on each fiche.
+    `decisions` counts every decision, by verb. `delay` measures only the first decision on each fiche. `silent` is the
+    number of communes that submitted nothing.
     """
 
     proposed: int
@@ -39,8 +40,8 @@ class SituationCounts:
 def compute_situation_counts(situation: Situation) -> SituationCounts | None:
     scope = Scope(situation.territory, situation)
     active_communes = Count("territory", distinct=True, filter=Q(territory__level=Level.COMMUNE))
-    rows = Contribution.objects.filter(stats.match_place(scope))
-    submitted = rows.aggregate(proposed=Count("id", filter=stats.match_fiches()), heard=active_communes)
+    rows = Contribution.objects.filter(stats.match_territory_and_situation(scope))
+    submitted = rows.aggregate(proposed=Count("id", filter=stats.match_fiches()), active=active_communes)
     if not submitted["proposed"]:
         return None
     communes = Territory.objects.filter(
@@ -52,7 +53,7 @@ def compute_situation_counts(situation: Situation) -> SituationCounts | None:
         delay=dashboard.compute_delay_since(scope, situation.activated_at),
         waiting=stats.count_waiting(scope),
         communes=communes,
-        silent=communes - submitted["heard"],
+        silent=communes - submitted["active"],
     )
 
 

@@ -10,7 +10,7 @@ from boucle.foundation.territories.models import Territory
 
 
 def list_coordinators(territory: Territory) -> list[User]:
-    """Return the available coordinators of the territory, or of the closest enclosing one that has any."""
+    """Return the territory's coordinators who are not absent. If there are none, try each enclosing territory."""
     scopes = Scope.objects.filter(
         accounts_queries.match_present(), post=Post.COORDINATOR, territory__inward__inside=territory
     ).annotate(distance=F("territory__inward__distance"))
@@ -20,7 +20,10 @@ def list_coordinators(territory: Territory) -> list[User]:
 
 
 def list_decider_scopes(contribution: Contribution) -> list[Scope]:
-    """Return one scope per available user who may decide on the fiche, closest first."""
+    """Return the scope (post, territory and theme) of each available user who may decide on the contribution.
+
+    The closest territories come first. A user with several scopes appears once.
+    """
     place = accounts_queries.match_covering(contribution.territory_id, contribution.theme_id)
     scopes = Scope.objects.filter(
         place, accounts_queries.match_present(), accounts_queries.match_right(Right.DECIDE), Q(user__is_active=True)

@@ -63,7 +63,10 @@ def list_latest(scope: Scope) -> list[LatestRow]:
 
 @dataclass(frozen=True)
 class ClosingSummary:
-    """A closed situation's report; delays are None if there were too few decisions."""
+    """The figures on a closed situation's page.
+
+    `median` and `p90` are times from submission to first decision. They are None if there were too few decisions.
+    """
 
     report: dict[str, Any]
     median: timedelta | None
@@ -71,7 +74,7 @@ class ClosingSummary:
     themes: Sequence[tuple[Theme | None, int]]
     archived: int  # fiches in the archive now
     remaining: int  # not yet processed by the worker
-    done: int
+    done: int  # already processed by the worker
 
 
 def build_closing_summary(situation: Situation) -> ClosingSummary:

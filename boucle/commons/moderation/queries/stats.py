@@ -25,9 +25,9 @@ UNASSIGNED = Q(asked_territory__isnull=True)
 
 @dataclass(frozen=True)
 class Scope:
-    """The contributions to count.
+    """Selects the contributions to count: those of a territory and its descendants.
 
-    They belong to a territory or its descendants, and to one or all public situations.
+    With a `situation`, only that situation's contributions count. Without one, all count except exercises and tests.
     """
 
     territory: Territory
@@ -53,16 +53,19 @@ def select_descendant_ids(territory: Territory) -> QuerySet[Within, Any]:
 
 
 def match_fiches(path: str = "") -> Q:
-    """Match fiches only, excluding private kinds (reports, needs, offers) and the crisis room's notices."""
+    """Match contributions except private kinds (reports, needs, offers) and the crisis room's notices.
+
+    `path` is the lookup prefix that leads to the contribution, such as `"contribution__"`.
+    """
     private = [code for code, kind in registry.KINDS.items() if not kind.is_moderated and not kind.url_name]
     return ~Q(**{f"{path}kind__in": [*private, "notice"]})
 
 
 def match_scope(scope: Scope, path: str = "") -> Q:
-    return match_fiches(path) & match_place(scope, path)
+    return match_fiches(path) & match_territory_and_situation(scope, path)
 
 
-def match_place(scope: Scope, path: str = "") -> Q:
+def match_territory_and_situation(scope: Scope, path: str = "") -> Q:
     """Return a filter on the scope's territory and situation.
 
     `path` is the lookup prefix that leads to the contribution, such as `"contribution__"`. For speed, combine the
@@ -99,9 +102,9 @@ class Counts:
     proposed: int  # in the last seven days
     published: int  # of the contributions counted in `proposed`
     rejected: int  # of the contributions counted in `proposed`
-    waiting: int
+    waiting: int  # awaiting a decision, including revisions of published contributions
     late: int  # overdue or unassigned
-    to_decide: int  # waiting for a decision now
+    to_decide: int  # awaiting a decision, and not published
 
     @property
     def undecided(self) -> int:
@@ -153,12 +156,16 @@ def _build_since_subquery() -> Any:
 
 
 def get_oldest_wait(scope: Scope) -> datetime | None:
+    """Return when the contribution that has waited longest for a decision began to wait, or None."""
     rows = select_contributions(scope).filter(WAITING, erased_at__isnull=True).annotate(since=_build_since_subquery())
     return rows.order_by("since").values_list("since", flat=True).first()
 
 
 def _match_stuck(scope: Scope) -> Q:
-    """Match overdue, unassigned and long-unanswered items. The queryset must be annotated with `since`."""
+    """Match the items that are overdue or unassigned, or that their author has left unanswered for too long.
+
+    The queryset must be annotated with `since`, the time of each item's last transition.
+    """
     now = clock.now()
     late = WAITING & (Q(due_at__lt=now) | Q(climbs__gt=0) | UNASSIGNED)
     silent = Q(state=State.RETURNED, since__lt=now - timedelta(hours=scope.decision_hours))
@@ -166,7 +173,10 @@ def _match_stuck(scope: Scope) -> Q:
 
 
 def select_stuck(scope: Scope) -> QuerySet[Contribution]:
-    """Return overdue, unassigned and unanswered contributions, oldest first, annotated with `since`."""
+    """Return the contributions that are overdue, unassigned or left unanswered by their author, oldest first.
+
+    Each is annotated with `since`, the time of its last transition.
+    """
     # UNION of two indexed queries: an OR would scan every row.
     waiting, returned = Contribution.objects.filter(WAITING), Contribution.objects.filter(state=State.RETURNED)
     candidate_ids = waiting.order_by().values("pk").union(returned.order_by().values("pk"), all=True)

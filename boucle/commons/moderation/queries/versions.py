@@ -20,7 +20,7 @@ class Version:
     kind: str  # of its contribution
     content: dict[str, Any]
     at: datetime
-    why: str
+    why: str  # the author's note on the revision
 
     @property
     def is_recent(self) -> bool:

@@ -86,7 +86,7 @@ def _render_bulk(
         "tabs": [
             (tab, queue.counts[tab.value], reverse("moderation:bulk") + workspace.build_tab_query(tab)) for tab in Tab
         ],
-        "lines": moderation_queue.list_queue_entries(references, user),
+        "entries": moderation_queue.list_queue_entries(references, user),
         "next_page": references[-1] if references and references[-1] != queue.order[-1] else "",
         "chosen": {_parse_choice(each)[0] for each in chosen or []},
     }

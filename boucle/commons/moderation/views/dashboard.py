@@ -50,6 +50,7 @@ def dashboard(request: HttpRequest, slug: str) -> HttpResponse:
 
 
 def _resolve_situation(request: HttpRequest, territory: Territory, active: list[Situation]) -> Situation | None:
+    """Return the situation chosen by `?situation=`, or None for all. The default is the first active public one."""
     wanted = request.GET.get("situation", "")
     if wanted == ALL_SITUATIONS:
         return None
@@ -69,7 +70,7 @@ def download_table(request: HttpRequest, slug: str, name: str) -> HttpResponse:
         raise Http404
     situation = _resolve_situation(request, territory, situations_queries.list_active_situations(territory))
     head, rows = dashboard_tables.TABLES[name](
-        moderation_dashboard.build_dashboard(Scope(territory, situation), is_whole=True)
+        moderation_dashboard.build_dashboard(Scope(territory, situation), is_complete=True)
     )
     response = HttpResponse(csv_writer.format_rows([head, *rows], newline="\r\n"), content_type=csv_writer.CONTENT_TYPE)
     return downloads.as_file(response, f"{territory.slug}-{name}.csv")

@@ -30,30 +30,30 @@ def build_charts(board: Dashboard) -> dict[str, Any]:
     }
 
 
-def _build_flow_chart(span: Sequence[DailyFlow]) -> Figure:
-    proposed, published = sum(day.proposed for day in span), sum(day.published for day in span)
-    top = max(span, key=lambda day: (day.proposed, day.day))
-    marked = span.index(top) if top.proposed else None
+def _build_flow_chart(days: Sequence[DailyFlow]) -> Figure:
+    proposed, published = sum(day.proposed for day in days), sum(day.published for day in days)
+    top = max(days, key=lambda day: (day.proposed, day.day))
+    marked = days.index(top) if top.proposed else None
     return Figure(
         key="flux",
         headline=_format_flow_title(proposed, published),
         reading=_("Fiches proposed and published each day, %(from)s to %(to)s.")
-        % _format_date_range([day.day for day in span]),
+        % _format_date_range([day.day for day in days]),
         title=_("Fiches proposed and published by day"),
         description=_("%(proposed)d proposed and %(published)d published; the most on %(day)s: %(top)d proposed.")
         % {"proposed": proposed, "published": published, "day": _format_day(top.day), "top": top.proposed},
         picture=BarChart(
-            [str(day.day.day) for day in span],
+            [str(day.day.day) for day in days],
             [
-                Series(_("proposed"), [day.proposed for day in span], "o-soft"),
-                Series(_("published"), [day.published for day in span], "f-loop"),
+                Series(_("proposed"), [day.proposed for day in days], "o-soft"),
+                Series(_("published"), [day.published for day in days], "f-loop"),
             ],
             marked=marked,
         ),
         table=Table(
             _("Remaining: fiches without a decision at midnight."),
             [_("Day"), pgettext("column", "Proposed"), pgettext("column", "Published"), _("Remaining")],
-            [[_format_day(day.day), day.proposed, day.published, day.backlog] for day in span],
+            [[_format_day(day.day), day.proposed, day.published, day.backlog] for day in days],
         ),
     )
 
@@ -131,10 +131,10 @@ def _build_delay_range(delay: DelayStats) -> Range:
 
 
 def _build_communes_chart(board: Dashboard) -> Figure:
-    span = [day.day for day in board.flow[-len(board.communes[0].by_day) :]]
+    days = [day.day for day in board.flow[-len(board.communes[0].by_day) :]]
     shown = _pick_communes(board.communes)
-    quiet = [commune for commune in shown if _format_inactivity_note(commune)]
-    most = max((max(commune.by_day) for commune in shown), default=0)
+    inactive = [commune for commune in shown if _format_inactivity_note(commune)]
+    max_count = max((max(commune.by_day) for commune in shown), default=0)
     return Figure(
         key="muettes",
         headline=dashboard_labels.format_silent_title(board.silent, board.silent_total),
@@ -144,17 +144,17 @@ def _build_communes_chart(board: Dashboard) -> Figure:
         ),
         title=_("Fiches received by commune and by day"),
         description=_("Circles grow with the number of fiches. Silent: %(names)s.")
-        % {"names": ", ".join(commune.name for commune in quiet) or _("none")},
+        % {"names": ", ".join(commune.name for commune in inactive) or _("none")},
         picture=DotChart(
-            [str(day.day) for day in span],
+            [str(day.day) for day in days],
             [Lane(commune.name, commune.by_day, _format_inactivity_note(commune)) for commune in shown],
             min_label=_("1 fiche"),
-            max_label=ngettext("%(count)d fiche", "%(count)d fiches", most) % {"count": most},
+            max_label=ngettext("%(count)d fiche", "%(count)d fiches", max_count) % {"count": max_count},
             warning_label=_("silent"),
         ),
         table=Table(
-            _("%(from)s to %(to)s.") % _format_date_range(span),
-            [_("Commune"), *(str(day.day) for day in span), _("In all")],
+            _("%(from)s to %(to)s.") % _format_date_range(days),
+            [_("Commune"), *(str(day.day) for day in days), _("In all")],
             [[commune.name, *commune.by_day, commune.total] for commune in shown],
         ),
     )
@@ -179,8 +179,8 @@ def _format_inactivity_note(commune: CommuneStats) -> str:
     return _("nothing since %(day)s") % {"day": commune.last.day}
 
 
-def _format_date_range(span: Sequence[date]) -> dict[str, str]:
-    return {"from": _format_day(span[0]), "to": _format_day(span[-1])}
+def _format_date_range(days: Sequence[date]) -> dict[str, str]:
+    return {"from": _format_day(days[0]), "to": _format_day(days[-1])}
 
 
 def _format_day(day: date) -> str:

@@ -1,4 +1,4 @@
-"""Headlines and notes generated from the dashboard's figures."""
+"""Format the dashboard's headlines, notes and durations, and the text of an appeal for help."""
 
 from typing import Any
 
@@ -23,14 +23,15 @@ def build_labels(board: Dashboard) -> dict[str, Any]:
         "lede": f"{_format_speed(board.delay)} {_format_backlog(board)}",
         "median": _split_duration(board.delay.median),
         "median_note": _format_median_note(board),
-        "ninth": _split_duration(board.delay.p90),
-        "ninth_note": _format_p90_note(board),
+        "p90": _split_duration(board.delay.p90),
+        "p90_note": _format_p90_note(board),
         "searches_title": _format_searches_title(board),
         "visits_summary": _format_visits(board),
     }
 
 
 def _split_duration(seconds: int | None) -> tuple[str, str] | None:
+    """Return a duration as (number, unit), such as ("3", "hours")."""
     if seconds is None:
         return None
     if seconds < HOUR:
@@ -139,4 +140,4 @@ def build_appeal(searched: str, territory: Territory) -> dict[str, str]:
     ) % {"place": territory.name, "words": searched}
     query = urlencode({"q": title})
     url = reverse("initiatives:propose", args=[territory.slug])
-    return {"title": title, "text": text, "address": f"{url}?{query}", "plain_address": url}
+    return {"title": title, "text": text, "prefilled_url": f"{url}?{query}", "form_url": url}

@@ -18,7 +18,7 @@ TableData = tuple[list[str], list[list[Any]]]
 
 @dataclass(frozen=True)
 class Coverage:
-    """Themes in columns, communes in rows; `cells` are numbers of published fiches."""
+    """Numbers of published fiches. Each row is a commune, with one count for each of `themes`."""
 
     themes: Sequence[Theme]
     rows: Sequence[tuple[CommuneStats, Sequence[int]]]

@@ -1,4 +1,4 @@
-"""Decide on one item."""
+"""Apply a moderator's decision (publish, return, reject…) to one contribution of the queue."""
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required

@@ -1,4 +1,4 @@
-"""Item views: detail, contacts and claim."""
+"""Show one contribution of the moderation queue, reveal its private contacts, or claim it."""
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required

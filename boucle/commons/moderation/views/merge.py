@@ -22,15 +22,15 @@ from boucle.foundation.lifecycle.models import Contribution
 @login_required
 def merge_items(request: HttpRequest, reference: str, other: str) -> HttpResponse:
     """Compare two fiches and merge them. The duplicate's URL then redirects to the fiche that is kept."""
-    contribution, near = workspace.get_item_or_404(request, reference), queries.find_by_reference(other)
-    if near is None or not rules.can_see(near, rules.Principal(user=current_user.get_member(request))):
+    contribution, similar = workspace.get_item_or_404(request, reference), queries.find_by_reference(other)
+    if similar is None or not rules.can_see(similar, rules.Principal(user=current_user.get_member(request))):
         raise Http404(_("No fiche has this reference."))
     if request.method != "POST":
-        return _render_merge(request, contribution, near)
-    survivor = {each.reference: each for each in (contribution, near)}.get(request.POST.get("survivor", ""))
+        return _render_merge(request, contribution, similar)
+    survivor = {each.reference: each for each in (contribution, similar)}.get(request.POST.get("survivor", ""))
     if survivor is None:
-        return _render_merge(request, contribution, near, error=_("Select the fiche to keep."), status=422)
-    duplicate = near if survivor.pk == contribution.pk else contribution
+        return _render_merge(request, contribution, similar, error=_("Select the fiche to keep."), status=422)
+    duplicate = similar if survivor.pk == contribution.pk else contribution
     try:
         lifecycle_actions.merge(
             contribution=duplicate,
@@ -39,7 +39,7 @@ def merge_items(request: HttpRequest, reference: str, other: str) -> HttpRespons
             seen=get_seen(request, f"seen_{duplicate.reference}"),
         )
     except rules.NotAllowedError as error:
-        return _render_merge(request, contribution, near, error=str(error), chosen=survivor.reference, status=409)
+        return _render_merge(request, contribution, similar, error=str(error), chosen=survivor.reference, status=409)
     message = _("Merged: “%(gone)s” now leads to “%(kept)s”.")
     messages.success(request, message % {"gone": duplicate.title, "kept": survivor.title})
     can_see_survivor = rules.can_read_contact(survivor, current_user.get_member(request))
@@ -49,18 +49,17 @@ def merge_items(request: HttpRequest, reference: str, other: str) -> HttpRespons
 def _render_merge(
     request: HttpRequest,
     contribution: Contribution,
-    near: Contribution,
+    similar: Contribution,
     *,
     error: str = "",
     chosen: str = "",
     status: int = 200,
 ) -> HttpResponse:
-    last = {each.reference: queries.get_last_transition(each) for each in (contribution, near)}
+    last = {each.reference: queries.get_last_transition(each) for each in (contribution, similar)}
     context = {
         **workspace.set_subpage_context(request, contribution),
-        "near": near,
-        "choices": [(each, last[each.reference]) for each in (contribution, near)],
-        "fields": changes.diff_contributions(contribution, near),
+        "choices": [(each, last[each.reference]) for each in (contribution, similar)],
+        "fields": changes.diff_contributions(contribution, similar),
         "error": error,
         "chosen": chosen,
     }

@@ -22,6 +22,7 @@ from boucle.commons.moderation.forms.situation import (
 )
 from boucle.commons.moderation.views import situation_context
 from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries, rules
 from boucle.foundation.situations.enums import Phase
 from boucle.foundation.situations.models import Situation
@@ -33,10 +34,10 @@ def situation_list(request: HttpRequest, slug: str) -> HttpResponse:
     """List a territory's situations, open ones first, and those of enclosing territories."""
     territory, _user = situation_context.require_coordinator(request, slug)
     own = list(queries.list_own_situations(territory))
-    around = [
+    enclosing = [
         situation for situation in queries.list_active_situations(territory) if situation.territory_id != territory.pk
     ]
-    return render(request, "moderation/situations.html", {"own": own, "around": around, "today": clock.today()})
+    return render(request, "moderation/situations.html", {"own": own, "enclosing": enclosing, "today": clock.today()})
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -123,8 +124,9 @@ def change_phase(request: HttpRequest, slug: str, name: str) -> HttpResponseRedi
     situation = situation_context.get_own_situation_or_404(territory, name)
     form = PhaseForm(request.POST)
     if form.is_valid():
-        _run_with_message(
+        form_actions.run_with_message(
             request,
+            _("Done."),
             lambda: moderation_situation.change_phase(
                 situation=situation, by=user, phase=Phase(form.cleaned_data["phase"])
             ),
@@ -143,18 +145,9 @@ def postpone_end_review(request: HttpRequest, slug: str, name: str) -> HttpRespo
     form = EndReviewForm(request.POST)
     if form.is_valid():
         day = form.cleaned_data["day"]
-        _run_with_message(
-            request, lambda: moderation_situation.postpone_end_review(situation=situation, by=user, day=day)
+        form_actions.run_with_message(
+            request, _("Done."), lambda: moderation_situation.postpone_end_review(situation=situation, by=user, day=day)
         )
     else:
         messages.error(request, _("Enter the end review date, for example 31/01/2027."))
     return redirect("moderation:situation", territory.slug, situation.slug)
-
-
-def _run_with_message(request: HttpRequest, action: Any) -> None:
-    try:
-        action()
-    except rules.NotAllowedError as error:
-        messages.error(request, str(error))
-    else:
-        messages.success(request, _("Done."))

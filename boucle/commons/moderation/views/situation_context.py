@@ -16,6 +16,7 @@ from boucle.foundation.territories.models import Territory
 
 
 def require_coordinator(request: HttpRequest, slug: str) -> tuple[Territory, User]:
+    """Return the territory and the user, and set the page's territory. Raise PermissionDenied for non-coordinators."""
     territory = get_object_or_404(Territory, slug=slug)
     accounts_rules.check_coordinate(request.user, territory.pk)
     layout.set_page_context(request, territory, None)
@@ -23,7 +24,7 @@ def require_coordinator(request: HttpRequest, slug: str) -> tuple[Territory, Use
 
 
 def get_own_situation_or_404(territory: Territory, slug: str) -> Situation:
-    """Return the situation, or raise Http404 if another territory activated it."""
+    """Return the territory's own situation with this slug. One inherited from an enclosing territory is a 404."""
     return get_object_or_404(queries.list_own_situations(territory), slug=slug)
 
 

@@ -1,4 +1,4 @@
-"""The moderation page (queue, item and decision form), rendered by every item view."""
+"""Render the moderation page: the queue, one item (a contribution to decide on) and its decision form."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -28,13 +28,13 @@ EXERCISE_NATURES = (Nature.EXERCISE, Nature.TEST)
 
 @dataclass(frozen=True)
 class DecisionFailure:
-    sentence: str
-    meanwhile: moderation_item.HistoryEntry | None = None
+    message: str
+    meanwhile: moderation_item.HistoryEntry | None = None  # what somebody else did while the page was open
 
 
 def get_tab(request: HttpRequest) -> Tab:
-    asked = request.POST.get("vue") or request.GET.get("vue") or ""
-    return Tab(asked) if asked in Tab.values else Tab.MINE
+    value = request.POST.get("vue") or request.GET.get("vue") or ""
+    return Tab(value) if value in Tab.values else Tab.MINE
 
 
 def get_item_or_404(request: HttpRequest, reference: str) -> Contribution:
@@ -65,6 +65,7 @@ def render_workspace(
     contacts: list[Contact] | None = None,
     status: int = 200,
 ) -> HttpResponse:
+    """Render the page for a contribution. Without one, render the staff home page, open on the queue's first item."""
     user, tab = current_user.get_member(request), get_tab(request)
     queue = moderation_queue.build_queue(user, tab)
     after = request.GET.get("apres", "")
@@ -78,10 +79,10 @@ def render_workspace(
     context = {
         "queue": queue,
         "tabs": [(each, queue.counts[each.value], reverse("moderation:queue") + build_tab_query(each)) for each in Tab],
-        "part": tab,
-        "suffix": build_tab_query(tab),
-        "lines": entries,
-        "line": _get_queue_entry(contribution, entries, user),
+        "tab": tab,
+        "tab_query": build_tab_query(tab),
+        "entries": entries,
+        "entry": _get_queue_entry(contribution, entries, user),
         "next_page": references[-1] if references and references[-1] != queue.order[-1] else "",
         "is_first_page": not references or references[0] == queue.order[0],
         "is_start": is_start,
@@ -125,7 +126,7 @@ def _build_item_context(item: moderation_item.Item, queue: moderation_queue.Queu
         "position": index + 1 if index is not None else None,
         "previous": previous,
         "following": following,
-        "can_hold": bool(item.may & moderation_item.DECIDING_VERBS),
+        "can_hold": bool(item.allowed_verbs & moderation_item.DECIDING_VERBS),
         "can_edit": moderation_item.can_edit(item),
         "is_author_reached": messages_actions.can_notify_author(item.row),
     }
@@ -142,7 +143,7 @@ def set_subpage_context(request: HttpRequest, contribution: Contribution | None 
     """Set the layout of a page that is reached from the queue, and return its links back to the queue."""
     set_page_context(request, current_user.get_member(request))
     tab = get_tab(request)
-    context: dict[str, Any] = {"part": tab, "suffix": build_tab_query(tab)}
+    context: dict[str, Any] = {"tab": tab, "tab_query": build_tab_query(tab)}
     if contribution is not None:
         is_exercise = contribution.nature in EXERCISE_NATURES
         context |= {"row": contribution, "back": build_item_url(contribution, tab), "exercise": is_exercise}

@@ -1,4 +1,4 @@
-"""Count page views and searches that found nothing, anonymously. Report a situation's searches."""
+"""Count page views and zero-result searches anonymously, and summarise those searches for a situation's debrief."""
 
 import ipaddress
 import re
@@ -30,7 +30,7 @@ IPV6_PREFIX_LENGTH = 64  # IPv6 clients keep this prefix when they rotate their 
 
 
 def record_empty_search(*, territory: Territory, q: str, address: str) -> None:
-    """Count a zero-result search once per IP address, after removing personal data from the query.
+    """Count a zero-result search once per IP address (`address`), after removing personal data from the query `q`.
 
     The count is buffered in memory and saved later by `save_searchers`.
     """
@@ -55,14 +55,14 @@ def _compute_hmac(words: str) -> str:
 
 
 def _anonymize_query(q: str) -> str:
-    """Return the query's folded words in order, without numbers, emails or URLs."""
+    """Return the query's words in lower case and without accents. Numbers, emails and URLs are removed."""
     tokens = engine.tokenize_query(PERSONAL_DATA.sub(" ", q))
     return " ".join(text.fold(word) for word in tokens)[:MAX_QUERY_LENGTH].strip()
 
 
 @transaction.atomic
 def save_searchers(counts: Mapping[tuple[int, str, date, str], int]) -> None:
-    """Save zero-result searches as hashes.
+    """Save zero-result searches as hashes. Each key is (territory id, query, day, hash of the searcher).
 
     A query's text is stored only once MIN_SEARCHERS different people have searched for it.
     """

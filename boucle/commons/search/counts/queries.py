@@ -1,4 +1,4 @@
-"""Figures for a territory's home page: totals, counts by theme and latest fiches. Also reads its revision."""
+"""Query a territory's home page figures (totals, counts by theme, latest fiches) and its page cache revision."""
 
 from dataclasses import dataclass
 
@@ -21,14 +21,14 @@ OPEN_NOW_FILTER = "ouvert"  # offered by kinds with opening hours
 class ThemeCount:
     theme: Theme
     count: int  # up to 1,000
-    is_more: bool
+    is_more: bool  # the true number is higher than `count`
     open_count: int | None  # how many of `count` are open now; None if the kind has no opening hours
 
 
 @dataclass(frozen=True)
 class Totals:
     count: int  # up to 1,000
-    is_more: bool
+    is_more: bool  # the true number is higher than `count`
     communes: int  # number of communes with at least one fiche
 
 
@@ -97,5 +97,6 @@ def list_latest(
 
 def get_revision(territory_id: int) -> int | None:
     # Raw SQL, because this runs before every cached page is served.
+    """Return the territory's revision, a counter that increases whenever its cached pages become stale."""
     rows = fetch_rows("SELECT revision FROM territories_territory WHERE id = %s", [territory_id])
     return int(rows[0][0]) if rows else None

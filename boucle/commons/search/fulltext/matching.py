@@ -1,6 +1,7 @@
-"""Find the rows that contain every query word, and add partial matches if there are few.
+"""Find the indexed contributions that contain every query word, and add partial matches if there are few.
 
-Rows are read newest first, in blocks of 1,000. The sort order applies within each block.
+Matches are read newest first, in blocks of 1,000. The sort order applies within each block. A *stem group* holds the
+indexed variants of one query word. A match's `rank` is its last verification time, and its `tile` is its map position.
 """
 
 import math
@@ -50,8 +51,8 @@ class MatchBatch(NamedTuple):
 def find_matches(search_filter: BaseFilter, after: Cursor | None = None) -> Matches:
     """Return the rows that match the filter's text, up to COUNT_LIMIT + 1.
 
-    For speed, the first page of a search by relevance reads only FIRST_PAGE_LIMIT + 1 rows. This does not change the
-    order, because only the newest rows are scored and the others follow from newest to oldest.
+    For speed, the first page of a search by relevance reads only FIRST_PAGE_LIMIT + 1 rows. The page is the same either
+    way, because only the newest MAX_FULL_SCORED rows are ranked by score.
     """
     is_first = after is None and search_filter.sort == Sort.RELEVANCE
     below = after.below if after else 0
@@ -72,13 +73,14 @@ def _filter_by_phrases(matches: Matches, phrases: list[str]) -> Matches:
 
 
 def get_query_groups(search_filter: BaseFilter, after: Cursor | None) -> tuple[engine.StemGroup, ...]:
+    """Return the query's stem groups. Later pages reuse those stored in the cursor, so that scores do not change."""
     return after.groups if after and after.groups else vocabulary.expand_query(search_filter.q)
 
 
 def match_groups(
     search_filter: BaseFilter, groups: tuple[engine.StemGroup, ...], limit: int = COUNT_LIMIT, below: int = 0
 ) -> Matches:
-    """Return up to `limit` + 1 of the newest rows that match the stem groups. `below` is an upper bound on ids."""
+    """Return up to `limit` + 1 of the newest matches of the stem groups. If `below` is not 0, ids are lower than it."""
     words, phrases = [group for group in groups if group], excerpts.list_phrases(search_filter.q)
     limit = COUNT_LIMIT if phrases else limit
     full, rest = (
@@ -114,14 +116,14 @@ def _fetch_matches(
         backend.CONDITION, backend.build_query(groups, *list_scope_tokens(search_filter))
     )
     where = where.join(conditions.match_age_and_area(search_filter))
-    is_alone = len(where.pieces) == 1 and search_filter.sort == Sort.RELEVANCE and not search_filter.extras
-    if is_alone and backend.NEWEST_DOCUMENTS and search_filter.search_territory.level == Level.COUNTRY:
+    is_text_only = len(where.pieces) == 1 and search_filter.sort == Sort.RELEVANCE and not search_filter.extras
+    if is_text_only and backend.NEWEST_DOCUMENTS and search_filter.search_territory.level == Level.COUNTRY:
         newest = _scan_newest_documents(groups, where, limit, below)
         if len(newest) > limit:
             return MatchBatch(newest[:limit], newest[limit - 1].id)
     if below:
         where.add(backend.OLDER, below)
-    columns, tables = ("0, 0", backend.FROM_INDEX_ONLY) if is_alone else (COLUMNS, backend.FROM)
+    columns, tables = ("0, 0", backend.FROM_INDEX_ONLY) if is_text_only else (COLUMNS, backend.FROM)
     max_rows = MAX_FILTERED_ROWS if search_filter.extras else limit
     sql = f"SELECT {backend.ID}, {columns} FROM {tables} WHERE {where.sql}"
     sql += f" ORDER BY {backend.NEWEST_FIRST} LIMIT {max_rows + 1}"
@@ -159,20 +161,24 @@ def _scan_newest_documents(
 
 
 def list_scope_tokens(search_filter: BaseFilter) -> tuple[list[list[str]], list[str]]:
-    """Return the full-text tokens and stem suffixes that restrict a search to the filter's territory and theme.
+    """Return (token groups, stem suffixes), which restrict a full-text query to the filter's territory and theme.
 
-    The tokens come in groups, and a row must have one token of each group. A region or department needs no token,
-    because its suffix selects it.
+    Tokens are pseudo-words stored with each document. A match must have one token of each group. Stems are also indexed
+    with a suffix for their region and department, so a search of such an area needs no territory token.
     """
     territory, theme = conditions.get_territory_and_theme(search_filter)
-    themes = [[engine.theme_token(theme)]] if theme else []
-    large = (
+    themes = [[engine.format_theme_token(theme)]] if theme else []
+    area_id = (
         vocabulary.find_enclosing_area(search_filter.search_territory)
         if all(map(engine.is_public_lane, search_filter.lanes))
         else None
     )
-    place = [] if large == territory else [[engine.scope_token(lane, territory) for lane in search_filter.lanes]]
-    return place + themes, [engine.regional_suffix(lane, large) for lane in search_filter.lanes] if large else [""]
+    place = (
+        [] if area_id == territory else [[engine.format_scope_token(lane, territory) for lane in search_filter.lanes]]
+    )
+    return place + themes, [
+        engine.format_regional_suffix(lane, area_id) for lane in search_filter.lanes
+    ] if area_id else [""]
 
 
 def find_partial_matches(
@@ -180,8 +186,8 @@ def find_partial_matches(
 ) -> list[Match]:
     """Return the rows that match only part of the query. The two rarest words are tried together, then each alone."""
     matches: dict[int, Match] = {}
-    asked_together = [groups[:2]] if len(groups) > 2 else []
-    for subset in [*asked_together, *([group] for group in groups)]:
+    rarest_pair = [groups[:2]] if len(groups) > 2 else []
+    for subset in [*rarest_pair, *([group] for group in groups)]:
         if len(matches) < MAX_PARTIAL_SCORED:
             matches |= {match.id: match for match in list_newest_matches(search_filter, subset, MAX_PARTIAL_SCORED)}
     already = {match.id for match in full}

@@ -21,7 +21,11 @@ CONDITION = "s.terms @@ %s::tsquery"
 
 
 def build_query(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]) -> str:
-    """Build a tsquery. A match needs a token from each of `scopes`, and a suffixed stem from each of `groups`."""
+    """Build a tsquery that requires every query word and every scope.
+
+    Each of `groups` lists the stems of one query word. Each of `scopes` lists tokens for a territory or a theme. One
+    item of each list must match. Each stem is tried with each of the regional `suffixes`.
+    """
     alternatives = [[word.stem + suffix for suffix in suffixes for word in group] for group in groups]
     return " & ".join(_build_any_of(words) for words in [*scopes, *alternatives])
 
@@ -29,7 +33,7 @@ def build_query(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[st
 def build_two_of_query(
     groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]
 ) -> str:
-    """Build a tsquery. A match needs a token from each of `scopes`, and stems from at least two of `groups`."""
+    """Build a tsquery like `build_query`, but require only two of the query words."""
     pairs = (build_query(pair, (), suffixes) for pair in itertools.combinations(groups, 2))
     alternatives = " | ".join(f"({pair})" for pair in pairs)
     return " & ".join([*(_build_any_of(words) for words in scopes), f"({alternatives})"])

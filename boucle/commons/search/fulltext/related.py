@@ -1,8 +1,7 @@
-"""Find contributions related to a text by its most distinctive stems, from the ordinary search index.
+"""Find the contributions related to a text, by looking up its most distinctive stems in the search index.
 
-Optionally, a local model2vec model (the `BOUCLE_EMBEDDINGS` folder, with the `boucle[embeddings]` extra) re-ranks a
-wider set of candidates by meaning. Nothing is downloaded and no text leaves the server. Without a readable model, stems
-are used alone.
+If the `boucle[embeddings]` extra is installed and `BOUCLE_EMBEDDINGS` names the folder of a model2vec model, the model
+re-ranks the candidates by meaning. Nothing is downloaded and no text leaves the server.
 """
 
 import importlib.util
@@ -36,7 +35,7 @@ MIN_SHARED_WEIGHT_WITH_MODEL = 0.1  # lower, because the model re-ranks the cand
 DEFAULT_LIMIT = 5
 CANDIDATES_PER_STEM, ENOUGH_CANDIDATES = 30, 45  # limits on the documents read, for speed
 MODEL_FILES = ("model.safetensors", "tokenizer.json", "config.json")
-MAX_ENCODED_LENGTH = 4000  # characters given to the model
+MAX_ENCODED_LENGTH = 4000  # characters folder to the model
 
 logger = logging.getLogger("boucle.search")
 
@@ -92,16 +91,14 @@ def _load_documents(ids: Sequence[int]) -> list[DocumentStems]:
 def rank_documents(
     groups: Sequence[engine.StemGroup], min_weight: float, documents: Iterable[DocumentStems]
 ) -> list[int]:
+    """Return the ids of the documents whose stems shared with `groups` weigh at least `min_weight`, best first."""
     weights = {word.stem: word.weight for group in groups for word in group}
     similar = [
-        document_stems
-        for document_stems in documents
-        if _weigh_shared_stems(weights, f"{document_stems.title} {document_stems.body}") >= min_weight
+        document
+        for document in documents
+        if _weigh_shared_stems(weights, f"{document.title} {document.body}") >= min_weight
     ]
-    scores = {
-        document_stems.id: engine.compute_bm25(groups, document_stems.title, document_stems.body, "")
-        for document_stems in similar
-    }
+    scores = {document.id: engine.compute_bm25(groups, document.title, document.body, "") for document in similar}
     return sorted(scores, key=lambda id_: (-scores[id_], id_))
 
 
@@ -111,9 +108,9 @@ def _weigh_shared_stems(weights: Mapping[str, int], stems: str) -> int:
 
 
 def _extract_key_stems(text: str, *, include_unique_stems: bool = True) -> tuple[tuple[engine.StemGroup, ...], int]:
-    """Return a text's most distinctive indexed stems by TF-IDF, rarest first, and their total weight.
+    """Return a text's most distinctive indexed stems by TF-IDF, rarest first, and a total weight.
 
-    The total also includes distinctive stems that are not in the index. If the text is itself indexed, pass
+    The total is that of the text's most distinctive stems, indexed or not. If the text is itself indexed, pass
     `include_unique_stems=False` to ignore the stems that no other document has.
     """
     frequencies = Counter(engine.stem_text(text[:MAX_TEXT_LENGTH]).split())
@@ -166,12 +163,12 @@ def get_model() -> Any | None:
 
 
 @lru_cache(maxsize=1)
-def load_model(given: str) -> Any | None:
+def load_model(folder: str) -> Any | None:
     os.environ["HF_HUB_OFFLINE"] = "1"  # read at import time; the library must never contact its hub
     try:
         from model2vec import StaticModel
 
-        return StaticModel.from_pretrained(given)
+        return StaticModel.from_pretrained(folder)
     except Exception as error:  # a third-party model can fail in any way; search then uses stems only
         logger.warning("model unreadable", extra={"error": type(error).__name__})
         return None

@@ -16,6 +16,7 @@ from boucle.commons.search.lists import parser, projection
 from boucle.commons.search.lists.conditions import fetch_rows
 from boucle.commons.search.lists.filters import Filter
 from boucle.commons.search.lists.projection import ListRow, Point
+from boucle.foundation.core import tiles
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -144,7 +145,7 @@ def _compare_draft(draft: DraftStems, row: Any, contribution: Contribution, *, i
 def _measure_distance_m(point: Point | None, contribution: Contribution) -> int | None:
     if point is None or contribution.lat is None or contribution.lon is None:
         return None
-    return round(1000 * engine.kilometres_between(point, contribution.lat, contribution.lon))
+    return round(tiles.distance_metres(*point, contribution.lat, contribution.lon))
 
 
 def list_related_results(

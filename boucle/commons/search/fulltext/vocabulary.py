@@ -35,7 +35,7 @@ def get_backend() -> ModuleType:
 
 
 def expand_query(query: str) -> tuple[engine.StemGroup, ...]:
-    """Return one stem group per query word, rarest first; an unknown word gives an empty group."""
+    """Return the weighted stems of each query word, rarest word first. A word with no match gets an empty tuple."""
     words = engine.tokenize_query(query)
     word_stems = [engine.stem_variants(word) for word in words]
     counts = get_document_frequencies(stem for stems in word_stems for stem in stems)
@@ -82,9 +82,9 @@ def get_document_frequencies(stems: Iterable[str]) -> dict[str, int]:
 
 
 def _guess_stems(stems: Sequence[str]) -> list[tuple[str, int, int]]:
-    """Return the terms that start with these stems. If there are none, return the terms that are one typo away.
+    """Return the indexed terms that start with these stems. If there are none, return those one typo away.
 
-    Each term is returned as (stem, document count, weight).
+    Each is returned as (term, document count, weight in thousandths of an exact match).
     """
     for find, share in ((_find_prefix_matches, PREFIX_WEIGHT), (_find_typo_matches, TYPO_WEIGHT)):
         found = {word: number for stem in stems for word, number in find(stem)}
@@ -111,6 +111,7 @@ def _find_typo_matches(stem: str) -> list[tuple[str, int]]:
 
 
 def find_enclosing_area(place: Territory) -> int | None:
+    """Return the id of the department or region that is or contains `place`, or None."""
     if place.level in LARGE_LEVELS:
         return place.pk
     return load_enclosing_area(place.pk, place.revision) if place.level in NARROWER_LEVELS else None

@@ -1,4 +1,4 @@
-"""Save searches, record their hits and purge old ones."""
+"""Save a search as an email alert, record the new contributions that match it (its hits), and purge old hits."""
 
 from collections.abc import Sequence
 from datetime import timedelta

@@ -92,17 +92,17 @@ def build_new_contribution(contribution: Contribution) -> NewContribution:
 
 
 def _compute_phases(contribution: Contribution) -> frozenset[str]:
-    """Return the crisis phases that a contribution applies to.
+    """Return the crisis phases (before, during, after) that a contribution applies to.
 
-    If its kind has a phase filter, that filter decides. Otherwise the result is the kind's phase, or every phase if the
-    kind has none.
+    Some kinds store a phase on each contribution, and offer a filter on it. Other kinds have a single fixed phase. A
+    kind with neither applies to every phase.
     """
     kind = registry.get_kind(contribution.kind)
-    narrow = kind.filters.get(PHASE_FILTER)
+    phase_filter = kind.filters.get(PHASE_FILTER)
     all_phases = frozenset(PHASES)
-    if narrow is not None:
+    if phase_filter is not None:
         own = Contribution.objects.filter(pk=contribution.pk)
-        return frozenset(phase for phase in all_phases if narrow(own, phase).exists())
+        return frozenset(phase for phase in all_phases if phase_filter(own, phase).exists())
     return frozenset([kind.phase]) if kind.phase else all_phases
 
 
@@ -116,6 +116,7 @@ def list_candidate_alerts(new: NewContribution, at: datetime) -> list[Alert]:
 
 
 def list_pending_hits(subscription: Subscription, until: datetime, limit: int) -> list[Contribution]:
+    """Return the contributions that matched the subscription's saved search and have not been emailed yet."""
     contributions = Contribution.objects.filter(
         alert_hits__alert=subscription.pk,
         alert_hits__told_at__isnull=True,

@@ -45,7 +45,7 @@ class GlobalFilter(filters.BaseFilter):
 
     @property
     def lanes(self) -> tuple[int, ...]:
-        """Return one lane per matching kind, or the always-empty lane if no kind matches."""
+        """Return the index partition of each matching kind, or an always-empty partition if no kind matches."""
         situation = self.situation.pk if self.situation else 0
         return tuple(engine.compute_lane(kind.number, situation) for kind in self.kinds) or (engine.NO_LANE,)
 
@@ -65,7 +65,10 @@ class GlobalFilter(filters.BaseFilter):
         return [kind for kind in self.kinds if PHASE_FILTER in kind.filters] if self.phase else []
 
     def get_extra_querysets(self) -> Sequence[QuerySet[Any]]:
-        """Return the querysets that apply the phase filter. Kinds without a per-row phase are not filtered."""
+        """Return the querysets that apply the phase filter. A result must be in at least one of them.
+
+        Only the kinds that store a phase on each contribution are filtered here.
+        """
         phased_kinds = self.list_phased_kinds()
         contributions = Contribution.objects.order_by()
         phased = [kind.filters[PHASE_FILTER](contributions.filter(kind=kind.code), self.phase) for kind in phased_kinds]
@@ -130,8 +133,8 @@ class GlobalFilterParser(parser.FilterParser):
         raw = self.get_text(name)
         parsed = _parse_date_string(raw)
         if raw and parsed is None:
-            values = {"typed": raw[:40]}
-            self.warn(_("“%(typed)s” is not a date: write it like 31/01/2026. Every date is shown.") % values)
+            values = {"value": raw[:40]}
+            self.warn(_("“%(value)s” is not a date: write it like 31/01/2026. Every date is shown.") % values)
         return parsed
 
 

@@ -1,4 +1,4 @@
-"""Monthly histogram of a search's results."""
+"""Count a search's results by month. An index row's `rank` is its last verification time, in Unix milliseconds."""
 
 import itertools
 from bisect import bisect_right
@@ -38,7 +38,8 @@ class MonthHistogram:
 def build_histogram(search_filter: GlobalFilter, matches: TextMatches | None) -> MonthHistogram:
     """Count the results by month of last verification, over at most MAX_MONTHS.
 
-    With a text query (`matches`) or a search radius, only the newest 1,000 rows are counted.
+    `matches` holds the full-text matches, or is None without a text query. With a text query or a search radius, only
+    the newest 1,000 results are counted.
     """
     assert search_filter.sort == Sort.FRESHNESS, "the months are those of ranks, which rows by relevance do not have"
     base_filter = search_filter.changed(after=None)

@@ -27,13 +27,14 @@ RESULT_FIELDS = (
 @dataclass(frozen=True)
 class TextMatches:
     own: matching.Matches  # matches of the chosen kind, or of every kind if none is chosen
-    every: matching.Matches
+    every: matching.Matches  # matches of every kind, used to count the results by kind
 
 
 def find_text_matches(search_filter: GlobalFilter) -> TextMatches | None:
     """Run the full-text query. Return None if the filter has no search text.
 
-    If the user chose a kind, a second search is limited to that kind, so that it can fall back on partial matches.
+    If the user chose a kind, that kind is also searched alone. It then gets partial matches when it has few full
+    matches, even if other kinds have many.
     """
     if not search_filter.q:
         return None
@@ -147,7 +148,7 @@ def _build_result(contribution: Contribution, query: str) -> SearchResult:
 
 @dataclass(frozen=True)
 class KindFacet:
-    """A kind and its number of results, capped at 1,000."""
+    """A link that filters the search by one kind of contribution, with its number of results (capped at 1,000)."""
 
     kind: str
     label: Any  # lazy; plural if there are several

@@ -69,13 +69,13 @@ def _build_search_context(search_filter: GlobalFilter, warnings: list[str]) -> d
     page = results.get_global_page(search_filter, text_matches)
     facets = results.list_kind_facets(search_filter, text_matches)
     months = histogram.build_histogram(search_filter, text_matches) if by_date else None
-    is_open = search_filter.situation is None or search_filter.situation.nature in PUBLIC_NATURES
+    is_public = search_filter.situation is None or search_filter.situation.nature in PUBLIC_NATURES
     return {
-        "asked": search_filter,
+        "search_filter": search_filter,
         "place": search_filter.territory,
-        "sentences": warnings,
+        "warnings": warnings,
         "page": page,
-        "shares": facets,
+        "facets": facets,
         "total": _count_total(search_filter, facets, page.batch),
         "order": _("most relevant first") if search_filter.sort == Sort.RELEVANCE else _("most recently checked first"),
         "heading": _format_heading(search_filter),
@@ -87,13 +87,13 @@ def _build_search_context(search_filter: GlobalFilter, warnings: list[str]) -> d
         "views": [(label, search_filter.to_query(vue=name), name == search_filter.view) for name, label in VIEWS],
         "groups": _group_by_month(page.rows) if by_date else [("", page.rows)],
         "figure": _build_months_chart(search_filter, months) if months and months.rows else None,
-        "older": _build_older_url(search_filter, months) if months else "",
-        "follow": reverse("search:follow", args=[search_filter.territory.slug])
+        "older_url": _build_older_url(search_filter, months) if months else "",
+        "follow_url": reverse("search:follow", args=[search_filter.territory.slug])
         + search_filter.to_query(vue="", tri="", apres="")
-        if is_open
+        if is_public
         else "",
-        "formats": exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=True) if is_open else [],
-        "alternates": exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=False) if is_open else [],
+        "formats": exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=True) if is_public else [],
+        "alternates": exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=False) if is_public else [],
     }
 
 
@@ -227,7 +227,7 @@ def _render_follow_form(
     back = reverse("search:everywhere", args=[search_filter.territory.slug])
     context = {
         "form": form,
-        "asked": search_filter,
+        "search_filter": search_filter,
         "what": describe_search(search_filter),
         "has_dates": bool(requested.first or requested.last),
         "back": back + (search_filter.to_query() if search_filter.is_narrowed else ""),

@@ -1,4 +1,8 @@
-"""Cluster a list's rows into grid cells for the map."""
+"""Cluster a list's rows into grid cells for the map.
+
+Each row is indexed under a *tile*, the Morton code of a small map square. Dropping the lowest `bits` bits of a tile
+gives its grid cell.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -36,9 +40,9 @@ def list_clusters(
 ) -> list[Cluster]:
     """Return one cluster per non-empty grid cell.
 
-    The area is the filter's box if it has one, else `box`, else the whole territory. The cell size depends on `zoom`,
-    and is increased if there would be more than MAX_CELLS. With `has_rows`, a cluster of a single row includes that
-    row.
+    The area is the filter's box if it has id_, else `box`, else the whole territory. Cells are sized for `zoom`, and
+    enlarged if there would be more than MAX_CELLS. If `has_rows` is true, each cluster of one contribution also loads
+    that contribution's `row`.
     """
     viewport = search_filter.box or box or find_territory_box(search_filter.search_territory)
     if viewport is None:
@@ -50,13 +54,13 @@ def list_clusters(
     counted, is_truncated = (
         _count_text_match_cells(within, bits) if search_filter.q else (_count_cells(within, bits, viewport), False)
     )
-    alone = [one for _, number, _, _, one in counted if has_rows and number == 1][:MAX_CELLS]
-    rows = {row.id: row for row in projection.get_projection(search_filter.kind).rows(alone, search_filter.point)}
+    single_ids = [id_ for _, number, _, _, id_ in counted if has_rows and number == 1][:MAX_CELLS]
+    rows = {row.id: row for row in projection.get_projection(search_filter.kind).rows(single_ids, search_filter.point)}
     return [
         _build_cluster(
-            cell, bits, number, first, last, None if is_truncated else rows.get(one), is_truncated=is_truncated
+            cell, bits, number, first, last, None if is_truncated else rows.get(id_), is_truncated=is_truncated
         )
-        for cell, number, first, last, one in counted
+        for cell, number, first, last, id_ in counted
     ]
 
 
@@ -68,17 +72,17 @@ def list_commune_clusters(search_filter: Filter, box: tiles.Box) -> list[Cluster
     unbounded = search_filter.changed(box=None, after=None)
     left, top, right, bottom = *tiles.to_column_row(box.north, box.west), *tiles.to_column_row(box.south, box.east)
     if search_filter.q:
-        found = _group_into_cells(((one.tile, one.id) for one in matching.locate_matches(unbounded)[0]), 0)
-        counted = [(tile, number, one) for tile, number, _, _, one in found if tile >= engine.APPROXIMATE_OFFSET]
+        found = _group_into_cells(((match.tile, match.id) for match in matching.locate_matches(unbounded)[0]), 0)
+        counted = [(tile, number, id_) for tile, number, _, _, id_ in found if tile >= engine.APPROXIMATE_OFFSET]
     else:
         where = conditions.match_index_key(unbounded).join(conditions.match_age_and_area(unbounded))
         where.add("s.tile >= %s", engine.APPROXIMATE_OFFSET)
         where = where.join(conditions.match_box(box)).join(conditions.match_extras(unbounded))
         sql = f"SELECT s.tile, count(*), min(s.contribution_id) FROM search_shelf s WHERE {where.sql} GROUP BY s.tile"
         counted = fetch_rows(f"{sql} ORDER BY s.tile LIMIT {MAX_CELLS}", where.parameters)
-    placed = [(tiles.deinterleave(tile - engine.APPROXIMATE_OFFSET), number, one) for tile, number, one in counted]
-    inside = [spot for spot in placed if left <= spot[0][0] <= right and top <= spot[0][1] <= bottom][:MAX_CELLS]
-    rows = projection.get_projection(search_filter.kind).rows([one for _, _, one in inside], search_filter.point)
+    located = [(tiles.deinterleave(tile - engine.APPROXIMATE_OFFSET), number, id_) for tile, number, id_ in counted]
+    inside = [spot for spot in located if left <= spot[0][0] <= right and top <= spot[0][1] <= bottom][:MAX_CELLS]
+    rows = projection.get_projection(search_filter.kind).rows([id_ for _, _, id_ in inside], search_filter.point)
     by_id = {row.id: row for row in rows}
     return [
         Cluster(
@@ -86,10 +90,10 @@ def list_commune_clusters(search_filter: Filter, box: tiles.Box) -> list[Cluster
             number,
             False,
             tiles.tile_box(tiles.ZOOM, x, y),
-            by_id[one],
+            by_id[id_],
         )
-        for (x, y), number, one in inside
-        if one in by_id
+        for (x, y), number, id_ in inside
+        if id_ in by_id
     ]
 
 
@@ -104,9 +108,10 @@ def find_territory_box(territory: Territory) -> tiles.Box | None:
 
 
 def _count_cells(search_filter: Filter, bits: int, box: tiles.Box) -> list[Cell]:
-    """Count the rows in each map cell, within the search radius if there is one.
+    """Count the rows in each map cell, within the search radius if there is id_.
 
-    If there are too many rows to test one by one, a cell counts in full when its centre is within the radius.
+    If there are too many rows to test one by one, only each cell's centre is tested. All of a cell's rows then count if
+    its centre is within the radius.
     """
     if search_filter.point is None or search_filter.distance is None:
         return _count_cells_in_index(search_filter, bits, box)
@@ -155,9 +160,9 @@ def _count_text_match_cells(search_filter: Filter, bits: int) -> tuple[list[Cell
     return _group_into_cells(((match.tile, match.id) for match in matches), bits), is_truncated
 
 
-def _group_into_cells(placed: Iterable[tuple[int, int]], bits: int) -> list[Cell]:
+def _group_into_cells(located: Iterable[tuple[int, int]], bits: int) -> list[Cell]:
     found: dict[int, list[tuple[int, int]]] = {}
-    for tile, id_ in placed:
+    for tile, id_ in located:
         found.setdefault(tile >> bits, []).append((tile, id_))
     return [
         (cell, len(rows), min(tile for tile, _ in rows), max(tile for tile, _ in rows), min(id_ for _, id_ in rows))
@@ -166,10 +171,17 @@ def _group_into_cells(placed: Iterable[tuple[int, int]], bits: int) -> list[Cell
 
 
 def _build_cluster(
-    cell: int, bits: int, number: int, least: int, greatest: int, row: ListRow | None, *, is_truncated: bool = False
+    cell: int,
+    bits: int,
+    number: int,
+    first_tile: int,
+    last_tile: int,
+    row: ListRow | None,
+    *,
+    is_truncated: bool = False,
 ) -> Cluster:
     """Build a cluster, placed midway between its first and last tiles so that it stays inside its cell."""
-    here, there = engine.tile_to_point(least), engine.tile_to_point(greatest)
+    here, there = engine.tile_to_point(first_tile), engine.tile_to_point(last_tile)
     assert here is not None and there is not None
     shift = bits // 2
     column, line = tiles.deinterleave(cell)

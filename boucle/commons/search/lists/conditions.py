@@ -1,4 +1,8 @@
-"""Portable SQL conditions on the search index, whose row is aliased `s`."""
+"""Build SQL conditions on the search index, for both SQLite and PostgreSQL. The index table is aliased `s`.
+
+`s.lane` is the row's partition (a kind and a situation). `s.rank` is its last verification time in Unix milliseconds.
+`s.tile` is its map position as a Morton code. *Extras* are the filters specific to one kind.
+"""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
@@ -18,7 +22,7 @@ Ranges = list[tuple[int, int]]
 
 
 class FoundRow(NamedTuple):
-    """A contribution's id and its sort key. The key is a rank, a score, or a negated distance in decimetres."""
+    """A contribution's sort key and id. The key is a verification time, a score, or a negated distance (dm)."""
 
     key: int
     id: int
@@ -100,9 +104,10 @@ def match_extras(search_filter: BaseFilter) -> Conditions:
 def add_extras_column(
     search_filter: BaseFilter, inner: str, parameters: Sequence[Any], columns: str
 ) -> tuple[str, list[Any]]:
-    """Wrap the query `inner`, adding a column that says whether each row matches the kind's own filters.
+    """Select `columns` from the query `inner`, plus a last column that says whether the row matches the extras.
 
-    A WHERE clause is avoided here: if few rows matched, the database could scan far past the inner query's limit.
+    Return the SQL and its parameters. The extras are not put in a WHERE clause: if few rows matched, the database could
+    scan far past the inner query's limit.
     """
     extras = match_extras(search_filter)
     return f"SELECT {columns}, ({extras.sql}) FROM ({inner}) s", [*extras.parameters, *parameters]
@@ -149,6 +154,7 @@ def list_tile_ranges(box: tiles.Box, *, is_exact: bool) -> Ranges:
 
 
 def list_area_ranges(search_filter: BaseFilter) -> Ranges | None:
+    """Return the tile ranges that cover the filter's box or radius, or None if it has neither."""
     if search_filter.box is not None:
         return list_tile_ranges(search_filter.box, is_exact=True)
     around = _find_circle_box(search_filter)

@@ -1,4 +1,7 @@
-"""List filters, their query strings, and signed pagination cursors."""
+"""List filters, their query strings, and signed pagination cursors.
+
+URL parameters are in French: `ou` (place), `tri` (sort), `vue` (display mode), `apres` (cursor), `depuis` (age).
+"""
 
 import base64
 import binascii
@@ -113,7 +116,7 @@ class BaseFilter(ABC):
 
     @abstractmethod
     def get_extra_querysets(self) -> Sequence[QuerySet[Any]]:
-        """Return the querysets that apply `extras`. A row must be in at least one. An empty result filters nothing."""
+        """Return the querysets that apply `extras`: a row must be in one of them. Return none to accept every row."""
 
     @abstractmethod
     def list_parameters(self) -> dict[str, object]:
@@ -128,15 +131,18 @@ class BaseFilter(ABC):
     def search_territory(self) -> Territory:
         """The territory to search in.
 
-        This is the chosen `place`, or the page's territory if no place was chosen or the search is around a point.
+        This is the chosen `place`. If no place was chosen, or if the search is around a point, it is the page's
+        territory.
         """
         return self.territory if self.place is None or self.point is not None else self.place
 
     @property
     def is_narrowed(self) -> bool:
+        """Whether any filter is set, apart from the display mode, the sort order and the cursor."""
         return bool(self.parameters(vue="", tri="", apres=""))
 
     def parameters(self, **changes: object) -> dict[str, str]:
+        """Return the non-empty URL parameters, with `changes` applied. Any change drops the cursor."""
         known = {**self.cached_parameters, "apres": encode_cursor(self.after) if self.after and not changes else ""}
         return {name: str(value) for name, value in {**known, **changes}.items() if value not in (None, "")}
 

@@ -42,6 +42,8 @@ class ListPage:
 
 @dataclass(frozen=True)
 class RowBatch:
+    """The ids and sort keys of one page's rows, with what is needed to link to the adjacent pages."""
+
     found: list[FoundRow]  # in list order
     is_more: bool  # more rows exist in the requested direction
     total: int | None  # if known
@@ -81,6 +83,7 @@ def get_page(search_filter: Filter) -> ListPage:
 
 
 def build_page_links(search_filter: BaseFilter, batch: RowBatch) -> tuple[str, str]:
+    """Return the query strings of the next page and of the previous page. A missing page gets ""."""
     after = search_filter.after
     is_back = after is not None and after.is_back
     return (

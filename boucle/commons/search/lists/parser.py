@@ -30,11 +30,13 @@ class QueryParams(Protocol):
 
 
 def parse_filter(query: QueryParams, territory: Territory, kind: str = "") -> tuple[Filter, list[str]]:
+    """Return the filter, and a warning to display for each parameter that was ignored."""
     parser = FilterParser(query, territory, kind or get_default_kind())
     return parser.parse(), parser.warnings
 
 
 def get_default_kind() -> str:
+    """Return the code of the kind that lists show by default, which is the initiative."""
     return min(registry.KINDS.values(), key=lambda kind: kind.number).code
 
 
@@ -62,8 +64,8 @@ class FilterParser:
         raw = self.query.get(name, "")
         return text.clean_line(str(raw)[:1000]) if raw else ""
 
-    def warn(self, sentence: str) -> None:
-        self.warnings.append(sentence)
+    def warn(self, message: str) -> None:
+        self.warnings.append(message)
 
     def parse_location(self) -> dict[str, Any]:
         lat, lon = engine.parse_number(self.get_text("lat")), engine.parse_number(self.get_text("lon"))
@@ -113,8 +115,8 @@ class FilterParser:
             return None
         labels = "; ".join(address.label for address in lookup.addresses[:3])
         self.warn(
-            _("Several addresses match “%(typed)s”: %(addresses)s. Enter yours in full.")
-            % {"typed": raw, "addresses": labels}
+            _("Several addresses match “%(value)s”: %(addresses)s. Enter yours in full.")
+            % {"value": raw, "addresses": labels}
         )
         return {}
 
@@ -131,6 +133,7 @@ class FilterParser:
         return theme
 
     def parse_extras(self) -> tuple[tuple[str, str], ...]:
+        """Return the (parameter, value) pairs of the filters that are specific to this kind of contribution."""
         names = sorted(registry.get_kind(self.kind).filters)
         return tuple((name, self.get_text(name)[:40]) for name in names if self.get_text(name))
 
@@ -158,20 +161,12 @@ class FilterParser:
         if chosen:
             return {"distance": chosen, "is_distance_chosen": True}
         if place is not None and point is not None:
-            return {
-                "distance": next(
-                    (
-                        value
-                        for value in DISTANCES_KM
-                        if value >= math.ceil(((place.radius or DEFAULT_RADIUS_M) + BORDER_MARGIN_M) / 1000)
-                    ),
-                    None,
-                )
-                or DISTANCES_KM[-1]
-            }
+            km = math.ceil(((place.radius or DEFAULT_RADIUS_M) + BORDER_MARGIN_M) / 1000)
+            return {"distance": next((value for value in DISTANCES_KM if value >= km), DISTANCES_KM[-1])}
         return {"distance": AROUND_ME_KM} if point and fields["q"] else {}
 
     def parse_rounded_up(self, name: str, offered: tuple[int, ...]) -> int | None:
+        """Parse a number and round it up to the next `offered` value. Return None if it exceeds them all."""
         raw = self.get_text(name)
         number = engine.parse_number(raw.removesuffix("km")) if raw else None
         if raw and (number is None or number <= 0):

@@ -35,10 +35,12 @@ class ListRow:
         self.projection = projection
         self.values = values
         lat, lon = self.lat, self.lon
-        near = point is not None and lat is not None and lon is not None
-        self.distance_m = round(tiles.distance_metres(*point, lat, lon)) if near and point and lat and lon else None
+        self.distance_m: int | None = None
+        if point is not None and lat is not None and lon is not None:
+            self.distance_m = round(tiles.distance_metres(*point, lat, lon))
 
     def value(self, name: str) -> Any:
+        """Return one column's value. `name` includes its table alias, as in "c.title"; see `Projection`."""
         return self.projection.read(self.values, name)
 
     @property
@@ -151,6 +153,7 @@ class Projection:
             return {values[0]: values for values in cursor.fetchall()}
 
     def rows(self, ids: Sequence[int], point: Point | None = None) -> list[ListRow]:
+        """Load the contributions that are still published, in the order of `ids`, with their distances from `point`."""
         found = self.fetch(ids)
         return [ListRow(self, found[id_], point) for id_ in ids if id_ in found]
 

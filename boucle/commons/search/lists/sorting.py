@@ -1,7 +1,7 @@
-"""Fetch and count list rows, sorted by freshness or by distance.
+"""Fetch and count list rows, sorted by freshness (last verification, newest first) or by distance.
 
 For freshness, the index is scanned in order, unless the area is small enough to sort all of its rows. For distance, the
-search radius grows until a page is full.
+search radius grows until a page is full. A *tile* is a row's map position, as a Morton code.
 """
 
 from typing import Any, NamedTuple
@@ -84,7 +84,10 @@ def _get_cursor_comparison(after: Cursor | None) -> tuple[str, str, FoundRow | N
 def build_keyset_sql(
     search_filter: BaseFilter, operator: str, direction: str, anchor: FoundRow | None, limit: int
 ) -> tuple[str, list[Any]]:
-    """Build the query for the first rows after `anchor`. Several lanes are read separately and merged by UNION."""
+    """Build the query for the first `limit` rows after `anchor`, and return it with its parameters.
+
+    Each index partition (lane) is read separately, and the results are merged by UNION.
+    """
     where = Conditions().add(
         "s.territory_id = %s AND s.theme_id = %s", *conditions.get_territory_and_theme(search_filter)
     )
@@ -141,8 +144,8 @@ def _fetch_area_filtered(
 def count_matching(search_filter: BaseFilter) -> int:
     """Count the matching rows, up to COUNT_LIMIT + 1, which means "too many to count".
 
-    Filters that are tested in Python see only MAX_ROWS_TO_COUNT rows. If that limit is reached and any row matched, the
-    true count is unknown and the result is COUNT_LIMIT + 1.
+    With a radius or a kind's own filter, at most MAX_ROWS_TO_COUNT rows are tested. If there are more and any of the
+    tested rows matched, the true count is unknown and the result is COUNT_LIMIT + 1.
     """
     if _is_sql_only(search_filter):
         inner, parameters = build_candidates_sql(search_filter, "1", COUNT_LIMIT + 1)
@@ -191,6 +194,7 @@ def fetch_nearest(search_filter: Filter, after: Cursor | None, number: int) -> l
 
 
 def _fetch_circle(search_filter: Filter, radius: float) -> tuple[list[FoundRow], bool]:
+    """Return the rows within `radius` metres, and whether MAX_CIRCLE_ROWS cut the result short."""
     assert search_filter.point is not None
     tables, condition = conditions.join_ranges(
         conditions.list_tile_ranges(tiles.box_around(*search_filter.point, radius), is_exact=False)

@@ -1,1 +1,1 @@
-"""The dispatcher's board, where every need is followed up."""
+"""The board on which dispatchers (staff) follow up every request for help."""

@@ -3,11 +3,12 @@
 from collections.abc import Callable
 
 from django.contrib.auth.decorators import login_required
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
 from django.views.decorators.cache import never_cache
 
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
@@ -24,9 +25,7 @@ def get_board_territory(request: HttpRequest, slug: str) -> Territory:
 
     Raise Http404 if it does not exist, and PermissionDenied if the user may not see its needs.
     """
-    territory = territories_queries.find_by_slug(slug)
-    if territory is None:
-        raise Http404
+    territory = or_404(territories_queries.find_by_slug(slug))
     accounts_rules.check_right(request.user, Right.SEE, territory_id=territory.pk, theme_id=None)
     layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
     return territory

@@ -17,12 +17,12 @@ QUESTION_EVENTS = (Event.ASKED, Event.UNANSWERED, Event.CHECK)
 
 @dataclass(frozen=True)
 class Script:
-    """The messages to read out to one person about one request, oldest first."""
+    """The messages that staff must read out to one person about one request for help, oldest first."""
 
     notifications: list[Notification]
     messages: list[tuple[str, Notification]]  # the distinct texts, reworded to match the current state
-    question: Notification | None  # the latest one that awaits an answer
-    last_tried: Notification  # the one with the most unanswered calls
+    question: Notification | None  # the latest notification that awaits an answer
+    last_tried: Notification  # the notification with the most unanswered calls
     match_details: disclosure.VisibleMatch | None  # what the volunteer's private page would show
 
 
@@ -31,14 +31,19 @@ def group_by_person(notifications: Iterable[Notification]) -> list[list[Notifica
     groups: dict[object, list[Notification]] = defaultdict(list)
     for item in notifications:
         contact = item.contact
-        reach = phones.normalize(contact.phone, item.need.contribution.territory.country) or contact.email or contact.pk
+        recipient = (
+            phones.normalize(contact.phone, item.need.contribution.territory.country) or contact.email or contact.pk
+        )
         # Include the name, because several people may share a phone.
-        groups[item.is_for_helper, reach, contact.name.casefold()].append(item)
+        groups[item.is_for_helper, recipient, contact.name.casefold()].append(item)
     return [sorted(group, key=lambda item: item.pk) for group in groups.values()]
 
 
 def list_callbacks_and_log_access(groups: Iterable[list[Notification]], reader: User) -> list[list[Script]]:
-    """Build each person's scripts for a page that shows phone numbers, and log the access."""
+    """Return one list of scripts per person, with one script for each of their requests.
+
+    The calling page shows phone numbers, so `reader`'s access to these contacts is logged.
+    """
     callbacks, contacts = [], set()
     for group in groups:
         needs = dict.fromkeys(item.need_id for item in group)

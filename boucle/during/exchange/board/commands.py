@@ -1,4 +1,4 @@
-"""Handlers of the buttons on a need's staff page."""
+"""Handle the buttons that a dispatcher presses on the staff page of a need (a request for help)."""
 
 from collections.abc import Callable
 
@@ -32,9 +32,10 @@ class DeadlineForm(forms.Form):
 def run_command(name: str, data: QueryDict, need: Need, user: User, *, seen: str) -> None:
     """Run a dispatcher's command on a need.
 
-    Most commands also acknowledge the need, and claim it if it has no owner. `seen` is the length of the `danger_text`
-    that the page showed. If an urgent need's text has changed since, NotAllowedError is raised so that the dispatcher
-    reads it first.
+    Most commands also record that the need was read, and make the user its owner if it has none.
+
+    `seen` is the length of the need's `danger_text` when the page was loaded. If an urgent need's text has changed
+    since, NotAllowedError is raised so that the dispatcher reads the new text first.
     """
     # A command with a `notification` comes from the callback list. That page does not show the request, so the command
     # does not acknowledge the need.
@@ -125,8 +126,8 @@ def _check_revision(data: QueryDict, need: Need) -> None:
 def _propose_match(data: QueryDict, need: Need, user: User) -> None:
     """Propose the chosen volunteer for the need.
 
-    If the volunteer's verification level is enough only provided that the need is no more sensitive than it seems, the
-    dispatcher must first confirm what the request involves.
+    Until a dispatcher has reviewed the need, it may be more sensitive than it seems. If the volunteer is not verified
+    enough for that worst case, the dispatcher must first confirm what the request involves.
     """
     offer = _get_offer(data)
     if get_required_trust(need) <= offer.trust < get_safe_trust(need):

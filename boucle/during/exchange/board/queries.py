@@ -27,7 +27,7 @@ class Shortage:
     theme: str
     needs: int
     offers: int
-    address: str
+    address: str  # URL of the dispatcher's board
 
 
 def _select_needs(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Need]:
@@ -42,8 +42,8 @@ def _select_needs(territory: Territory, user: accounts_queries.AnyUser) -> Query
 def select_board_needs(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Need]:
     """Return the needs for the dispatcher's board, in priority order.
 
-    Emergencies come first. Next come the needs with a reported match, even if closed, then the others by deadline.
-    Possible spam comes last.
+    Emergencies come first. Next come the needs whose match was reported or is on hold; a reported need is listed even
+    if closed. The others follow by deadline, and possible spam comes last.
     """
     is_open = UNRESOLVED_NEED
     needs = annotate_warnings(_select_needs(territory, user))

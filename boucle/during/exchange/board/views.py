@@ -32,7 +32,7 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import phones
-from boucle.foundation.core.shortcuts import build_shared_url
+from boucle.foundation.core.shortcuts import build_shared_url, or_404
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -57,9 +57,9 @@ def dispatch_board(request: HttpRequest, slug: str) -> HttpResponseBase:
             group_by_person(queries.select_callbacks(territory, request.user)), CALLBACKS_ON_BOARD
         ).page(1),
         "phone": find_help_phone(territory),
-        "over": queries.list_recently_closed(territory, request.user),
+        "closed_needs": queries.list_recently_closed(territory, request.user),
         "shortages": queries.list_shortages(territory, request.user),
-        "ask_address": build_shared_url(request, reverse("exchange:offer_help", args=[territory.slug])),
+        "offer_url": build_shared_url(request, reverse("exchange:offer_help", args=[territory.slug])),
     }
     return render(request, "exchange/board/board.html", context)
 
@@ -106,7 +106,7 @@ def create_need_for_caller(request: HttpRequest, slug: str) -> HttpResponseBase:
         return redirect("exchange:dispatch", results[0].contribution.reference)
     return render(
         request,
-        "exchange/board/call.html",
+        "exchange/board/new_need.html",
         {"place": territory, "form": form},
         status=form_actions.get_form_status(form),
     )
@@ -117,9 +117,7 @@ def _get_need_and_user(request: HttpRequest, reference: str) -> tuple[Need, User
     need = Need.objects.select_related("contribution__territory", "contribution__theme").filter(
         contribution__reference=reference
     )
-    found = annotate_warnings(need).first()
-    if found is None:
-        raise Http404
+    found = or_404(annotate_warnings(need).first())
     row = found.contribution
     accounts_rules.check_right(request.user, Right.SEE, territory_id=row.territory_id, theme_id=row.theme_id)
     layout.set_nearest_page_context(request, row.territory)
@@ -146,52 +144,58 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
     Contact details are included if the user asks for them, or if the need is an emergency or has a reported match. Each
     such access is logged.
     """
-    cares, reference = list_sensitivities(need), need.contribution.reference
-    ticked = [] if need.are_cares_unknown and not cares else [care.value for care in cares] or [NOT_SENSITIVE]
+    sensitivities, reference = list_sensitivities(need), need.contribution.reference
+    ticked = (
+        []
+        if need.are_cares_unknown and not sensitivities
+        else [sensitivity.value for sensitivity in sensitivities] or [NOT_SENSITIVE]
+    )
     matches = list(need.matches.select_related("offer__contribution__territory").prefetch_related("notes"))
     _set_helper_names(matches, user)
-    running = next((match for match in matches if match.standing in ACTIVE_STATUSES), None)
+    active_match = next((match for match in matches if match.standing in ACTIVE_STATUSES), None)
     reported = [match for match in matches if match.is_reported]
     notifications = list(need.notifications.select_related("letter", "contact", "called_by", "match"))
     undelivered = [each for each in notifications if each.is_callback]
     context: dict[str, object] = {
         "need": need,
         "row": need.contribution,
-        "running": running,
+        "active_match": active_match,
         "reported": reported,
         "notes": sorted((note for match in matches for note in match.notes.all()), key=lambda note: note.pk),
         "has_unread_notes": any(note.review_by for match in matches for note in match.notes.all()),
-        "past": [match for match in matches if match.ended_at],
+        "past_matches": [match for match in matches if match.ended_at],
         "notifications": notifications,
         "callbacks": list_callbacks_and_log_access(group_by_person(undelivered), user),
-        "cares": cares,
-        "cares_form": SensitivitiesForm(initial={"cares": ticked}),
-        "least_trust": get_required_trust(need),
-        "is_text_withheld": running is not None and disclosure.is_text_withheld(running),
+        "sensitivities": sensitivities,
+        "sensitivities_form": SensitivitiesForm(initial={"cares": ticked}),
+        "required_trust": get_required_trust(need),
+        "is_text_withheld": active_match is not None and disclosure.is_text_withheld(active_match),
         "may_claim": need.owner != user or get_unattended_since(need) is not None,
-        "press": f"{reverse('exchange:press', args=[reference])}?seen={len(need.danger_text)}",
+        "command_url": f"{reverse('exchange:press', args=[reference])}?seen={len(need.danger_text)}",
     }
     if "who" in request.GET or need.is_urgent or reported:
-        helpers = [match.offer_id for match in matches if match.is_reported or match == running]
+        helpers = [match.offer_id for match in matches if match.is_reported or match == active_match]
         helper_contacts = list(Contact.objects.filter(contribution__in=helpers))
         lifecycle_actions.log_contact_access(contacts=helper_contacts, reader=user)
         contacts = lifecycle_actions.access_contacts(contribution=need.contribution, reader=user)
         context |= {"shows_contacts": True, "contacts": contacts, "helpers": helper_contacts}
     if need.stage == Stage.WAITING and need.is_open:
-        context |= _build_candidate_context(need, cares)
+        context |= _build_candidate_context(need, sensitivities)
     return context
 
 
-def _build_candidate_context(need: Need, cares: list[Sensitivity]) -> dict[str, object]:
+def _build_candidate_context(need: Need, sensitivities: list[Sensitivity]) -> dict[str, object]:
     candidates, safe_trust = matching_candidates.list_candidates(need), get_safe_trust(need)
     needs_confirmation = any(candidate.offer.trust < safe_trust for candidate in candidates)
     return {
         "candidates": candidates,
-        "strangers": matching_candidates.list_unverified_candidates(need),
+        "unverified_candidates": matching_candidates.list_unverified_candidates(need),
         "past_due_warning": _format_past_due_warning(need) if need.is_past_due else "",
         "is_located": matching_candidates.is_located(need.contribution),
-        "trusts": TrustLevel.choices,
-        "cares_to_rule_out": [care for care in Sensitivity if care not in cares] if needs_confirmation else [],
+        "trust_levels": TrustLevel.choices,
+        "sensitivities_to_rule_out": [sensitivity for sensitivity in Sensitivity if sensitivity not in sensitivities]
+        if needs_confirmation
+        else [],
     }
 
 

@@ -1,4 +1,7 @@
-"""Run campaigns of welfare calls to the people in the register of vulnerable people."""
+"""Run campaigns of welfare calls to the people in the register of vulnerable people.
+
+A *callee* is one person's entry in one campaign. An outcome is *safe* if the person is fine or in somebody's care.
+"""
 
 from collections.abc import Container, Iterable
 from datetime import timedelta
@@ -114,10 +117,13 @@ def record_call(
     knows_emergency: bool = False,
     seen: Container[str] = (),
 ) -> Callee:
-    """Record the outcome of a call or a visit, and schedule the next call in `hours`.
+    """Record the outcome of a call or a visit, and schedule the next call.
 
-    `has_answered` means that the person picked up and asked to be called back. A safe outcome ends an emergency only if
-    the user's page showed that emergency (`knows_emergency`). For `seen`, see `_propagate_safe_outcome`.
+    `heard` is the caller's note. `hours` is the delay until the next call; 0 means the default. `has_answered` means
+    that the person picked up and asked to be called back.
+
+    A stale page must not close an emergency that its user never saw. `knows_emergency` says that the page showed this
+    callee's emergency. `seen` holds the `Callee.version` of the person's other entries that the page showed.
     """
     campaign = Campaign.objects.select_for_update().get(pk=callee.campaign_id)
     locked, now = Callee.objects.get(pk=callee.pk), clock.acted_at()
@@ -146,10 +152,10 @@ def record_call(
 
 
 def _propagate_safe_outcome(callee: Callee, user: User | None, seen: Container[str]) -> None:
-    """Copy a safe outcome to the person's open calls in other campaigns.
+    """Copy a safe outcome to the person's open entries in other campaigns.
 
-    If another campaign recorded that the person needs help or a visit, that call is changed only if the user's page
-    showed it, meaning that its `version` is in `seen`.
+    An entry that asks for help or a visit is changed only if the user's page showed it. `seen` holds the
+    `Callee.version` of each entry that the page showed.
     """
     if callee.outcome == Outcome.FINE:
         RegisteredPerson.objects.filter(contact=callee.contact_id).update(confirmed_on=clock.today())
@@ -204,9 +210,9 @@ def _set_outcome_and_escalate(callee: Callee, outcome: Outcome, *, is_unanswered
 
 @transaction.atomic
 def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
-    """End the campaign. Raise NotAllowedError if an emergency or a visit is pending.
+    """End the campaign. `handed_to` names whoever takes over the people who were not reached.
 
-    Also raise if some people were not reached and nobody is named to take over.
+    Raise NotAllowedError if an emergency or a visit is pending, or if `handed_to` is needed and empty.
     """
     locked = Campaign.objects.select_for_update().get(pk=campaign.pk)
     if locked.ended_at is not None:
@@ -243,7 +249,8 @@ def count_outcomes(campaign: Campaign) -> dict[str, int]:
 def flag_sms_sender(*, message: IncomingSms, **kwargs: Any) -> bool:
     """Flag a callee as an emergency if they sent an SMS that suggests danger.
 
-    Always returns False, so that the SMS also reaches the crisis room.
+    This receives the `reply_received` signal. It always returns False (not handled), so that the SMS also reaches the
+    crisis room.
     """
     if not detector.may_be_in_danger(message.text):
         return False

@@ -1,4 +1,4 @@
-"""Views of welfare call campaigns and of individual calls."""
+"""Views of campaigns of welfare calls, and of the call to each person in a campaign (a callee)."""
 
 from typing import Any
 
@@ -6,8 +6,8 @@ from django import forms
 from django.contrib import messages
 from django.core.paginator import Paginator
 from django.db.models import QuerySet
-from django.http import Http404, HttpRequest, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import formats
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -120,13 +120,10 @@ def _select_register(territory: Territory) -> QuerySet[RegisteredPerson]:
 
 
 def _get_campaign_and_user(request: HttpRequest, number: int) -> tuple[Campaign, User]:
-    campaign = Campaign.objects.select_related("territory").filter(pk=number).first()
-    if campaign is None:
-        raise Http404
+    campaign = get_object_or_404(Campaign.objects.select_related("territory"), pk=number)
     accounts_rules.check_right(request.user, Right.SEE, territory_id=campaign.territory_id, theme_id=None)
-    assert isinstance(request.user, User)
     layout.set_nearest_page_context(request, campaign.territory)
-    return campaign, request.user
+    return campaign, current_user.get_member(request)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -173,9 +170,7 @@ def claim_next_call(request: HttpRequest, number: int) -> HttpResponseBase:
 @private_login_required
 def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show a callee and the script, and record the call's outcome."""
-    callee = Callee.objects.select_related("campaign", "contact").filter(pk=number).first()
-    if callee is None:
-        raise Http404
+    callee = get_object_or_404(Callee.objects.select_related("campaign", "contact"), pk=number)
     campaign, user = _get_campaign_and_user(request, callee.campaign_id)
     if "claim" in request.POST:
         claim_callee(callee=callee, user=user)

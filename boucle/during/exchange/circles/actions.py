@@ -1,4 +1,7 @@
-"""Create, join and leave circles; post notes and manage members."""
+"""Create, join and leave circles (private groups of neighbours); post notes and manage members.
+
+`Member.keeps` is true for the circle's moderator.
+"""
 
 import secrets
 
@@ -56,6 +59,7 @@ def join_circle(*, circle: Circle, nickname: str, is_moderator: bool = False) ->
 def post_note(
     *, member: Member, text: str, answers: CircleNote | None = None, declares_danger: bool = False
 ) -> CircleNote:
+    """Post a note, or a reply to the note `answers`. A note that suggests danger is also copied to staff."""
     cleaned = core_text.clean(text)
     is_alarming = bool(cleaned) and (declares_danger or detector.may_be_in_danger(cleaned))
     if not cleaned or (len(cleaned) > MAX_NOTE_LENGTH and not is_alarming):

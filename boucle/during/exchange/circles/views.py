@@ -1,4 +1,4 @@
-"""Views of neighbour circles."""
+"""Views of circles: private groups of neighbours, whose members are recognised by a cookie instead of an account."""
 
 from pathlib import Path
 from typing import Any
@@ -51,9 +51,7 @@ class CreateCircleForm(JoinForm):
 
 
 def _get_circle_or_404(request: HttpRequest, code: str) -> Circle:
-    circle = Circle.objects.select_related("territory").filter(code=ids.normalize_code(code)).first()
-    if circle is None:
-        raise Http404
+    circle = get_object_or_404(Circle.objects.select_related("territory"), code=ids.normalize_code(code))
     layout.set_nearest_page_context(request, circle.territory)
     return circle
 

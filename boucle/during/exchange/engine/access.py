@@ -1,4 +1,4 @@
-"""Detect door codes and key locations, which give access to a home. Texts are lower-case and unaccented."""
+"""Detect door codes, key locations and other ways into a home. Input texts must be lower-case and unaccented."""
 
 import re
 
@@ -42,6 +42,7 @@ _SPACED_CODE = re.compile(
 
 
 def find_access_detail(text: str) -> str:
+    """Return the first passage that looks like a door code or another way into a home, or ""."""
     rest = _FALSE_POSITIVE.sub(" ", text)
     found = _CODE_WITH_CUE.search(text) or _BARE_CODE.search(rest) or _NUMBER.search(_EXPLAINED_NUMBER.sub(" ", rest))
     found = found or _SPACED_CODE.search(rest)

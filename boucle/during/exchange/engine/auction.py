@@ -13,7 +13,8 @@ def solve_assignment(
     """Give each row at most one slot and each slot at most one row. Return each row's slot, or -1 if it gets none.
 
     `slots[i]` lists the slots that row `i` may take, and `costs[i]` the cost of each. Shorter lists are padded with
-    infinite costs. `unassigned_cost[i]` is the cost of leaving row `i` without a slot.
+    infinite costs. `unassigned_cost[i]` is the cost of leaving row `i` without a slot. The total cost may exceed the
+    minimum by the fraction `tolerance`.
     """
     prices = np.zeros(int(slots.max()) + 1 if slots.size else 0)
     holder = np.full(len(prices), -1, dtype=np.int64)

@@ -1,7 +1,7 @@
-"""Match needs with offers, for one need or for all at once, by minimising a cost.
+"""Match needs (requests for help) with volunteers' offers, for one need or for all at once, by minimising a cost.
 
-The cost of a pair is distance × availability penalty × the volunteer's load. Ties favour a volunteer who was never
-asked. The cost of leaving a need unmet grows each day.
+The cost of a pair is its distance. It is multiplied by penalties if the two people share no time slot, if the volunteer
+already helps others, and if the volunteer was often asked. The cost of leaving a need unmet grows each day.
 """
 
 from typing import NamedTuple
@@ -24,7 +24,10 @@ COST_TOLERANCE = 0.01  # the result may cost this fraction more than the optimum
 
 
 class Needs(NamedTuple):
-    """Arrays with one row per need. `theme` is a bitmask; `trust` is the minimum verification level."""
+    """Arrays with one row per need.
+
+    `theme` and `moments` (time slots) are bitmasks. `trust` is the verification level that the volunteer must have.
+    """
 
     lat: np.ndarray
     lon: np.ndarray
@@ -35,7 +38,11 @@ class Needs(NamedTuple):
 
 
 class Offers(NamedTuple):
-    """Arrays with one row per offer. `free` is the remaining capacity; `helped` is the current load."""
+    """Arrays with one row per offer.
+
+    `theme` and `moments` (time slots) are bitmasks. `trust` is the volunteer's verification level. `helped` is the
+    number of people that they help now, and `free` is how many more they can help.
+    """
 
     lat: np.ndarray
     lon: np.ndarray
@@ -49,6 +56,8 @@ class Offers(NamedTuple):
 
 
 class Pairs(NamedTuple):
+    """Parallel arrays: for each pair, its row index in `Needs`, its row index in `Offers`, and its cost."""
+
     need: np.ndarray
     offer: np.ndarray
     cost: np.ndarray
@@ -60,6 +69,7 @@ def _project_to_km(lat: np.ndarray, lon: np.ndarray, mean_lat: float) -> np.ndar
 
 
 def compute_distances(needs: Needs, offers: Offers, need: np.ndarray, offer: np.ndarray) -> np.ndarray:
+    """Return the distance in kilometres of each pair. `need` and `offer` are parallel arrays of row indexes."""
     mean_lat = float(np.mean(needs.lat)) if len(needs.lat) else 0.0
     need_xy, offer_xy = _project_to_km(needs.lat, needs.lon, mean_lat), _project_to_km(offers.lat, offers.lon, mean_lat)
     return np.asarray(np.hypot(*(need_xy[need] - offer_xy[offer]).T))
@@ -140,9 +150,10 @@ def match_all(needs: Needs, offers: Offers, nearest: int = NEAREST_OFFERS) -> Pa
 
 
 def expand_to_slots(pairs: Pairs, offers: Offers, count: int) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
-    """Split each offer into one slot per person it can help. The second slot costs twice as much as the first.
+    """Split each offer into one slot per person that it can help. An offer's nth slot costs n times the first.
 
-    Returns three arrays: each need's candidate slots, their costs (padded with infinity), and each slot's offer.
+    `count` is the number of needs. Return three arrays: each need's candidate slots, their costs (padded with
+    infinity), and each slot's offer.
     """
     asked_by = np.bincount(pairs.offer, minlength=len(offers.lat))
     places = np.minimum(np.minimum(offers.free, MAX_SLOTS), asked_by).astype(np.int64)

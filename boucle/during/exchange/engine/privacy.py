@@ -23,9 +23,10 @@ _COMMON = re.compile(
 
 
 def find_private_detail(text: str, *, identity: str, public: str) -> str:
-    """Return the first private detail found in `text`, or "". All arguments are lower-case and unaccented.
+    """Return the first private detail found in `text`, or "". All arguments must be lower-case and unaccented.
 
-    `identity` holds the requester's names and street. Its words are private unless they also occur in `public`.
+    `identity` holds the requester's names and street, whose words are private. `public` holds the words that may be
+    shown anyway, such as the commune's name.
     """
     if found := _PRIVATE.search(text):
         return found.group()

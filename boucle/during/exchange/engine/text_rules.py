@@ -1,4 +1,7 @@
-"""Infer a need's sensitivities and deadline, and detect paid offers. Texts are lower-case and unaccented."""
+"""Detect by keywords what a request involves (children, money…), whether it is for today, and paid offers.
+
+Input texts must be lower-case and unaccented.
+"""
 
 import re
 
@@ -42,7 +45,7 @@ _HINTS = {
         r"\bdans (?:l.|(?:mon|ma|son|sa|notre|le|la) )(?:appart\w*|maison|logement)\b",
     ),
 }
-CARE_PATTERNS = {care: re.compile("|".join(patterns)) for care, patterns in _HINTS.items()}
+SENSITIVITY_PATTERNS = {sensitivity: re.compile("|".join(patterns)) for sensitivity, patterns in _HINTS.items()}
 _STREET_NAME = re.compile(rf"\b(?:{STREET_TYPES})s? (?:d[eu]s? |l[ae] |[dl]\W)*[a-z-]+")
 _TODAY = re.compile(r"\b(?:aujourd.?hui|ce (?:soir|midi|matin)|cet apres.midi|cette nuit|today|tonight)\b")
 _RATE = r"\s*(?:/\s*(?:h|j)|(?:de )?l.heure|par (?:h|jour|seance|trajet)|la (?:seance|journee|course)|(?:per|an) hour)"
@@ -58,8 +61,8 @@ _FREE = re.compile(r"\b(?:sans|aucune?|pas|non|ni|jamais|no|not|avancer|donner|p
 def infer_sensitivities(text: str, *, is_address: bool = False) -> set[str]:
     """Return the `Sensitivity` values that the text implies, even those that the requester did not tick."""
     searched = _STREET_NAME.sub(" ", text) if is_address else text  # "rue de l'École" involves no child
-    cares = {care for care, pattern in CARE_PATTERNS.items() if pattern.search(searched)}
-    return cares | {"home"} if find_access_detail(text) else cares
+    sensitivities = {sensitivity for sensitivity, pattern in SENSITIVITY_PATTERNS.items() if pattern.search(searched)}
+    return sensitivities | {"home"} if find_access_detail(text) else sensitivities
 
 
 def is_for_today(text: str) -> bool:

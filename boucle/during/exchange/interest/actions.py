@@ -1,4 +1,4 @@
-"""Create calls for interest; submit, score and decide applications."""
+"""Create calls for expressions of interest (such as a search for venues); submit, score and decide applications."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
@@ -84,7 +84,10 @@ def submit_application(
 def save_scores(
     *, call: InterestCall, marks: Mapping[int, Sequence[int]], reasons: Mapping[int, str], picked: Sequence[int]
 ) -> None:
-    """Save each application's scores, reason and provisional selection. Nothing is decided and nobody is emailed."""
+    """Save the undecided applications' scores, reasons and provisional selection. Nobody is emailed yet.
+
+    `marks` (one score per criterion) and `reasons` are keyed by application id. `picked` holds the selected ids.
+    """
     for application in call.applications.filter(is_chosen=None):
         scores = list(marks.get(application.pk, application.marks))[: len(call.criteria)]
         application.marks = [min(MAX_SCORE, max(0, score)) for score in scores]

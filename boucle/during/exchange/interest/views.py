@@ -4,8 +4,8 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
@@ -103,9 +103,7 @@ def call_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _get_call_or_404(request: HttpRequest, number: int) -> InterestCall:
-    call = InterestCall.objects.select_related("territory").filter(pk=number).first()
-    if call is None:
-        raise Http404
+    call = get_object_or_404(InterestCall.objects.select_related("territory"), pk=number)
     layout.set_nearest_page_context(request, call.territory)
     return call
 

@@ -1,4 +1,4 @@
-"""Find and rank the offers that fit a need."""
+"""Find and rank the volunteers' offers that fit a need (a request for help)."""
 
 from dataclasses import dataclass
 

@@ -1,4 +1,4 @@
-"""Decide which details of a match each side may see. Pages and phone scripts must get them from this module."""
+"""Decide what a requester and a volunteer may see of each other. Pages and phone scripts must use this module."""
 
 from dataclasses import dataclass, field
 
@@ -10,7 +10,7 @@ from boucle.during.exchange.policy.queries import get_safe_trust
 
 @dataclass(frozen=True)
 class VisibleMatch:
-    """The details of a match that one side may see.
+    """The details of a match that one side may see. `is_helper` is true if that side is the volunteer.
 
     `name` is set once both sides have agreed. The other details are set only while the match is active.
     """
@@ -67,7 +67,7 @@ def build_visible_match(match: Match, *, is_helper: bool) -> VisibleMatch:
 def is_text_withheld(match: Match) -> bool:
     """Return whether the request's text must be hidden from the volunteer.
 
-    This happens if the request was edited after a dispatcher reviewed it, since it may now need a higher verification
-    level than the volunteer has.
+    A request that was edited after a dispatcher reviewed it may have become more sensitive. Until the next review, only
+    a volunteer who is verified enough for any request may read it.
     """
     return match.need.cares_reviewed_at is not None and match.offer.trust < get_safe_trust(match.need)

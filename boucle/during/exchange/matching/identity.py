@@ -14,12 +14,16 @@ def find_author_contact(contribution: Contribution) -> Contact | None:
 
 
 def list_identifiers(contribution: Contribution) -> set[str]:
+    """Return the author's normalised email address and phone numbers."""
     contact = find_author_contact(contribution)
     return _normalize_identifiers(contact.email, contact.phone, contribution.territory.country) if contact else set()
 
 
 def list_legacy_identifiers(contribution: Contribution) -> set[str]:
-    """Return the wrongly normalised forms of the author's phone number that earlier releases may have hashed."""
+    """Return the author's phone number as earlier releases wrongly normalised it.
+
+    Those releases stored hashes of these forms for suspended volunteers, who must still be recognised.
+    """
     contact, country = find_author_contact(contribution), contribution.territory.country
     if contact is None:
         return set()
@@ -57,7 +61,7 @@ def list_blocked_offer_ids(need: Need) -> set[int]:
 
 
 def is_involved_in_report(need: Need) -> bool:
-    """Return whether the requester is in a match with a pending report, or a report against them was upheld."""
+    """Return whether the requester has a match with a pending report, or has had a report upheld against them."""
     matches = Match.objects.filter(Q(is_reported=True) | Q(keeps_apart=True, reported_by_helper=True))
     return matches.exists() and matches.filter(need__in=list_ids_by_same_author(need.contribution)).exists()
 

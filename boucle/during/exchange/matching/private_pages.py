@@ -1,4 +1,4 @@
-"""Base class for the private pages of needs and offers."""
+"""Base class of the pages that the author of a need or an offer reaches through their secret link."""
 
 from collections.abc import Callable
 from typing import Any, ClassVar

@@ -21,7 +21,10 @@ def format_notification(match: Match, event: Event, *, to_helper: bool, is_resum
 
 
 def format_current_text(notification: Notification) -> str:
-    """Return what an undelivered notification should say now. A relayed message never changes."""
+    """Return an undelivered notification's text, updated for the match's current state.
+
+    A message written by the other side is returned unchanged.
+    """
     match, to_helper = notification.match, notification.is_for_helper
     if match is None or notification.event == Event.NOTE:
         return notification.text
@@ -138,7 +141,7 @@ def _format_replacement_status(need: Need) -> str:
 def _format_helper_name(match: Match) -> str:
     """Return the volunteer's first name, with the date of the match if the name alone is ambiguous.
 
-    The name is private until both sides have agreed.
+    Until both sides have agreed, the name is private and the result is "the volunteer".
     """
     if match.agreed_at is None:
         return _("the volunteer")

@@ -1,4 +1,4 @@
-"""Models of the exchange."""
+"""Models of mutual aid: needs, offers, matches, neighbours' circles, welfare calls and calls for interest."""
 
 from boucle.during.exchange.models.calls import (
     CallAttempt,

@@ -50,6 +50,7 @@ class CircleNote(models.Model):
 
     circle = models.ForeignKey(Circle, models.CASCADE, related_name="notes")
     member = models.ForeignKey(Member, models.CASCADE, related_name="notes")
+    # The note that this one replies to.
     answers = models.ForeignKey("self", models.CASCADE, null=True, blank=True, related_name="replies")
     text = models.CharField(max_length=1000)
     at = models.DateTimeField()

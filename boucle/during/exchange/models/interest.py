@@ -1,4 +1,4 @@
-"""Calls for interest."""
+"""Calls for expressions of interest, with which a service seeks offers (such as venues), and their applications."""
 
 from django.conf import settings
 from django.db import models

@@ -1,4 +1,8 @@
-"""Needs, offers, matches and the rules that apply to them."""
+"""Requests for help (needs), volunteers' offers, their matches and messages, and each territory's matching rules.
+
+In field names, `helper` is the volunteer, `needy` is the requester, and `cares` are the sensitive aspects of a request,
+such as children or money (`Sensitivity`).
+"""
 
 from datetime import datetime, time, timedelta
 from typing import Self
@@ -124,6 +128,7 @@ class Need(models.Model):
 
     @property
     def next_due_at(self) -> datetime:
+        """The deadline or, for a weekly need that has already had a confirmed visit, the next visit."""
         if self.next_visit_at is None:
             return self.due_at
         return min(self.next_weekly_visit, self.due_at)
@@ -153,6 +158,7 @@ class Need(models.Model):
 
     @property
     def deadline(self) -> datetime:
+        """The time by which staff must act. An emergency shortens it to URGENT_DEADLINE after the alarm."""
         return min(self.due_at, self.urgent_since + URGENT_DEADLINE) if self.urgent_since else self.next_due_at
 
     @property
@@ -164,7 +170,7 @@ class Offer(models.Model):
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="offer")
     themes = models.ManyToManyField(Theme, related_name="+", blank=True)
     moments = models.PositiveSmallIntegerField(default=ANY_TIME_SLOT)  # bitmask of time slots
-    means = models.CharField(max_length=9, choices=TravelMode.choices, default=TravelMode.FOOT)
+    means = models.CharField(max_length=9, choices=TravelMode.choices, default=TravelMode.FOOT)  # of transport
     reach = models.PositiveSmallIntegerField(default=1)  # kilometres
     people = models.PositiveSmallIntegerField(default=1)  # how many they can help at once
     languages = models.CharField(max_length=120, blank=True)
@@ -221,7 +227,7 @@ class MatchQuerySet(models.QuerySet["Match"]):
 class Match(models.Model):
     need = models.ForeignKey(Need, models.CASCADE, related_name="matches")
     offer = models.ForeignKey(Offer, models.CASCADE, related_name="matches")
-    standing = models.CharField(max_length=6, choices=MatchStatus.choices, default=MatchStatus.ASKED)
+    standing = models.CharField(max_length=6, choices=MatchStatus.choices, default=MatchStatus.ASKED)  # status
     proposed_at = models.DateTimeField()
     proposed_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     # Written by a dispatcher; the only free text shown before both sides agree.
@@ -277,7 +283,7 @@ class Match(models.Model):
 
     @property
     def is_helper_unsafe(self) -> bool:
-        """Return whether a suspended volunteer had already received the requester's details."""
+        """Return whether the volunteer is suspended and had already received the requester's details."""
         return self.agreed_at is not None and self.offer.suspended_at is not None
 
     @property

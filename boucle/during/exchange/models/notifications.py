@@ -15,13 +15,14 @@ MAX_UNANSWERED_CALLBACKS = 3
 class Notification(models.Model):
     """A notice to a requester or volunteer. It becomes a callback for staff if no email or SMS delivers it."""
 
-    key = models.CharField(max_length=120, unique=True)
+    key = models.CharField(max_length=120, unique=True)  # for deduplication
     need = models.ForeignKey(Need, models.CASCADE, related_name="notifications")
     match = models.ForeignKey(Match, models.SET_NULL, null=True, blank=True, related_name="notifications")
     contact = models.ForeignKey(Contact, models.CASCADE, related_name="+")
     is_for_helper = models.BooleanField()
     event = models.CharField(max_length=10, choices=Event.choices)
     text = models.TextField(blank=True)
+    # The email or SMS that carries this notification.
     letter = models.ForeignKey(OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+")
     created_at = models.DateTimeField()
     is_obsolete = models.BooleanField(default=False)  # answered or superseded
@@ -39,7 +40,7 @@ class Notification(models.Model):
 
     @property
     def mark(self) -> str:
-        """Return the part of `key` that tells apart two notifications of the same event.
+        """Return the part of `key` that distinguishes repeated notifications of the same event.
 
         For a relayed message, this is the id of the `Note`.
         """

@@ -1,4 +1,4 @@
-"""Submit and revise needs, and change their deadline and sensitivities."""
+"""Submit and revise needs (requests for help), and change their deadline and sensitive aspects."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -41,10 +41,13 @@ def submit_need(
     alarm: str = "",
     needs_review: bool = False,
 ) -> lifecycle_actions.ProposalResult:
-    """Create a need. If the same request was already submitted, return the existing need.
+    """Create a need, and match it at once if the territory allows. A duplicate returns the existing need instead.
 
-    `follow` builds the path of the private page, for the receipt. If `follow` is None, no receipt is sent. `alarm` is
-    any text in which the form detected danger.
+    `is_by_agent` means that staff entered the need for a caller. `alarm` is any text in which the form detected danger.
+    `needs_review` marks possible spam.
+
+    `follow` turns the need's secret into the path of its private page, for the emailed receipt. If `follow` is None, no
+    receipt is sent.
     """
     alarm = alarm or (content["text"] if detector.may_be_in_danger(content["text"]) else "")
     with transaction.atomic():
@@ -80,8 +83,9 @@ def revise_need(
 ) -> None:
     """Save the requester's revision of a need, reopen the need if it was closed, and flag it for staff.
 
-    `alarm` is any text in which the form detected danger. A revision with an alarm is saved even if `seen` is stale.
-    `contact` holds the `ContactDetails` fields to change.
+    `seen` is the need's version on the requester's page; a stale version is refused. `alarm` is any text in which the
+    form detected danger. A revision with an alarm is never refused as stale. `contact` holds the `ContactDetails`
+    fields to change.
     """
     previous = lock_need(need)
     former_contact = identity.find_author_contact(previous.contribution)
@@ -127,7 +131,7 @@ def _renew_emergency(need: Need, previous: Need, former_street: str) -> None:
 
 @transaction.atomic
 def review_sensitivities(*, need: Need, cares: list[str], user: User) -> None:
-    """Save a dispatcher's assessment of what the request involves.
+    """Save a dispatcher's assessment of what the request involves. `cares` holds `Sensitivity` values.
 
     A match ends if its volunteer's verification level is no longer high enough.
     """

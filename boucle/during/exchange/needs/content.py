@@ -13,7 +13,7 @@ DEFAULT_DELAY, DEFAULT_TIME = timedelta(days=1), time(18)
 MIN_DELAY = timedelta(hours=1)
 
 
-def get_need_content(contribution: Contribution) -> dict[str, Any]:
+def serialize_need(contribution: Contribution) -> dict[str, Any]:
     need = contribution.need
     return {
         **{name: getattr(need, name) for name in NEED_FIELDS},
@@ -23,9 +23,10 @@ def get_need_content(contribution: Contribution) -> dict[str, Any]:
 
 
 def compute_deadline(day: date | None, time_of_day: time | None) -> datetime:
-    """Return a need's deadline.
+    """Return a need's deadline from the day and time that the requester gave.
 
-    If only a day is given, the deadline is set early enough for staff to act on that day.
+    With neither, it is in 24 hours. With only a time, it is the next occurrence of that time. With only a day, it is
+    18:00 that day, postponed until 23:59 at the latest to leave staff an hour.
     """
     if day is None:
         if time_of_day is None:

@@ -30,6 +30,8 @@ BLUR_STEPS_PER_DEGREE = 200  # a home's position is rounded to about half a kilo
 
 
 class HelpForm(PlaceForm):
+    """The contact and address fields shared by requests for help and offers of help."""
+
     name = LineField(
         label=gettext_lazy("Your first name"),
         help_text=gettext_lazy("The person who helps you, or whom you help, only sees it once you have both agreed."),
@@ -110,9 +112,9 @@ def list_time_slots(bits: int) -> list[int]:
 
 
 class SensitivitiesForm(forms.Form):
-    """Form that asks which sensitive situations a request involves.
+    """Asks whether a request involves anything sensitive: a home, children, money or medicines.
 
-    The question is optional. Without an answer, the request is treated as the most sensitive.
+    The question is optional. Without an answer, the request is assumed to involve all of them.
     """
 
     cares = forms.MultipleChoiceField(

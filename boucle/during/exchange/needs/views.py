@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -19,7 +19,7 @@ from boucle.during.exchange.needs.forms import RequestHelpForm, ReviseNeedForm, 
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import downloads
-from boucle.foundation.core.shortcuts import build_shared_url
+from boucle.foundation.core.shortcuts import build_shared_url, or_404
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries, rules
@@ -35,10 +35,10 @@ class NeedPages(HelpPages):
     kind = "need"
     templates = {
         "ask": "exchange/matching/confirm.html",
-        "propose": "exchange/asking/ask.html",
-        "receipt": "exchange/asking/receipt.html",
-        "follow": "exchange/asking/follow.html",
-        "revise": "exchange/asking/revise.html",
+        "propose": "exchange/needs/ask.html",
+        "receipt": "exchange/needs/receipt.html",
+        "follow": "exchange/needs/follow.html",
+        "revise": "exchange/needs/revise.html",
     }
     mine, yours = gettext_lazy("my request"), gettext_lazy("your request")
     arrived = gettext_lazy("Your request has been recorded")
@@ -140,9 +140,7 @@ def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_safe
 def download_slip(request: HttpRequest, slug: str) -> HttpResponse:
     """Download a printable A5 form with which residents can request help on paper."""
-    territory = territories_queries.find_by_slug(slug)
-    if territory is None:
-        raise Http404
+    territory = or_404(territories_queries.find_by_slug(slug))
     # If a commune has no pages of its own, the slip shows its name and phone, but the enclosing territory's URL.
     home = layout.enter_territory(request, territories_queries.find_nearest_open(territory).slug)
     url = build_shared_url(request, reverse("exchange:ask", args=[home.slug]))

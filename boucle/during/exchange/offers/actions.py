@@ -1,4 +1,7 @@
-"""Create, pause and resume offers."""
+"""Create and save a volunteer's offer, and change its availability.
+
+The functions that pause, stop or resume an offer return the message to show to the volunteer.
+"""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -34,6 +37,7 @@ def create_offer(
     form_key: UUID | None = None,
     follow: Callable[[str], str],
 ) -> lifecycle_actions.ProposalResult:
+    """Create an offer and email a receipt. `follow` turns the offer's secret into the path of its private page."""
     result = lifecycle_actions.propose(
         kind="offer",
         territory=territory,

@@ -44,12 +44,12 @@ class OfferFields(TimeSlotsForm):
         themes.choices = list_theme_choices()
 
     def clean_text(self) -> str:
-        words: str = self.cleaned_data["text"]
-        if text_rules.asks_for_payment(text.fold(words)):
+        value: str = self.cleaned_data["text"]
+        if text_rules.asks_for_payment(text.fold(value)):
             raise forms.ValidationError(
                 _("Help between neighbours is free. For a paid service, propose a fiche in the directory instead.")
             )
-        return words
+        return value
 
     def get_offer_content(self) -> dict[str, Any]:
         data = self.cleaned_data

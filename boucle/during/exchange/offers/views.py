@@ -34,9 +34,9 @@ class OfferPages(HelpPages):
     kind = "offer"
     templates = {
         "ask": "exchange/matching/confirm.html",
-        "propose": "exchange/offering/offer.html",
-        "receipt": "exchange/offering/receipt.html",
-        "follow": "exchange/offering/follow.html",
+        "propose": "exchange/offers/offer.html",
+        "receipt": "exchange/offers/receipt.html",
+        "follow": "exchange/offers/follow.html",
     }
     mine, yours = gettext_lazy("my offer"), gettext_lazy("your offer")
     arrived = gettext_lazy("Thank you, your offer has been recorded")
@@ -45,7 +45,12 @@ class OfferPages(HelpPages):
     def get_extra_context(self, own: Offer) -> dict[str, Any]:
         is_paused = own.rests_until is not None and own.rests_until > clock.today()
         phone = find_help_phone(own.contribution.territory)
-        return {"offer": own, "matches": disclosure.list_matches_for_volunteer(own), "rests": is_paused, "phone": phone}
+        return {
+            "offer": own,
+            "matches": disclosure.list_matches_for_volunteer(own),
+            "is_paused": is_paused,
+            "phone": phone,
+        }
 
     def build_form(self, request: HttpRequest, own: Offer) -> VersionedForm:
         row = own.contribution

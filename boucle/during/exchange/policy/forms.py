@@ -10,7 +10,7 @@ from boucle.during.exchange.models import HelpRules
 from boucle.during.exchange.needs.forms import list_theme_choices
 from boucle.foundation.core.fields import PhoneField
 
-CARE_LABELS = {
+SENSITIVITY_LABELS = {
     Sensitivity.HOME: gettext_lazy("Somebody comes into a home"),
     Sensitivity.CHILDREN: gettext_lazy("It involves children"),
     Sensitivity.MONEY: gettext_lazy("Money or a payment card changes hands"),
@@ -40,9 +40,12 @@ class RulesForm(forms.Form):
         super().__init__(*args, **options)
         self.phone_country = country
         names = dict(list_theme_choices())
-        for care in Sensitivity:
-            self.fields[care.value] = forms.TypedChoiceField(
-                label=CARE_LABELS[care], help_text=_describe_themes(care, names), choices=TrustLevel.choices, coerce=int
+        for sensitivity in Sensitivity:
+            self.fields[sensitivity.value] = forms.TypedChoiceField(
+                label=SENSITIVITY_LABELS[sensitivity],
+                help_text=_describe_themes(sensitivity, names),
+                choices=TrustLevel.choices,
+                coerce=int,
             )
         themes = self.fields["themes"]
         assert isinstance(themes, forms.ChoiceField)
@@ -50,16 +53,20 @@ class RulesForm(forms.Form):
 
     @property
     def levels(self) -> list[forms.BoundField]:
-        return [self[care.value] for care in Sensitivity]
+        return [self[sensitivity.value] for sensitivity in Sensitivity]
 
 
-def _describe_themes(care: Sensitivity, names: dict[str, str]) -> str:
-    themes = [names[slug] for slug, cares in THEME_SENSITIVITIES.items() if care in cares and slug in names]
+def _describe_themes(sensitivity: Sensitivity, names: dict[str, str]) -> str:
+    themes = [
+        names[slug]
+        for slug, sensitivities in THEME_SENSITIVITIES.items()
+        if sensitivity in sensitivities and slug in names
+    ]
     return gettext("Always applies to: %(themes)s.") % {"themes": ", ".join(themes)}
 
 
 def _build_initial(rules: HelpRules | None) -> dict[str, Any]:
     if rules is None:
-        return {care.value: level.value for care, level in REQUIRED_TRUST.items()}
-    levels = {care.value: getattr(rules, care.value) for care in Sensitivity}
+        return {sensitivity.value: level.value for sensitivity, level in REQUIRED_TRUST.items()}
+    levels = {sensitivity.value: getattr(rules, sensitivity.value) for sensitivity in Sensitivity}
     return {**levels, "phone": rules.phone, "themes": list(rules.themes.values_list("slug", flat=True))}

@@ -1,4 +1,8 @@
-"""Look up the help rules that apply to a need: its territory's, or the nearest enclosing territory's."""
+"""Apply a territory's mutual aid rules to a need (a request for help).
+
+The rules set the verification level (trust) that a volunteer must have, and which needs are matched automatically. A
+territory without rules inherits those of the nearest enclosing territory.
+"""
 
 from django.db.models import QuerySet
 
@@ -33,35 +37,35 @@ def list_sensitivities(need: Need) -> list[Sensitivity]:
 
     Once a dispatcher has reviewed the need, only the theme and that review count.
     """
-    theme, cares = need.contribution.theme, set(need.reviewed_cares)
+    theme, sensitivities = need.contribution.theme, set(need.reviewed_cares)
     if not need.are_cares_reviewed:
-        cares.update(need.cares, _infer_sensitivities(need))
+        sensitivities.update(need.cares, _infer_sensitivities(need))
     while theme is not None:
-        cares.update(THEME_SENSITIVITIES.get(theme.slug, ()))
+        sensitivities.update(THEME_SENSITIVITIES.get(theme.slug, ()))
         theme = theme.parent
-    return [care for care in Sensitivity if care in cares]
+    return [sensitivity for sensitivity in Sensitivity if sensitivity in sensitivities]
 
 
 def _infer_sensitivities(need: Need) -> set[str]:
     contact = identity.find_author_contact(need.contribution)
     name, street = (contact.name, contact.street) if contact else ("", "")
     summaries = need.matches.active().values_list("summary", flat=True)
-    cares = text_rules.infer_sensitivities(core_text.fold(street), is_address=True)
-    return cares.union(
+    sensitivities = text_rules.infer_sensitivities(core_text.fold(street), is_address=True)
+    return sensitivities.union(
         *(text_rules.infer_sensitivities(core_text.fold(text)) for text in (need.contribution.text, name, *summaries))
     )
 
 
 def get_required_trust(need: Need) -> TrustLevel:
-    """Return the verification level that a volunteer needs.
+    """Return the verification level that a volunteer must have to help with this need.
 
-    If the need's sensitivities are unknown, all of them are assumed to apply.
+    If nobody has said what the need involves, it is assumed to involve every `Sensitivity`.
     """
     return _get_trust_for_sensitivities(need, list(Sensitivity) if need.are_cares_unknown else list_sensitivities(need))
 
 
 def get_safe_trust(need: Need) -> TrustLevel:
-    """Return the verification level that a volunteer needs, assuming the worst until a dispatcher reviews the need.
+    """Return the verification level for the worst case: every `Sensitivity`, until a dispatcher reviews the need.
 
     This is stricter than `get_required_trust`, because requesters and keyword lists both miss some sensitive needs.
     """
@@ -73,14 +77,18 @@ def get_safe_trust(need: Need) -> TrustLevel:
 def get_required_trust_for_text(need: Need, text: str) -> TrustLevel:
     """Return the verification level that a volunteer needs to read this message or summary."""
     return _get_trust_for_sensitivities(
-        need, [Sensitivity(care) for care in text_rules.infer_sensitivities(core_text.fold(text))]
+        need, [Sensitivity(sensitivity) for sensitivity in text_rules.infer_sensitivities(core_text.fold(text))]
     )
 
 
-def _get_trust_for_sensitivities(need: Need, cares: list[Sensitivity]) -> TrustLevel:
-    rules = find_rules(need.contribution.territory) if cares else None
+def _get_trust_for_sensitivities(need: Need, sensitivities: list[Sensitivity]) -> TrustLevel:
+    rules = find_rules(need.contribution.territory) if sensitivities else None
     return max(
-        (TrustLevel(getattr(rules, care)) if rules else REQUIRED_TRUST[care] for care in cares), default=TrustLevel.NEW
+        (
+            TrustLevel(getattr(rules, sensitivity)) if rules else REQUIRED_TRUST[sensitivity]
+            for sensitivity in sensitivities
+        ),
+        default=TrustLevel.NEW,
     )
 
 

@@ -26,4 +26,4 @@ def edit_rules(request: HttpRequest, slug: str) -> HttpResponseBase:
         messages.success(request, _("Your changes are saved."))
         return redirect("exchange:board", territory.slug)
     context = {"place": territory, "form": form}
-    return render(request, "exchange/deciding/rules.html", context, status=form_actions.get_form_status(form))
+    return render(request, "exchange/policy/rules.html", context, status=form_actions.get_form_status(form))

@@ -1,4 +1,4 @@
-"""Select the people to phone in welfare call campaigns."""
+"""Select callees. A callee is one person's entry in one campaign of welfare calls."""
 
 from django.db.models import BigIntegerField, Case, F, OuterRef, Q, QuerySet, Subquery, When
 
@@ -34,18 +34,18 @@ def select_callees() -> QuerySet[Callee]:
 
 
 def select_callees_to_reach() -> QuerySet[Callee]:
-    """Select one open call for each person who must still be reached.
+    """Select one open entry for each person who must still be reached.
 
-    If a person is in several campaigns, the most urgent call is selected.
+    If a person is in several campaigns, their most urgent entry is selected.
     """
     first = _select_open_calls_of_outer_person().order_by(CALLEE_RANK, F("attention_at").asc(nulls_last=True), "-pk")
     return select_callees().alias(exercise=EXERCISE_ID).filter(OPEN_CALLEE, pk=Subquery(first.values("pk")[:1]))
 
 
 def select_other_open_calls(callee: Callee) -> QuerySet[Callee]:
-    """Select the same person's open calls in other campaigns.
+    """Select the same person's open entries in other campaigns.
 
-    Real calls and exercise calls are never mixed, and neither are the calls of two exercises.
+    For a real campaign, only real campaigns count. For an exercise, only that exercise's campaigns count.
     """
     exercise = Callee.objects.filter(pk=callee.pk).annotate(exercise=EXERCISE_ID).values("exercise")
     calls = select_callees().alias(exercise=EXERCISE_ID).exclude(pk=callee.pk)

@@ -31,6 +31,10 @@ def select_open_needs() -> QuerySet[Need]:
 
 
 def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
+    """Annotate needs with `is_reported`, `is_on_hold`, `has_unread_sms` and `is_unconfirmed`.
+
+    `is_on_hold` means that the volunteer is suspended. `is_unconfirmed` means that only the volunteer says they helped.
+    """
     matches = Match.objects.filter(need=OuterRef("pk"))
     return needs.annotate(
         is_reported=Exists(matches.filter(is_reported=True)),
@@ -47,10 +51,9 @@ def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
 
 
 def get_unattended_since(need: Need) -> datetime | None:
-    """Return since when the need has been waiting for staff to look at it, or None if it is not waiting.
+    """Return the time at which the need last began to require staff attention, or None if it requires none.
 
-    The wait starts again after a new event, as the deadline approaches, and some time after staff last acknowledged the
-    need.
+    Attention is required after a new event, as the deadline approaches, and a few hours after staff last read the need.
     """
     acknowledged = need.acknowledged_at
     warnings = [] if need.stage == Stage.GOING else [need.due_at - EARLY_WARNING, need.due_at - DEADLINE_WARNING]

@@ -1,4 +1,4 @@
-"""List the needs, reports, messages, callbacks and welfare calls that staff must act on, as open items."""
+"""Feed the staff's to-do list (open items) with needs, reported problems, messages, callbacks and welfare calls."""
 
 from dataclasses import replace
 from datetime import timedelta

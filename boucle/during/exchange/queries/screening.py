@@ -1,4 +1,4 @@
-"""Select the texts that the optional danger model should check."""
+"""Select the recent texts that the optional machine-learning model should check for signs of danger."""
 
 from datetime import datetime
 

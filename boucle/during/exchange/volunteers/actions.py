@@ -98,12 +98,13 @@ def reinstate(*, offer: Offer) -> None:
 
 
 def can_reinstate_automatically(offer: Offer) -> bool:
+    """Return whether the volunteer has no pending report, and was not suspended by a dispatcher."""
     offers = select_offers_by_same_author(offer)
     return not _has_open_report(offers) and not offers.exclude(suspension_reason="").exists()
 
 
 def resume_match(match: Match) -> None:
-    """Restart a paused match's deadlines and notify both sides if they had agreed. The caller must hold the lock."""
+    """Restart a paused match's deadlines, and notify both sides if they had agreed. Call `lock_match` first."""
     if match.standing == MatchStatus.ASKED:
         Match.objects.filter(pk=match.pk).update(proposed_at=clock.now())
         if match.agreed_at:
@@ -148,6 +149,7 @@ def _save_suspended_contacts(offers: QuerySet[Offer]) -> None:
 
 
 def _list_possible_digests(offer: Offer) -> list[str]:
+    """Return every hash under which the volunteer's email or phone may be stored in `SuspendedContact`."""
     return _hash_identifiers(
         identity.list_identifiers(offer.contribution) | identity.list_legacy_identifiers(offer.contribution)
     )

@@ -71,7 +71,7 @@ def volunteer_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         "contacts": contacts,
         "matches": visible,
         "hidden": matches.count() - len(visible),
-        "trusts": TrustLevel.choices,
+        "trust_levels": TrustLevel.choices,
     }
     return render(request, "exchange/volunteers/volunteer.html", context)
 

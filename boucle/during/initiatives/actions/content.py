@@ -1,4 +1,4 @@
-"""Save an initiative's own fields and rebuild its opening spans."""
+"""Save an initiative's own fields, and rebuild the `OpenSpan` rows that index its weekly opening hours."""
 
 from datetime import date, timedelta
 from functools import lru_cache
@@ -27,6 +27,7 @@ def save_initiative(contribution: Contribution, content: dict[str, Any]) -> None
 
 
 def build_initiative(contribution: Contribution, content: dict[str, Any]) -> list[Model]:
+    """Return an unsaved initiative and its unsaved opening spans, for a bulk import."""
     initiative = Initiative(contribution=contribution)
     _set_fields(initiative, content)
     return [initiative, *_build_spans(initiative)]

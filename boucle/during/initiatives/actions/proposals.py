@@ -1,4 +1,4 @@
-"""Propose, confirm, revise and erase an initiative, and purge expired proposals and reports."""
+"""Submit, revise and erase an initiative; confirm a submission by email; purge expired personal data."""
 
 from datetime import timedelta
 from typing import Any
@@ -96,7 +96,10 @@ def create_pending_proposal(
     photo: images.EncodedImage | None = None,
     description: str = "",
 ) -> PendingProposal:
-    """Store a proposal and email its confirmation link. Idempotent on `form_key`."""
+    """Store a proposal until its author confirms it, and email them the confirmation link.
+
+    A second call with the same `form_key` returns the first proposal.
+    """
     existing = PendingProposal.objects.filter(form_key=form_key).first()
     if existing is not None:
         return existing
@@ -137,7 +140,7 @@ def _send_confirmation_email(pending: PendingProposal, secret: str) -> None:
 
 @transaction.atomic
 def confirm_proposal(*, pending: PendingProposal) -> lifecycle_actions.ProposalResult:
-    """Submit and delete a pending proposal. Raise NotAllowedError if its situation has closed."""
+    """Submit a pending proposal for moderation and delete it. Raise NotAllowedError if its situation has closed."""
     content = dict(pending.content)
     description = content.pop("description", "")
     contact = pending.contact
@@ -157,6 +160,7 @@ def confirm_proposal(*, pending: PendingProposal) -> lifecycle_actions.ProposalR
 
 @transaction.atomic
 def purge_expired() -> int:
+    """Delete old urgent reports, unconfirmed proposals and senders' contacts. Return the number of contacts deleted."""
     Report.objects.filter(is_urgent=True, handled_at__lt=clock.now() - URGENT_REPORT_RETENTION).delete()
     unconfirmed = PendingProposal.objects.filter(created_at__lt=clock.now() - CONFIRMATION_TIMEOUT).values("contact")
     senders = Q(purpose=Purpose.SENDER, keep_until__lt=clock.today())

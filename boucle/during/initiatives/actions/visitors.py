@@ -1,4 +1,8 @@
-"""Create and handle visitors' reports, relayed messages and claims about a fiche."""
+"""Handle what visitors send about a fiche (an initiative's public page).
+
+A *report* flags a problem. A *relayed message* is emailed to the author. A *claim* is an organisation's request to own
+the fiche.
+"""
 
 from datetime import timedelta
 from uuid import UUID
@@ -90,6 +94,7 @@ def relay_message(*, contribution: Contribution, text: str, email: str, form_key
 
 
 def save_sender(contribution: Contribution, email: str) -> Contact | None:
+    """Store a visitor's email address, to be deleted after a week."""
     sender = lifecycle_actions.save_contact(
         contribution=contribution, purpose=Purpose.SENDER, details=lifecycle_actions.ContactDetails(email=email)
     )
@@ -131,9 +136,10 @@ def create_claim(
 
 @transaction.atomic
 def approve_claim(*, claim: Claim, user: User) -> str:
-    """Transfer the fiche to the claimant: email a new private link, revoke the old one, return the new secret.
+    """Transfer the fiche to the claimant, and return the secret of its new private link.
 
-    Raise PermissionDenied outside the user's scope, and NotAllowedError if the claim is decided or its contact is gone.
+    The new link is emailed to the claimant, and the old one stops working. Raise PermissionDenied outside the user's
+    scope. Raise NotAllowedError if the claim is already decided, or if the claimant's contact was deleted.
     """
     locked = _lock_undecided_claim(claim, user)
     contact = locked.contact

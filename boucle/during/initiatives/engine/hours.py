@@ -1,7 +1,8 @@
-"""Evaluate opening hours: a week's intervals, and the state at a given time.
+"""Evaluate opening hours: a week's intervals, and whether a place is open at a given time.
 
 Hours are stored in the OpenStreetMap syntax (https://wiki.openstreetmap.org/wiki/Key:opening_hours/specification) and
-evaluated by opening-hours-py. Times are local and naive; minutes count from midnight of a day, or of Monday.
+evaluated by opening-hours-py. Datetimes are local and naive. A `Span` is (opens, closes), in minutes since the day's
+midnight unless stated otherwise.
 """
 
 from collections.abc import Iterator
@@ -62,7 +63,10 @@ def list_open_spans_by_day(expression: str, monday: date, country: str = "FR") -
 
 
 def list_spans_by_day(expression: str, monday: date, country: str | None = "FR") -> list[list[DaySpan]]:
-    """Return each day's spans in the week of `monday`, even uncertain ones. Without a country, no day is a holiday."""
+    """Return each day's spans in the week of `monday`, even uncertain ones such as "by appointment".
+
+    `country` selects the public holidays. If it is None, no day is a holiday.
+    """
     days: list[list[DaySpan]] = [[] for _ in DAYS]
     if not expression:
         return days

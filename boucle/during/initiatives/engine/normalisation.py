@@ -39,11 +39,10 @@ def normalise(expression: str) -> str:
 
 
 def _preserve_meaning(text: str, normalised: str) -> str:
-    """Return the library's normalised expression, unless normalising changed its meaning.
+    """Return `normalised`, the library's version of `text`, unless the library changed the meaning.
 
-    The library mishandles `open` before a comment, and holidays that fall on given weekdays. In those cases the
-    original text is returned. Overnight hours are reformatted, so that the next day's rule does not end them at
-    midnight.
+    The library mishandles `open` before a comment, and holidays that fall on given weekdays. In those cases `text` is
+    returned. Hours that run past midnight are rewritten, because the next day's rule would otherwise cut them short.
     """
     if re.search(r'\bopen\s*"', text) or semantics.HOLIDAY_ON_WEEKDAY.search(text):
         return text

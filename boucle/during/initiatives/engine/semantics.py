@@ -87,9 +87,10 @@ def rewrite_for_evaluation(expression: str) -> str:
 
 
 def add_explicit_unknown(expression: str) -> str:
-    """Add `unknown` to comment-only rules, for programs that would treat "by appointment" as open.
+    """Prepare an expression for export, by adding `unknown` to the rules that have a comment but no state.
 
-    The `24/7` that normalising puts before a lone comment is removed, since people read it as always open.
+    Other programs would otherwise treat "by appointment" as open. Normalising puts `24/7` before a lone comment; that
+    prefix is removed, because people read it as always open.
     """
     if '"' not in expression:
         return expression

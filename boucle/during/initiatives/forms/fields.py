@@ -6,7 +6,7 @@ from django import forms
 
 
 class ThemeField(forms.ChoiceField):
-    """A field that offers only root themes, but accepts any slug in `known`, because imports may use subthemes."""
+    """A choice of theme that accepts any slug in `known`, even one that is not displayed. Imports may use subthemes."""
 
     known: frozenset[str] = frozenset()
 

@@ -107,7 +107,7 @@ def _format_hours_error(error: weekly_hours.HoursError) -> str:
         return _("The end (%(closes)s) comes before the beginning (%(opens)s). Correct one of the two.") % times
     if error.code == "overlap":
         return _("Two time ranges overlap. Example: 8:00-12:00, 14:00-19:00.")
-    return _("Hours not recognised: “%(typed)s”. Enter 8:00-12:00, 14:00-19:00, or “closed”.") % {"typed": error.text}
+    return _("Hours not recognised: “%(value)s”. Enter 8:00-12:00, 14:00-19:00, or “closed”.") % {"value": error.text}
 
 
 def build_hours_initial(hours: str) -> dict[str, Any]:

@@ -130,6 +130,7 @@ class InitiativeForm(PlaceForm, HoursForm):
         return self.should_expand("organisation", "public_email", "public_url")
 
     def should_expand(self, *names: str) -> bool:
+        """Return whether to show these fields unfolded: one has a value or an error, or the situation asks for it."""
         asked_fields = set(self.situation.asked_fields) if self.situation else set()
         known = [name for name in names if name in self.fields]
         return bool(asked_fields & set(known)) or any(self[name].value() or self[name].errors for name in known)
@@ -180,6 +181,7 @@ def _build_theme_choices(
 def _iter_theme_paths(
     branches: Iterable[situations_queries.Branch], above: tuple[Theme, ...]
 ) -> Iterator[tuple[Theme, ...]]:
+    """Yield the path from the root to each theme, depth first."""
     for branch in branches:
         yield (*above, branch.theme)
         yield from _iter_theme_paths(branch.children, (*above, branch.theme))

@@ -48,7 +48,7 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
         return data
 
     def handle_missing_proof(self) -> None:
-        """Require an email address if the form has no proof of work, so that the user can confirm by email instead."""
+        """Require an email address if the browser sent no anti-spam proof of work. The user then confirms by email."""
         if not self.cleaned_data.get("email"):
             self.add_error(
                 "email",

@@ -1,4 +1,4 @@
-"""Visitors' forms about a fiche: report, message and claim."""
+"""Forms with which a visitor reports a problem with a fiche, writes to its author, or claims to own it."""
 
 from functools import cached_property
 

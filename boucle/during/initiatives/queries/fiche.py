@@ -1,4 +1,4 @@
-"""Lookups and history for a fiche's page."""
+"""Look up an initiative, and build the history and other details of its public page (its fiche)."""
 
 from datetime import date, datetime
 from typing import Any
@@ -43,6 +43,7 @@ def find_by_secret(secret: str) -> Contribution | None:
 
 
 def get_home_territory(contribution: Contribution) -> Territory:
+    """Return the nearest territory, at or above the contribution's own, that has public pages."""
     return territories_queries.find_nearest_open(contribution.territory)
 
 
@@ -57,6 +58,7 @@ def get_photo(contribution: Contribution) -> Photo | None:
 
 
 def is_review_due(verified_at: datetime | None, review_on: date | None) -> bool:
+    """Return whether the fiche's next review date is close or past, so that it is flagged as "to be checked"."""
     if review_on is None or verified_at is None:
         return True
     interval_days = (review_on - timezone.localdate(verified_at)).days
@@ -84,6 +86,7 @@ def _build_history_line(contribution: Contribution, transition: Transition) -> H
 
 
 def _format_transition(contribution: Contribution, transition: Transition) -> tuple[str, str]:
+    """Return the label of a history entry and its detail, such as ("Published", "after review")."""
     verb = Verb(transition.verb)
     if verb == Verb.PUBLISH and transition.source == State.PUBLISHED:
         return _("Corrected"), _format_changed_fields(contribution, transition.changed)

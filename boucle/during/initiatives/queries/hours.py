@@ -134,6 +134,7 @@ def _format_time(when: datetime) -> str:
 
 
 def format_minutes(minute: int) -> str:
+    """Format a number of minutes since midnight as a time of day."""
     hour, rest = divmod(minute if minute <= MINUTES_PER_DAY else minute - MINUTES_PER_DAY, 60)
     if not rest:
         return _("%(hour)d:00") % {"hour": hour}
@@ -171,10 +172,10 @@ def _format_school_holidays(hours: str, day: date) -> list[str]:
 
 
 def format_uniform_week(rows: list[DayRow], state: OpenBadge | None) -> str:
-    """Return one label for the whole week, such as "Day and night".
+    """Return one label for the whole week, such as "Day and night", or "" if a table of days is needed.
 
-    Return "" if the days differ or have opening times. If every day is closed, return the text of the status badge,
-    which gives the next opening.
+    A table is needed if the days differ or have opening times. If every day is closed, the label is the text of the
+    badge `state`, which gives the next opening.
     """
     status = {row.words for row in rows}
     if len(status) != 1 or rows[0].has_times:

@@ -38,7 +38,7 @@ class NumberedRow:
 
 @dataclass(frozen=True)
 class Suggestion:
-    words: str
+    label: str
     url: str
 
 
@@ -174,7 +174,7 @@ def list_sort_choices(search_filter: filters.Filter) -> list[Choice]:
 
 
 def list_suggestions(search_filter: filters.Filter) -> list[Suggestion]:
-    """Suggest ways to widen a search that found nothing: a larger distance first, then removing each filter."""
+    """Suggest wider searches after one that found nothing: a larger distance, then the search without each filter."""
     suggestions = [_suggest_wider_distance(search_filter)] if search_filter.distance else []
     if search_filter.is_open_now:
         suggestions.append(_suggest_without_filter(search_filter, {"ouvert": ""}, _("Remove “open now”")))

@@ -1,4 +1,4 @@
-"""Reports and claims that await a referent."""
+"""Select the problem reports and ownership claims about initiatives that a referent has yet to handle."""
 
 from django.db.models import QuerySet
 

@@ -67,7 +67,7 @@ def fiche_card(request: HttpRequest, reference: str) -> HttpResponse:
         "own": initiative,
         "open": hours.get_open_badge(initiative),
         "exercise": layout.is_exercise_or_test(contribution.nature),
-        "is_named": contribution.territory.name.lower() in contribution.address.lower(),
+        "address_has_town": contribution.territory.name.lower() in contribution.address.lower(),
     }
     response = HttpResponse(render_to_string("initiatives/card.html", context))
     return page_cache.mark_public(response, fiche.get_home_territory(contribution))
@@ -131,21 +131,21 @@ def _build_context(contribution: Contribution) -> dict[str, Any]:
         "every_day": hours.format_uniform_week(week, state),
         "week": week,
         "postal_code": fiche.get_postal_code(contribution),
-        "is_named": contribution.territory.name.lower() in contribution.address.lower(),
+        "address_has_town": contribution.territory.name.lower() in contribution.address.lower(),
         "photo": fiche.get_photo(contribution),
         "map": static_map.build_detail_map(
             contribution.territory, contribution.lat, contribution.lon, contribution.title
         ),
         "history": lines,
-        "followed": followed.find_for_fiche(contribution),
+        "followed_source": followed.find_for_fiche(contribution),
         "audiences": [audience.label for audience in enums.Audience if initiative.audiences & audience],
-        "shown_url": initiative.public_url.split("://", 1)[-1].rstrip("/"),
+        "short_public_url": initiative.public_url.split("://", 1)[-1].rstrip("/"),
         "reviewer": fiche.get_last_reviewer(lines),
-        "address": url,
-        "linked": _render_script_json(json_ld.build_service(contribution, url))
+        "fiche_url": url,
+        "json_ld": _render_script_json(json_ld.build_service(contribution, url))
         if contribution.is_public and not layout.is_exercise_or_test(contribution.nature)
         else "",
-        "shown_address": url.split("://", 1)[1].rstrip("/"),
+        "short_url": url.split("://", 1)[1].rstrip("/"),
         "can_write": contribution.contacts.authors().with_email().exists(),
         "archived": lifecycle_queries.get_last_transition(contribution)
         if contribution.state == State.ARCHIVED

@@ -46,7 +46,10 @@ def download_leaflet(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def build_leaflet_response(title: str, chapters: Chapters, path: str, notes: Sequence[str] = ()) -> HttpResponse:
-    """Render the leaflet as a PDF. Its footer refers readers to the page at `path` for up-to-date information."""
+    """Render the leaflet as a PDF. Each chapter is (title, contributions).
+
+    The footer refers readers to the page at `path` for up-to-date information.
+    """
     footer = _("As of %(day)s. Up to date at %(url)s · In danger? Call 112.")
     content = {
         "title": title,

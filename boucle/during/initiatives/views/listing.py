@@ -62,7 +62,7 @@ def build_list_context(search_filter: filters.Filter, warnings: list[str], param
     has_map = page.rows and view != "tableau"
     map_drawing = static_map.build_list_map(page, listing.MAP_LABELS, numbered.first) if has_map else None
     return {
-        "asked": search_filter,
+        "search_filter": search_filter,
         "page": page,
         "sentences": warnings,
         "search_terms": {"q": search_filter.q, "ou": search_filter.ou},
@@ -81,7 +81,7 @@ def build_list_context(search_filter: filters.Filter, warnings: list[str], param
         "hidden_fields": {
             name: value for name, value in search_filter.parameters().items() if name in {"q", "ou", "lat", "lon"}
         },
-        "narrowed": {
+        "active_filters": {
             name: value for name, value in search_filter.parameters(apres="").items() if name not in {"q", "ou"}
         },
         "formats": exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=True),
@@ -91,7 +91,7 @@ def build_list_context(search_filter: filters.Filter, warnings: list[str], param
         ],
         "map": maps_views.build_map_config(search_filter, MAP_ROUTES) if page.rows else None,
         "leaflet_query": search_filter.to_query(vue="", apres=""),
-        "missing": _build_prefill_query(search_filter),
+        "prefill_query": _build_prefill_query(search_filter),
         "propose": reverse("initiatives:propose", args=[search_filter.territory.slug]),
     }
 

@@ -32,7 +32,6 @@ from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
 
 MAX_SIMILAR = 3
-UNPROCESSABLE_STATUS = 422
 
 
 class InitiativePages(ContributionPages):
@@ -115,7 +114,7 @@ def propose_fiche(request: HttpRequest, slug: str) -> HttpResponseBase:
         )
         if duplicates:
             form.replace_value("is_seen", "1")
-            return PAGES.render_form(request, form, {"close": duplicates})
+            return PAGES.render_form(request, form, {"duplicates": duplicates})
         return _submit_proposal(request, form, situation)
 
     return PAGES.handle_proposal(request, form, save, {})
@@ -177,7 +176,7 @@ def confirm_pending_proposal(request: HttpRequest, secret: str) -> HttpResponseB
         result = proposals.confirm_proposal(pending=pending)
     except lifecycle_rules.NotAllowedError as error:
         context = {"title": pending.content["title"], "message": str(error)}
-        return render(request, "initiatives/confirm.html", context, status=UNPROCESSABLE_STATUS)
+        return render(request, "initiatives/confirm.html", context, status=form_actions.STATUS_INVALID)
     return PAGES.render_receipt(request, result, {"has_email": True})
 
 
@@ -191,4 +190,4 @@ def similar_fiches(request: HttpRequest, slug: str) -> HttpResponse:
     lat, lon = point or (None, None)
     content = {**data, "lat": lat, "lon": lon}
     duplicates = _find_similar(territory, situation, content) if len(data["title"]) > 3 else []
-    return render(request, "initiatives/similar.html", {"close": duplicates})
+    return render(request, "initiatives/similar.html", {"duplicates": duplicates})

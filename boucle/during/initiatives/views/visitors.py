@@ -34,6 +34,7 @@ def _process_visitor_form(
     labels: dict[str, str],
     initial: dict[str, Any] | None = None,
 ) -> HttpResponse:
+    """Show or process a visitor's form. `send` saves a valid form; `labels` holds the heading, lede and button text."""
     set_page_context(request, contribution)
     visitor = guard_rules.get_visitor(request)
     context: dict[str, Any] = {

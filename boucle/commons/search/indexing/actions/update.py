@@ -1,5 +1,8 @@
 """Add contributions to the search index and remove them. Indexing is idempotent.
 
+A contribution gets one `IndexRow` for each combination of lane, enclosing territory and enclosing theme. A *lane* is an
+index partition: one kind of contribution, for the public site or for one situation.
+
 The database builds the full-text index from the `Document` rows, with triggers on SQLite and a generated column on
 PostgreSQL. This module maintains the number of documents per term.
 """
@@ -14,6 +17,7 @@ from django.db import connection, transaction
 
 from boucle.commons.search import engine
 from boucle.commons.search.fulltext import vocabulary
+from boucle.commons.search.lists import conditions
 from boucle.commons.search.models import Document, IndexRow, Neighbour, Term
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
@@ -29,7 +33,7 @@ M = TypeVar("M")
 IndexKey = tuple[int, int, int]  # lane, territory, theme
 
 # Cached: theme and territory names recur for every row indexed.
-name_stems = lru_cache(4096)(engine.stem_text)
+_stem_name = lru_cache(4096)(engine.stem_text)
 
 
 class IndexLookup:
@@ -37,9 +41,9 @@ class IndexLookup:
 
     def __init__(self) -> None:
         self.themes = {theme.pk: theme for theme in Theme.objects.all()}
-        self.theme_stems = {id_: name_stems(f"{theme.name_fr} {theme.name_en}") for id_, theme in self.themes.items()}
-        self.outward: dict[int, list[int]] = {}
-        self.stems: dict[int, str] = {}
+        self.theme_stems = {id_: _stem_name(f"{theme.name_fr} {theme.name_en}") for id_, theme in self.themes.items()}
+        self.outward: dict[int, list[int]] = {}  # each territory and its ancestors, closest first
+        self.stems: dict[int, str] = {}  # stems of each territory's name
         self.commune_centres: dict[int, tuple[float, float] | None] = {}
         self.large: set[int] = set()  # departments and regions, which get suffixed stems
         self.situations: dict[int, set[int]] = {}  # territories in which each situation has a lane
@@ -66,7 +70,7 @@ class IndexLookup:
 
     def load_territories(self, ids: Iterable[int]) -> None:
         for territory in Territory.objects.filter(pk__in=list(ids)).order_by():
-            self.stems[territory.pk] = name_stems(territory.name)
+            self.stems[territory.pk] = _stem_name(territory.name)
             if territory.level in vocabulary.LARGE_LEVELS:
                 self.large.add(territory.pk)
             is_point = territory.level == Level.COMMUNE and territory.lat is not None and territory.lon is not None
@@ -78,7 +82,7 @@ class IndexLookup:
             self.situations[situation.pk] = set(inside.values_list("inside_id", flat=True))
 
     def list_keys(self, contribution: Contribution) -> list[IndexKey]:
-        """Return a contribution's index keys. Exercise data is never indexed in a public lane."""
+        """Return a contribution's (lane, territory id, theme id) keys. Exercise data never gets a public lane."""
         is_public = contribution.nature in PUBLIC_NATURES
         key = (contribution.kind, contribution.territory_id, contribution.situation_id, is_public)
         if key not in self.lanes:
@@ -87,6 +91,7 @@ class IndexLookup:
         return [(*lane, theme) for lane in self.lanes[key] for theme in themes]
 
     def compute_lanes(self, contribution: Contribution, is_public: bool) -> list[tuple[int, int]]:
+        """Return the (lane, territory id) pairs under which the contribution is listed."""
         number = registry.get_kind(contribution.kind).number
         outward = self.outward[contribution.territory_id]
         lanes = [(engine.compute_lane(number), territory) for territory in outward] if is_public else []
@@ -114,7 +119,7 @@ class IndexLookup:
 
 @transaction.atomic
 def index_contributions(*, ids: Collection[int]) -> int:
-    """Reindex these contributions and return how many are public. Also bump their territories' revisions."""
+    """Reindex these contributions, invalidate their territories' cached pages, and return how many are public."""
     kinds = _lock_contributions(ids)
     affected = _remove_from_index(ids)
     contributions = list(iter_published(ids, kinds))
@@ -132,6 +137,7 @@ def _lock_contributions(ids: Collection[int]) -> set[str]:
 
 
 def _remove_from_index(ids: Collection[int]) -> set[int]:
+    """Remove these contributions from the index, and return the ids of the territories that listed them."""
     index_rows = IndexRow.objects.filter(contribution__in=ids).order_by()
     places = set(index_rows.values_list("territory_id", flat=True).distinct())
     if places:
@@ -153,7 +159,7 @@ def iter_published(ids: Collection[int], kinds: Collection[str]) -> Iterator[Con
     )
 
 
-def _add_to_index(contributions: Collection[Contribution], lookup: IndexLookup) -> list[Document]:
+def _add_to_index(contributions: Collection[Contribution], lookup: IndexLookup) -> None:
     lookup.load(contributions)
     index_rows = [index_row for contribution in contributions for index_row in _build_index_rows(contribution, lookup)]
     IndexRow.objects.bulk_create(index_rows, batch_size=BATCH_SIZE)
@@ -161,13 +167,12 @@ def _add_to_index(contributions: Collection[Contribution], lookup: IndexLookup) 
         [build_document(contribution, lookup) for contribution in contributions], batch_size=BATCH_SIZE
     )
     _update_term_counts(documents, 1)
-    return documents
 
 
 def compute_rank(contribution: Contribution) -> int:
     """Return the contribution's sort key, which is its last verification time in Unix milliseconds."""
     assert contribution.verified_at is not None, "the database refuses a published row without a check"
-    return round(contribution.verified_at.timestamp() * 1000)
+    return conditions.to_milliseconds(contribution.verified_at)
 
 
 def _build_index_rows(contribution: Contribution, lookup: IndexLookup) -> Iterator[IndexRow]:
@@ -185,7 +190,7 @@ def _build_index_rows(contribution: Contribution, lookup: IndexLookup) -> Iterat
 def build_document(contribution: Contribution, lookup: IndexLookup) -> Document:
     own = registry.get_kind(contribution.kind).search_text(contribution)
     places = sorted({(lane, territory) for lane, territory, _ in lookup.list_keys(contribution)})
-    themes = [engine.theme_token(theme) for theme in lookup.list_theme_ids(contribution.theme_id)[1:]]
+    themes = [engine.format_theme_token(theme) for theme in lookup.list_theme_ids(contribution.theme_id)[1:]]
     document = Document(
         contribution=contribution,
         rank=compute_rank(contribution),
@@ -195,18 +200,18 @@ def build_document(contribution: Contribution, lookup: IndexLookup) -> Document:
         names=lookup.get_name_stems(contribution),
     )
     large = [place for place in places if engine.is_public_lane(place[0]) and place[1] in lookup.large]
-    scope_tokens = [engine.scope_token(*place) for place in places]
+    scope_tokens = [engine.format_scope_token(*place) for place in places]
     document.shelf = " ".join([*scope_tokens, *themes, *_list_regional_stems(document, large)])
     return document
 
 
-def _list_regional_stems(document_: Document, large: Iterable[tuple[int, int]]) -> list[str]:
+def _list_regional_stems(document: Document, large: Iterable[tuple[int, int]]) -> list[str]:
     """Return a copy of each stem for each enclosing department and region, with that area's suffix.
 
     A search in one area then reads far fewer index entries.
     """
-    stems = sorted(set(f"{document_.title} {document_.body} {document_.names}".split()))
-    suffixes = [engine.regional_suffix(*place) for place in large]
+    stems = sorted(set(f"{document.title} {document.body} {document.names}".split()))
+    suffixes = [engine.format_regional_suffix(*place) for place in large]
     return [stem + suffix for suffix in suffixes for stem in stems]
 
 

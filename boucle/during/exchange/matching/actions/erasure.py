@@ -1,6 +1,7 @@
-"""Erase a need or an offer.
+"""Erase a need (a request for help) or a volunteer's offer.
 
-Erasure is delayed while an emergency or a report is unresolved, and while a match can still be reported.
+Erasure is delayed while an emergency or a reported problem is unresolved. It is also delayed for 30 days after a match
+ends, so that either side can still report the other.
 """
 
 from dataclasses import dataclass

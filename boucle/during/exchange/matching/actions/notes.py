@@ -1,4 +1,4 @@
-"""Relay or withhold messages between the two sides of a match."""
+"""Relay messages between a requester and their volunteer, or withhold those that are unsafe."""
 
 from datetime import timedelta
 
@@ -23,15 +23,16 @@ READ_WITHIN = timedelta(hours=2)
 
 
 class WithheldNoteError(NotAllowedError):
-    """The requester's message needs a higher verification level than the volunteer has."""
+    """The requester's message mentions something, such as a door code, that this volunteer may not be told."""
 
 
 def send_note(
     *, match: Match, is_helper: bool, text: str, declares_danger: bool = False, is_by_staff: bool = False
 ) -> Note:
-    """Relay a message to the other side of a match.
+    """Relay a message to the other side of a match. `is_helper` is true if the volunteer wrote it.
 
-    If it cannot be relayed, it is saved for staff to read and NotAllowedError is raised.
+    A message that suggests danger also flags the need as urgent. A message that cannot be relayed is saved for staff to
+    read, and NotAllowedError is raised.
     """
     cleaned = core_text.clean(text)
     grade = detector.grade_text(cleaned)

@@ -1,4 +1,7 @@
-"""Notify requesters and volunteers. If neither email nor SMS reaches them, staff are asked to phone them."""
+"""Notify requesters and volunteers (helpers) about their need or match.
+
+A notification that neither email nor SMS delivers becomes a *callback*: staff must deliver it by phone.
+"""
 
 from datetime import timedelta
 
@@ -33,24 +36,24 @@ def send_receipt(*, contribution: Contribution, path: str) -> None:
     The generic receipt is not used, because it announces a publication.
     """
     is_helper = contribution.kind == "offer"
-    words = (
+    body = (
         _("Your offer of help is recorded. We will contact you when a request matches it.")
         if is_helper
         else _("Your request is recorded, but may not be read at once. If anyone is in danger, call 112.")
     )
     if is_helper and contribution.offer.suspended_at:
-        words = _("Your offer is on hold: no request is proposed to you.")
-    _enqueue_email(contribution, "received", f"receipt:{contribution.uid}", words=words, private_path=path)
+        body = _("Your offer is on hold: no request is proposed to you.")
+    _enqueue_email(contribution, "received", f"receipt:{contribution.uid}", words=body, private_path=path)
 
 
 def notify_match(match: Match, event: Event, *, to_helper: bool, mark: str = "", text: str = "") -> None:
     """Notify one side of a match. `text` defaults to the event's standard message.
 
-    Each side is notified only once of an event. To notify it of the same event again, pass a different `mark`.
+    `mark` is part of the deduplication key: a side is notified only once for each event and `mark`.
     """
     recipient = match.offer.contribution if to_helper else match.need.contribution
-    words = text or wording.format_notification(match, event, to_helper=to_helper)
-    _create_and_send_notification(match.need, match, recipient, event, f"{match.pk}:{mark}", words)
+    body = text or wording.format_notification(match, event, to_helper=to_helper)
+    _create_and_send_notification(match.need, match, recipient, event, f"{match.pk}:{mark}", body)
 
 
 def request_new_consent(match: Match) -> None:
@@ -72,8 +75,8 @@ def notify_resumed(match: Match, *, to_helper: bool) -> None:
 def ask_outcome(match: Match, *, to_helper: bool) -> None:
     """Ask one side whether the help took place.
 
-    The question is sent once per deadline. Pausing the match cancels the question, so it is sent again after each
-    pause.
+    The question is sent once per deadline. It is also sent again after each pause of the match, because pausing cancels
+    it.
     """
     holds = match.notifications.filter(event=Event.PAUSED).count()
     mark = str(match.need.due_at.date()) + (f"+{holds}" if holds else "")
@@ -94,30 +97,32 @@ def warn_former_requester(match: Match) -> None:
 def notify_overdue(need: Need) -> None:
     row = need.contribution
     with translation.override(row.language):
-        words = _("Nobody has been found yet, and your deadline has passed. Your request stays open.")
-        words = f"{words} {_('If you cannot wait, do not count on this site: call your town hall, or 112.')}"
-    _create_and_send_notification(need, None, row, Event.OVERDUE, str(int(need.due_at.timestamp())), words)
+        body = _("Nobody has been found yet, and your deadline has passed. Your request stays open.")
+        body = f"{body} {_('If you cannot wait, do not count on this site: call your town hall, or 112.')}"
+    _create_and_send_notification(need, None, row, Event.OVERDUE, str(int(need.due_at.timestamp())), body)
 
 
 def notify_closed(need: Need) -> None:
     with translation.override(need.contribution.language):
         if need.service:
-            words = _("Your request was passed on to: %(service)s.") % {"service": need.service}
+            body = _("Your request was passed on to: %(service)s.") % {"service": need.service}
         elif need.stage == Stage.MET:
-            words = _("Your request is closed, with this answer:")
+            body = _("Your request is closed, with this answer:")
         else:
-            words = _("We could not find anyone to help you, and we are sorry.")
+            body = _("We could not find anyone to help you, and we are sorry.")
     _create_and_send_notification(
-        need, None, need.contribution, Event.OVER, str(need.notifications.count()), f"{words} {need.outcome}".strip()
+        need, None, need.contribution, Event.OVER, str(need.notifications.count()), f"{body} {need.outcome}".strip()
     )
 
 
 def dismiss_callbacks(need: Need, *, for_helper: bool, events: tuple[Event, ...] = tuple(Event)) -> None:
-    """Mark one side's notifications of these `events` as obsolete, so that staff no longer deliver them by phone.
+    """Mark one side's notifications of these `events` as obsolete, and cancel their queued emails.
 
-    Their queued emails are cancelled too. Safety warnings (PAUSED) are always kept. A cancellation notice is kept if it
-    is for the volunteer, or if both sides had agreed to the match. A notice that the match has resumed is kept unless
-    `events` includes PAUSED.
+    Staff then no longer deliver them by phone. Three kinds of notification are kept:
+
+    - Safety warnings (PAUSED), always.
+    - Cancellations (ENDED), if they are for the volunteer or if both sides had agreed to the match.
+    - Notices that the match has resumed, unless `events` includes PAUSED.
     """
     is_expected = Q(is_for_helper=True) | Q(match__agreed_at__isnull=False)
     superseded = need.notifications.filter(is_for_helper=for_helper, event__in=events).exclude(event=Event.PAUSED)
@@ -127,10 +132,10 @@ def dismiss_callbacks(need: Need, *, for_helper: bool, events: tuple[Event, ...]
 
 
 def dismiss_after_closing(need: Need) -> None:
-    """Remove the requester of a closed need from the list of calls to make.
+    """Dismiss the pending notifications to the requester of a need that was just closed or withdrawn.
 
-    Safety warnings stay on the list. If the need ended as referred or unmet, the notice that the volunteer will not
-    come also stays.
+    Safety warnings are kept. So is the notice that the volunteer will not come, if the need ended as referred or unmet,
+    or if that volunteer is suspended.
     """
     dismiss_callbacks(need, for_helper=False)
     cancellations = need.notifications.filter(is_for_helper=False, event=Event.ENDED, called_at=None, is_obsolete=False)
@@ -167,10 +172,10 @@ def _supersede(notifications: QuerySet[Notification]) -> None:
 
 @transaction.atomic
 def record_call(*, need: Need, ids: list[int], user: User, is_reached: bool, attempts_seen: int | None = None) -> None:
-    """Record one call or visit about the notifications in `ids`.
+    """Record one call or visit by staff to deliver the notifications in `ids`.
 
-    A requester's unanswered calls are counted across all of their needs. `attempts_seen` is the count that the form
-    showed, so that a form submitted twice counts once.
+    A requester's unanswered calls are counted across all of their needs. `attempts_seen` is the number of unanswered
+    calls that the page showed. It ensures that a form submitted twice counts once.
     """
     need = lock_need(need)
     calls = need.notifications.filter(pk__in=ids)

@@ -1,4 +1,4 @@
-"""Periodic task: reminders, expiry of unanswered proposals, follow-ups, automatic matching and retention."""
+"""Periodic task on matches: send reminders, expire proposals, ask for outcomes, match automatically and purge data."""
 
 from datetime import date, timedelta
 
@@ -74,6 +74,10 @@ def _remind_or_expire(match: Match) -> bool:
 
 
 def _follow_up(match: Match) -> bool:
+    """Remind the volunteer, ask whether the help took place, or end an unconfirmed match, as its dates require.
+
+    Return True if the outcome was asked or the match ended.
+    """
     now, due_at = clock.now(), match.need.due_at
     mark = str(due_at.date())
     if match.checked_at is None and now >= match.check_at:
@@ -104,7 +108,10 @@ def _has_pending_callback(match: Match, *, is_helper: bool) -> bool:
 
 
 def _update_contact_retention() -> int:
-    """Suspend the purge of contact details that staff still need, and set a new purge date for the others."""
+    """Suspend the purge of contact details that staff still need, and set a new purge date for the others.
+
+    Return the number of contacts whose purge was suspended.
+    """
     active = Match.objects.filter(Q(standing__in=ACTIVE_STATUSES) | Q(is_reported=True))
     is_needed = (
         Q(contribution__in=select_open_needs().values("pk"))

@@ -1,4 +1,4 @@
-"""Report a problem with a match, and record the dispatcher's decision."""
+"""Let a requester or a volunteer report a problem with the other, and record the dispatcher's decision."""
 
 from django.db import transaction
 from django.db.models import Q
@@ -19,10 +19,10 @@ MAX_REPORT_LENGTH = 5000
 
 
 def report_match(*, match: Match, is_helper: bool, text: str = "") -> Match:
-    """Report a problem with a match, and put the match on hold.
+    """Report a problem with a match, and put the match on hold. `is_helper` is true if the volunteer is reporting.
 
-    A reported volunteer gets no new match until a dispatcher has decided. If the report suggests an emergency, staff
-    are alerted even when the report itself is refused.
+    A reported volunteer gets no new match until a dispatcher has decided. Raise NotAllowedError if the two sides never
+    agreed to the match. Even then, staff are alerted if the text suggests an emergency.
     """
     description = core_text.clean(text)[:MAX_REPORT_LENGTH]
     if description and detector.may_be_in_danger(description):

@@ -1,4 +1,4 @@
-"""Attach an incoming SMS to its sender's open needs, and flag them for a dispatcher."""
+"""Handle an SMS from a requester or a volunteer: record it as their answer, or attach it to their open needs."""
 
 import re
 from collections.abc import Iterator

@@ -9,8 +9,9 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, Transition
 
 
-def end_matches_if_withdrawn(pk: int) -> None:
-    contribution = Transition.objects.select_related("contribution").get(pk=pk).contribution
+def end_matches_if_withdrawn(transition_id: int) -> None:
+    """Background job that runs after a withdrawal. It does nothing if the contribution was restored or erased since."""
+    contribution = Transition.objects.select_related("contribution").get(pk=transition_id).contribution
     if contribution.state == State.WITHDRAWN and contribution.erased_at is None:
         end_matches(contribution)
 

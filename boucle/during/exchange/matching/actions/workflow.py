@@ -1,4 +1,8 @@
-"""Match workflow: propose, answer, confirm and end matches; close and reopen needs."""
+"""Propose, answer, confirm and end matches; close and reopen needs.
+
+A *match* pairs a need (a request for help) with a volunteer's offer. Its status is in `Match.standing`. In arguments
+and fields, `helper` is the volunteer and `needy` is the requester.
+"""
 
 from datetime import timedelta
 
@@ -21,7 +25,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 WEEKLY_CHECK_DELAY = 3 * WEEK  # so that only one visit in four needs confirming
 WEEKLY_REPLACEMENT_DELAY = timedelta(days=2)  # time to find another volunteer, when the next weekly visit has no date
-BOTH_SIDES = (False, True)
+BOTH_SIDES = (False, True)  # values of `is_helper`: the requester, then the volunteer
 
 
 class ProposalFormError(NotAllowedError):
@@ -32,7 +36,7 @@ class ProposalFormError(NotAllowedError):
 def propose_match(*, need: Need, offer: Offer, user: User | None, summary: str = "") -> Match:
     """Create a match and ask both sides to agree. Raises NotAllowedError if a safety check fails.
 
-    Manual and automatic matching both go through this function.
+    `user` is the dispatcher, or None for automatic matching. `summary` is shown to the volunteer before they agree.
     """
     locked = lock_need(need)
     # Lock the offer, so that two dispatchers cannot fill the same slot.
@@ -181,7 +185,7 @@ def _schedule_next_visit(need: Need) -> None:
 def end_match(match: Match, reason: str) -> Match:
     """End a match that gave no help, and put its need back to waiting.
 
-    The need is flagged for staff, and each side that had agreed is notified. The caller must hold the lock.
+    The need is flagged for staff, and each side that had agreed is notified. The caller must have called `lock_match`.
     """
     match.standing, match.ended_at, match.reason = MatchStatus.ENDED, clock.now(), reason
     match.save()
@@ -214,8 +218,8 @@ def end_if_untrusted(match: Match) -> bool:
 def update_match_after_revision(*, need: Need, has_new_terms: bool) -> None:
     """Update a need's active match after the need has changed.
 
-    The match ends if the volunteer's verification level is now too low. If `has_new_terms` is true, the volunteer must
-    agree again. Otherwise the volunteer is only notified.
+    The match ends if the volunteer's verification level is now too low. If the time or place changed (`has_new_terms`),
+    the volunteer must agree again. Otherwise the volunteer is only notified.
     """
     if need.due_at > clock.now():
         notifications.dismiss_callbacks(need, for_helper=False, events=(Event.OVERDUE,))
@@ -255,6 +259,7 @@ def _reset_consent(match: Match) -> None:
 
 @transaction.atomic
 def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = "", user: User | None = None) -> Need:
+    """Close a need as met, referred to `service`, or unmet. `outcome` is the answer that the requester will read."""
     locked = lock_need(need)
     service, outcome = text.clean_line(service)[:120], text.clean_line(outcome)[:500]
     if locked.stage not in OPEN_STAGES:
