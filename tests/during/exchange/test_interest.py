@@ -7,6 +7,7 @@ from django.core import mail
 from django.test import Client
 
 from boucle.during.exchange.models import Application, InterestCall
+from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs
 from boucle.foundation.territories.models import Territory
@@ -64,3 +65,11 @@ def test_an_incomplete_answer_shows_what_is_missing(place: Territory, missing: s
     answers = {"answer_0": "Oui", "answer_1": "80", "organisation": "MJC", "email": "mjc@exemple.fr"}
     fill(Client(), f"/interest/{call.pk}/", **{**answers, missing: ""})
     assert not Application.objects.exists()
+
+
+def test_a_member_who_may_only_see_cannot_publish_a_call(place: Territory, client: Client) -> None:
+    client.force_login(accounts.coordinator(place, rights=frozenset({Right.SEE})))
+    url = f"/t/{place.slug}/neighbours/interest/"
+    data = {"title": "Salles", "text": "Chauffées.", "criteria": "Accès", "closes_on": clock.today()}
+    assert (client.get(url).status_code, client.post(url, data).status_code) == (200, 403)
+    assert not InterestCall.objects.exists()

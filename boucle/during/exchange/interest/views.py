@@ -89,6 +89,8 @@ def call_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     form = CallForm(form_actions.get_post_data(request))
     assert isinstance(request.user, User)
     user, created = request.user, []
+    if form.is_bound:
+        accounts_rules.check_right(user, Right.DECIDE, territory_id=place.pk, theme_id=None)
 
     def create() -> None:
         submitted = form.cleaned_data
