@@ -65,4 +65,4 @@ translations:
 
 # Regenerate the screenshots of the README and the docs from the demo.
 screenshots: install
-	@BOUCLE_SCREENSHOTS=1 $(BIN)/python -m pytest -q tests/journeys/test_screenshots.py tests/journeys/test_map_screenshots.py
+	@ALL=1 BOUCLE_SCREENSHOTS=1 $(BIN)/python -m pytest -q tests/journeys/test_screenshots.py tests/journeys/test_map_screenshots.py

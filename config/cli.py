@@ -25,12 +25,16 @@ from django.utils.translation import gettext as _
 
 from config.environment import LANGUAGE, ROOT, InvalidNumberError
 
+GC_THRESHOLD = 20_000  # allocations between collections; migrations and imports create many short-lived objects
 TRACEBACK_FLAG = "--traceback"  # makes Django re-raise CommandError instead of printing it with its class name
 
 
 class BoucleUtility(ManagementUtility):
     def fetch_command(self, subcommand: str) -> Any:
-        gc.enable()  # Django has finished loading, so garbage collection can resume
+        # Django has finished loading, so garbage collection can resume. It skips the modules, and runs less often.
+        gc.freeze()
+        gc.set_threshold(GC_THRESHOLD)
+        gc.enable()
         if subcommand in get_commands():
             if str(get_commands()[subcommand]).startswith("boucle."):
                 _apply_stored_settings()

@@ -41,6 +41,7 @@ def territory(request: pytest.FixtureRequest, settings: Settings, tmp_path: Path
 
 
 @pytest.mark.look
+@pytest.mark.exhaustive
 def test_the_map_has_streets_at_every_zoom_by_day_and_by_night(
     page: Page, territory: Territory, tmp_path: Path
 ) -> None:

@@ -53,6 +53,7 @@ def streets(settings: Settings, tmp_path: Path) -> Iterator[None]:
 
 
 @pytest.mark.look
+@pytest.mark.exhaustive
 @pytest.mark.usefixtures("streets")
 def test_the_readme_screenshots_come_from_the_demo_data(
     page: Page, settings: Settings, tmp_path: Path, plan: Plan

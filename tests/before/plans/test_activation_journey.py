@@ -86,7 +86,7 @@ def phone(browser: Browser, live_server: LiveServer, user: User, *, scripts: boo
         yield page
 
 
-@pytest.mark.parametrize("scripts", [True, False])
+@pytest.mark.parametrize("scripts", [pytest.param(True, marks=pytest.mark.exhaustive), False])
 def test_an_exercise_from_its_activation_to_its_debrief(
     browser: Browser, live_server: LiveServer, scenario: Scenario, scripts: bool
 ) -> None:

@@ -94,8 +94,14 @@ def expected(start: str, verb: Verb, who: str) -> State | type[Exception]:
     return move.target if who in Role.values and Role(who) in move.roles else rules.ForbiddenError
 
 
-@pytest.mark.parametrize("start", STARTS)
-@pytest.mark.parametrize("kind", contributions.kinds())
+def list_cases():
+    """All kinds share one state machine: CI tries initiatives from every state, and the other kinds from two."""
+    for kind, start in itertools.product(contributions.kinds(), STARTS):
+        is_in_ci = kind == "initiative" or start in (State.PROPOSED, State.PUBLISHED)
+        yield pytest.param(kind, start, marks=[] if is_in_ci else pytest.mark.exhaustive)
+
+
+@pytest.mark.parametrize(("kind", "start"), list(list_cases()))
 def test_each_verb_does_what_the_table_says_and_nothing_else(
     bron: Territory, people: dict[str, User], kind: str, start: str
 ) -> None:
