@@ -95,7 +95,7 @@ def _build_label_matrix(known: list[Sample], classes: Sequence[str]) -> np.ndarr
 def score_french(weights: linear_model.LinearModel) -> Scores:
     """Score the five message types and "high" urgency on messages that informed neither the lexicon nor the weights."""
     held_out = samples.parse_rows(row for row in _read_csv(FRENCH_TEST_SET) if row["part"] == "apart")
-    classes = [*samples.READINGS, "high"]
+    classes = [*samples.CATEGORIES, "high"]
     probabilities = weights.predict_cautiously([sample.text for sample in held_out])[
         :, [weights.classes.index(name) for name in classes]
     ]

@@ -86,7 +86,7 @@ def test_the_archive_of_a_closed_situation_holds_only_its_own_fiches(fiche, tmp_
     with pytest.raises(CommandError, match="close"):
         call_command("export", "site", place.slug, tmp_path, situation=crisis.slug)
     crisis = close.close_situation(situation=crisis, by=mayor)
-    close.close_fiche(crisis, own.pk, stays=False)
+    close.close_fiche(crisis, own.pk, is_handed_over=False)
     exports.export_site(place, tmp_path, crisis)
     files = read_all(tmp_path)
     assert "Situation archivée" in files["index.html"]

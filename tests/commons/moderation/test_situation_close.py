@@ -162,7 +162,7 @@ def test_the_worker_finishes_an_interrupted_closing(made: Situation) -> None:
 def test_a_fiche_that_another_worker_dealt_with_is_left_alone(made: Situation) -> None:
     row = published(made)
     done = closed(made)
-    assert close.close_fiche(done, row.pk, stays=True) is False
+    assert close.close_fiche(done, row.pk, is_handed_over=True) is False
 
 
 def test_referents_and_strangers_cannot_close(made: Situation) -> None:

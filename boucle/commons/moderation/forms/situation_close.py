@@ -21,13 +21,15 @@ class CloseForm(forms.Form):
     themes = IdSetField(required=False)
     fiches = IdSetField(required=False)
 
-    def __init__(self, *args: Any, lots: Sequence[ThemeGroup], **options: Any) -> None:
+    def __init__(self, *args: Any, theme_groups: Sequence[ThemeGroup], **options: Any) -> None:
         super().__init__(*args, **options)
         themes, fiches = self.fields["themes"], self.fields["fiches"]
         assert isinstance(themes, IdSetField)
         assert isinstance(fiches, IdSetField)
-        themes.choices = [(group.key, str(group.theme or "")) for group in lots]
-        fiches.choices = [(contribution.pk, contribution.title) for group in lots for contribution in group.rows]
+        themes.choices = [(group.key, str(group.theme or "")) for group in theme_groups]
+        fiches.choices = [
+            (contribution.pk, contribution.title) for group in theme_groups for contribution in group.rows
+        ]
 
     def get_hand_over(self) -> HandOver:
         return HandOver(self.cleaned_data["themes"], self.cleaned_data["fiches"])

@@ -145,11 +145,7 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
     such access is logged.
     """
     sensitivities, reference = list_sensitivities(need), need.contribution.reference
-    ticked = (
-        []
-        if need.are_cares_unknown and not sensitivities
-        else [sensitivity.value for sensitivity in sensitivities] or [NOT_SENSITIVE]
-    )
+    ticked = [each.value for each in sensitivities] or ([] if need.are_cares_unknown else [NOT_SENSITIVE])
     matches = list(need.matches.select_related("offer__contribution__territory").prefetch_related("notes"))
     _set_helper_names(matches, user)
     active_match = next((match for match in matches if match.standing in ACTIVE_STATUSES), None)

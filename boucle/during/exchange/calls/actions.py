@@ -120,19 +120,16 @@ def record_call(
     """Record the outcome of a call or a visit, and schedule the next call.
 
     `heard` is the caller's note. `hours` is the delay until the next call; 0 means the default. `has_answered` means
-    that the person picked up and asked to be called back.
-
-    A stale page must not close an emergency that its user never saw. `knows_emergency` says that the page showed this
-    callee's emergency. `seen` holds the `Callee.version` of the person's other entries that the page showed.
+    that the person picked up and asked to be called back. `knows_emergency` means that the caller's page showed this
+    callee's emergency; if it did not, the emergency stays open. `seen` holds the `Callee.version` of the same person's
+    entries in other campaigns, as the page showed them; a request for help made there since then stays open.
     """
     campaign = Campaign.objects.select_for_update().get(pk=callee.campaign_id)
     locked, now = Callee.objects.get(pk=callee.pk), clock.acted_at()
     locked.campaign, note = campaign, text.clean(heard)[:MAX_NOTE_LENGTH]
     is_unanswered = outcome == Outcome.AGAIN and not has_answered
     ends_emergency = locked.outcome == Outcome.EMERGENCY and knows_emergency and outcome in SAFE_OUTCOMES
-    CallAttempt.objects.create(
-        callee=locked, user=user, outcome=outcome, is_unanswered=is_unanswered, note=note, at=now
-    )
+    locked.attempts.create(user=user, outcome=outcome, is_unanswered=is_unanswered, note=note, at=now)
     if ends_emergency:
         locked.attempts.update(is_reviewed=True)
     elif _is_alarming(locked, outcome, note):

@@ -17,7 +17,7 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 WEIGHTS_PATH = Path(__file__).parents[1] / "data" / "reading.npz"
-READINGS = tuple(MessageCategory)
+CATEGORIES = tuple(MessageCategory)
 TOPICS = tuple(topic for topic in Topic if topic != Topic.OTHER)
 THRESHOLD = 0.5
 MAX_PLACE_NAMES = 4  # looked up among the addresses
@@ -63,7 +63,7 @@ def classify_texts(messages: Sequence[str]) -> list[Classification]:
     weights = load_bundled_model()
     probabilities = weights.predict_cautiously(messages)
     column = {label: index for index, label in enumerate(weights.classes)}
-    categories = probabilities[:, [column[category] for category in READINGS]]
+    categories = probabilities[:, [column[category] for category in CATEGORIES]]
     ranked = np.sort(categories, axis=1)
     certainties = ranked[:, -1] - ranked[:, -2]
     topics = probabilities[:, [column[topic] for topic in TOPICS]]
@@ -71,7 +71,7 @@ def classify_texts(messages: Sequence[str]) -> list[Classification]:
     urgencies = np.where(is_high | is_soon, Urgency.SOON, Urgency.LOW)
     return [
         Classification(
-            READINGS[category],
+            CATEGORIES[category],
             TOPICS[topic] if topic_score > THRESHOLD else Topic.OTHER,
             Urgency(urgency),
             round(certainty, 3),

@@ -33,7 +33,7 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
         return redirect("moderation:situation_public", slug, name)
     room = actions.get_or_create_room(situation)
     inventory, theme_groups = queries.load_open_inventory(room), moderation_situation.group_by_theme(situation)
-    form = ClosingForm(request.POST or None, lots=theme_groups, inventory=inventory)
+    form = ClosingForm(request.POST or None, theme_groups=theme_groups, inventory=inventory)
     choices, step = form.get_choices(), request.POST.get("step") if form.is_valid() else "choose"
     if step == "close" or (step == "close_if_unchanged" and not _needs_preview(situation, inventory, choices)):
         return _close_and_redirect(request, situation, user, choices)
@@ -43,7 +43,7 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
         "inventory": inventory,
         "choices": choices,
         "is_exercise": is_exercise(room),
-        "lots": theme_groups,
+        "theme_groups": theme_groups,
         # Keep every theme by default, so that the fiche of an open shelter is not archived by accident.
         "kept_themes": choices.hand_over.theme_ids if form.is_bound else {group.key for group in theme_groups},
         "kept_fiches": choices.hand_over.contribution_ids,

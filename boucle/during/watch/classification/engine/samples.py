@@ -11,10 +11,10 @@ from dataclasses import dataclass
 
 from boucle.foundation.core import text
 
-READINGS = ("request", "offer", "damage", "rumour", "noise")
+CATEGORIES = ("request", "offer", "damage", "rumour", "noise")
 TOPICS = ("road", "water", "food", "shelter", "power", "health", "flood", "building")
 URGENCIES = ("soon", "high")  # today; immediately
-CLASSES = (*READINGS, *TOPICS, *URGENCIES)
+CLASSES = (*CATEGORIES, *TOPICS, *URGENCIES)
 # Our classes mapped to the columns of the "disaster response messages" (R. Munro, 2012).
 MUNRO_COLUMNS = {
     "request": ("request",),
@@ -54,7 +54,7 @@ def _parse_row(row: Mapping[str, str]) -> Sample:
     if "texte" in row:
         kind = TWEET_CLASSES.get(row["type_information"], "")
         return Sample(
-            row["texte"], {category: category == kind for category in READINGS if kind}, TWEET_WEIGHT, is_direct=False
+            row["texte"], {category: category == kind for category in CATEGORIES if kind}, TWEET_WEIGHT, is_direct=False
         )
     labels = {label: any(row[column] == "1" for column in columns) for label, columns in MUNRO_COLUMNS.items()}
     is_direct = row["genre"] == "direct"
@@ -62,7 +62,7 @@ def _parse_row(row: Mapping[str, str]) -> Sample:
 
 
 def _parse_native_row(row: Mapping[str, str]) -> Sample:
-    labels = {category: category == row["reading"] for category in READINGS}
+    labels = {category: category == row["reading"] for category in CATEGORIES}
     if row.get("topic"):
         labels |= {topic: topic in row["topic"].split("|") for topic in TOPICS}
     if row.get("urgency"):
