@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 from http.client import responses
 from types import TracebackType
 
+# The keys of a record's `extra` that are logged. Each holds a name from the code, a number or a row id.
 EXTRA_FIELDS = (
     "method",
     "route",
@@ -19,6 +20,12 @@ EXTRA_FIELDS = (
     "attempts",
     "task",
     "error",
+    "counter",
+    "subscription",
+    "draft",
+    "source",
+    "failures",
+    "code",
 )
 
 

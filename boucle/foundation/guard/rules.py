@@ -98,6 +98,7 @@ def hash_network(ip: str) -> str:
         address = ipaddress.ip_address(ip)
     except ValueError:
         address = ipaddress.ip_address("0.0.0.0")  # stands for an unknown address; nothing binds to it
+    address = getattr(address, "ipv4_mapped", None) or address  # a dual-stack socket reports IPv4 as ::ffff:a.b.c.d
     prefix = IPV4_PREFIX if address.version == 4 else IPV6_PREFIX
     network = ipaddress.ip_network(f"{address}/{prefix}", strict=False)
     return salted_hmac(f"boucle.network.{clock.today()}", str(network), algorithm="sha256").hexdigest()[:32]

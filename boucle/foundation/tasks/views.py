@@ -27,7 +27,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
 from boucle.foundation.situations.views import layout
-from boucle.foundation.tasks import actions, engine, queries, rules
+from boucle.foundation.tasks import actions, queries, rules
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.forms import AssignForm, EvidenceForm, ReasonForm
 from boucle.foundation.tasks.models import Task
@@ -35,6 +35,7 @@ from boucle.foundation.tasks.models import Task
 STATUS_INVALID = 422
 RECENT_PERIOD = timedelta(days=14)
 MAX_LISTED_TASKS = 200
+FORM_CONTEXT_KEYS = {EvidenceForm: "evidence", ReasonForm: "reason", AssignForm: "give"}
 TaskAction = Callable[[Task, User, dict[str, Any]], object]
 
 TASK_ACTIONS: dict[str, TaskAction] = {
@@ -84,7 +85,7 @@ def update_task(request: HttpRequest, uid: UUID) -> HttpResponseBase:
         return redirect(_get_redirect_url(request, task))
     form = _build_action_form(wanted, task, request.POST)
     if form is not None and not form.is_valid():
-        return _render_task(request, task, form, "finish" if isinstance(form, EvidenceForm) else wanted)
+        return _render_task(request, task, form)
     user = current_user.get_member(request)
     try:
         with transaction.atomic():
@@ -94,7 +95,7 @@ def update_task(request: HttpRequest, uid: UUID) -> HttpResponseBase:
             TASK_ACTIONS[wanted](task, user, form.cleaned_data if form else {})
     except rules.TaskChangedError as error:
         messages.error(request, str(error))
-        response = _render_task(request, task, form, wanted)
+        response = _render_task(request, task, form)
         response.status_code = form_actions.STATUS_CONFLICT
         return response
     except NotAllowedError as error:
@@ -195,13 +196,13 @@ def _build_action_form(wanted: str, task: Task, data: Any = None) -> Any:
     return EvidenceForm(data) if wanted in ("finish", "begin", "take") and has_evidence else None
 
 
-def _render_task(request: HttpRequest, task: Task, invalid_form: Any = None, wanted: str = "") -> HttpResponse:
+def _render_task(request: HttpRequest, task: Task, rejected_form: Any = None) -> HttpResponse:
+    """Render a task's page. `rejected_form` replaces the blank form of its class, so that the user's input stays."""
     user = current_user.get_member(request)
     context = {
         "task": task,
         "steps": list(task.steps.select_related("by", "owner").order_by("number")),
         "files": list(task.files.defer("content")),
-        "is_late": engine.is_late(task, clock.now()),
         "origin_url": lifecycle_queries.build_detail_path(task.origin.kind, task.origin.reference)
         if task.origin
         else "",
@@ -213,14 +214,10 @@ def _render_task(request: HttpRequest, task: Task, invalid_form: Any = None, wan
         "reason": _build_action_form("drop", task),
         "give": _build_action_form("give", task),
     }
-    if invalid_form is not None:
-        context[{"finish": "evidence", "drop": "reason"}.get(wanted, "give")] = invalid_form
-    return render(
-        request,
-        "tasks/task.html",
-        {**context, "wrong": wanted},
-        status=STATUS_INVALID if invalid_form is not None else 200,
-    )
+    if rejected_form is None:
+        return render(request, "tasks/task.html", context)
+    key = FORM_CONTEXT_KEYS[type(rejected_form)]
+    return render(request, "tasks/task.html", {**context, key: rejected_form, "rejected": key}, status=STATUS_INVALID)
 
 
 def _get_visible_task_or_404(request: HttpRequest, uid: UUID) -> Task:

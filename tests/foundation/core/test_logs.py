@@ -30,6 +30,11 @@ def test_a_line_is_json_with_the_known_fields_only() -> None:
     }
 
 
+def test_a_worker_exit_is_logged_with_its_code() -> None:
+    written = line(logging.makeLogRecord({"name": "boucle.serve", "msg": "worker exited", "code": -9, "failures": 2}))
+    assert (written["code"], written["failures"]) == (-9, 2)
+
+
 def test_the_request_url_is_not_logged() -> None:
     record = logging.makeLogRecord({"name": "django.request", "msg": "Not Found: %s", "args": ("/follow/secret/",)})
     assert "secret" not in json.dumps(line(record))

@@ -78,3 +78,8 @@ def test_the_mistakes_of_others_on_one_address_do_not_block_signing_in(db: None,
     for number in range(31):
         client.post("/account/login/", {"login": f"agent{number}@mairie.example", "password": "wrong"})
     assert client.post("/account/login/", {"login": user.email, "password": "a long passphrase"}).status_code == 302
+
+
+def test_ipv4_visitors_of_a_dual_stack_server_have_their_own_limits() -> None:
+    assert rules.hash_network("::ffff:192.0.2.1") == rules.hash_network("192.0.2.1")
+    assert rules.hash_network("::ffff:192.0.2.1") != rules.hash_network("::ffff:192.0.2.2")

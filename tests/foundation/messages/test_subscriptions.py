@@ -83,6 +83,15 @@ def test_new_fiches_of_the_theme_are_notified_once(subscription: Subscription) -
     assert f"/f/{row.reference}/" in text
 
 
+def test_the_subject_counts_unlisted_fiches(subscription: Subscription, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(actions.subscriptions, "MAX_LISTED_ITEMS", 1)
+    for title in ("Soupe", "Repas"):
+        contributions.contribution(State.PUBLISHED, title=title)
+    send_digests()
+    jobs.send_due()
+    assert mail.outbox[-1].subject.startswith("2 ")
+
+
 def test_an_edit_triggers_no_notification(subscription: Subscription) -> None:
     row = contributions.contribution(State.PUBLISHED, title="Soupe")
     send_digests()

@@ -215,3 +215,12 @@ def test_the_email_renders_correctly(mailoutbox: list[Any]) -> None:
     assert "Remplir la citerne" in mail.body
     assert "/tasks/" in mail.body
     assert not OutgoingEmail.objects.exclude(once={}).exists()
+
+
+@pytest.mark.parametrize("action", ["begin", "take", "finish"])
+def test_a_note_survives_an_edit_conflict(task: Task, action: str) -> None:
+    client, version = client_for(accounts.coordinator(task.territory)), task.version
+    actions.start_task(task=task, by=accounts.referent(task.territory))
+    response = tap(client, task, action, seen=version, evidence="Pont fermé")
+    assert response.status_code == 409
+    assert "Pont fermé</textarea>" in response.text and 'name="to"' in response.text
