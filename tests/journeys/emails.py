@@ -43,6 +43,7 @@ from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.messages import queries
+from boucle.foundation.messages.actions import reminders as messages_reminders
 from boucle.foundation.messages.actions.deliver import build_email_message
 from boucle.foundation.messages.enums import Frequency, Template
 from boucle.foundation.messages.models import OutgoingEmail, Subscription
@@ -232,7 +233,7 @@ def queue_plan_and_lesson_emails(user: User) -> None:
         emails.notify_witnesses(lesson=lesson)
     tasks.late(section.plan.territory, by=user, owner=user)
     with clock.freeze((clock.now() + timedelta(days=1)).replace(hour=10)):
-        messages_jobs.remind_overdue_tasks()
+        messages_reminders.remind_overdue_tasks()
     reminders.send_reminders()
     with clock.freeze(clock.now() + timedelta(days=200)):
         loop_reminders.send_reminders()

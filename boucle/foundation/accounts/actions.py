@@ -1,4 +1,4 @@
-"""Create, update and erase members, scopes and invitations."""
+"""Create, update and erase members, their scopes (rights on a territory and theme) and invitations."""
 
 from datetime import date, timedelta
 from functools import partial

@@ -163,8 +163,8 @@ class InviteForm(PhoneForm, RightsForm):
         query = text.clean_line(self.cleaned_data["territory"])
         territories = queries.search_coordinated_territories(self.user, query)
         if not territories:
-            message = _("“%(typed)s” is not a place that you coordinate: check the name, or write its code.")
-            raise ValidationError(message, params={"typed": query})
+            message = _("“%(query)s” is not a place that you coordinate: check the name, or write its code.")
+            raise ValidationError(message, params={"query": query})
         if len(territories) > 1 and territories[0].code.lower() != query.lower():
             candidates = ", ".join(f"{place.name} ({place.code})" for place in territories)
             raise ValidationError(

@@ -1,4 +1,4 @@
-"""Queries on scopes, assignees and invitations."""
+"""Queries on scopes (members' rights on a territory and theme), on who an item is assigned to, and on invitations."""
 
 import re
 from collections import defaultdict
@@ -58,6 +58,7 @@ def match_right(right: Right) -> Q:
 
 
 def match_present(on: date | None = None) -> Q:
+    """Match the scopes of active members who are not absent on the day `on`, which defaults to today."""
     day = on or clock.today()
     return Q(user__is_active=True) & (Q(absent_until__isnull=True) | Q(absent_until__lt=day))
 
@@ -126,7 +127,7 @@ def list_covered_territories(scopes: QuerySet[Scope]) -> QuerySet[Territory]:
 def list_assignees(
     territory_id: int, theme_id: int | None, *, right: Right = Right.DECIDE, on: date | None = None
 ) -> list[User]:
-    """Return the members who hold exactly this scope and are not absent.
+    """Return the members who have `right` on exactly this territory and theme, and are not absent.
 
     Deputies are returned only if no regular holder is present.
     """
@@ -186,6 +187,7 @@ def _sort_scopes(scopes: QuerySet[Scope]) -> QuerySet[Scope]:
 
 
 def list_solely_coordinated(user: User) -> list[Territory]:
+    """Return the territories of which this user is the only coordinator."""
     own = list(list_scopes(user).filter(post=Post.COORDINATOR))
     others = Scope.objects.filter(post=Post.COORDINATOR, user__is_active=True).exclude(user=user)
     still_coordinated = set(
@@ -210,6 +212,7 @@ def find_invitation(secret: str) -> Invitation | None:
 
 
 def is_fallback_secret(secret: str) -> bool:
+    """Return whether the secret has the form that `build_fallback_link` gives it, rather than the emailed form."""
     return bool(re.fullmatch(r"[0-9]{1,18}\.\w+", secret))
 
 

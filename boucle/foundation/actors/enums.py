@@ -1,4 +1,4 @@
-"""Actors' roles, subject sides and request statuses."""
+"""Actors' roles, their relation to a theme (knows, seeks or offers), and the statuses of their requests."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _

@@ -32,7 +32,7 @@ def clean_uploads(uploads: Sequence[Any]) -> list[Attachment]:
     Raise ValidationError if any file is rejected, so that the form is never saved with a file missing.
     """
     if len(uploads) > MAX_FILES:
-        raise ValidationError(_("Upload no more than %(most)d files at a time.") % {"most": MAX_FILES})
+        raise ValidationError(_("Upload no more than %(limit)d files at a time.") % {"limit": MAX_FILES})
     return [_clean_upload(upload) for upload in uploads]
 
 

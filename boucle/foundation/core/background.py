@@ -29,6 +29,7 @@ def _run_and_close_connection(work: Callable[[], object]) -> None:
 
 
 def join_all() -> int:
+    """Wait for the running threads to finish, and return how many there were."""
     running = [thread for thread in threads.values() if thread.is_alive()]
     for thread in running:
         thread.join()

@@ -39,6 +39,7 @@ def freeze(timestamp: datetime) -> Iterator[None]:
 
 @contextmanager
 def backdate(timestamp: datetime | None) -> Iterator[None]:
+    """Make `acted_at` return `timestamp` inside this block. `now` is not affected."""
     token = backdated_to.set(timestamp)
     try:
         yield

@@ -1,4 +1,4 @@
-"""Count or test several querysets in one SQL statement. Staff pages use this for their menus and open items."""
+"""Run several COUNT or EXISTS queries in one SQL statement. Staff pages use this for their menus and open items."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any

@@ -9,5 +9,6 @@ Response = TypeVar("Response", bound=HttpResponseBase)
 
 
 def as_file(response: Response, filename: str, *, inline: bool = False) -> Response:
+    """Set the response's file name. With `inline`, the browser displays the file instead of downloading it."""
     response["Content-Disposition"] = str(content_disposition_header(not inline, filename))
     return response

@@ -53,6 +53,7 @@ def cache_sql(build: Callable[[int], QuerySet[M]]) -> Callable[[int], list[M]]:
 
 
 def fetch_rows(model: type[Model], sql_suffix: str, *parameters: Any) -> Rows:
+    """Like `select`, but return raw rows. They are hashable, and `build_instances` turns them into instances."""
     statement, _names, _converters = _prepare_select(model, connection.vendor)
     with connection.cursor() as cursor:
         cursor.execute(f"{statement} {sql_suffix}", parameters)

@@ -93,8 +93,9 @@ def fetch(
 ) -> Response:
     """Send a request and return the response, whatever its status. Raise FetchError if no complete one arrives.
 
-    Redirects are followed unless the request has a body. `max_bytes` limits the decompressed response body, and 0 means
-    that the body is not read. With `on_chunk`, the body of a 200 response is passed to it instead of being returned.
+    Redirects are followed unless the request has a body. `allows(ip, port)` says whether an address may be contacted.
+    `max_bytes` limits the decompressed response body, and 0 means that the body is not read. With `on_chunk`, the body
+    of a 200 response is passed to that function instead of being returned.
     """
     defaults = {"User-Agent": user_agent, "Accept": "*/*", "Accept-Encoding": "gzip", "Connection": "close"}
     fetcher = _Fetcher(method, {**defaults, **(headers or {})}, allows, timeout, max_bytes, body, on_chunk)

@@ -47,7 +47,7 @@ class JsonFormatter(logging.Formatter):
             entry |= {"method": request.method, "route": route, "status": getattr(record, "status_code", None)}
         if record.exc_info and record.exc_info[0]:
             entry["error"] = record.exc_info[0].__name__
-            entry["where"] = self.format_traceback(record)
+            entry["where"] = list_traceback_locations(record.exc_info[2])
         return json.dumps(entry, ensure_ascii=False, default=str)
 
     def format_event(self, record: logging.LogRecord) -> str:
@@ -58,9 +58,6 @@ class JsonFormatter(logging.Formatter):
         if hasattr(record, "request") or record.name.startswith("django"):
             return str(record.msg).replace("%s", "…")
         return record.getMessage()
-
-    def format_traceback(self, record: logging.LogRecord) -> list[str]:
-        return list_traceback_locations(record.exc_info[2] if record.exc_info else None)
 
 
 def list_traceback_locations(trace: TracebackType | None) -> list[str]:

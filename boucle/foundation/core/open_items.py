@@ -12,7 +12,7 @@ from boucle.foundation.core import clock
 
 @dataclass(frozen=True, kw_only=True)
 class OpenItem:
-    """One unresolved thing, such as a signal, a request for help or a task."""
+    """One unresolved thing, such as a signal (a group of messages about one event), a request for help or a task."""
 
     key: str  # unique across sources: "need:12"
     title: str  # for staff pages only; never emailed or logged

@@ -108,7 +108,7 @@ def is_acceptable(text: str, country: str = "", *, allows_short: bool = False) -
 
 
 def to_dialable(text: str) -> str:
-    """Format one number for a `tel:` link, or return "". A national number gets no calling code."""
+    """Format one number for a `tel:` link, or return "" if it cannot be dialled. A national number stays national."""
     run = max(_list_digit_runs(text), key=lambda each: len(_keep_digits(each)), default="")
     digits = _keep_digits(run)
     if len(digits) <= 2 and digits not in TWO_DIGIT_NUMBERS:  # such as the second ending in “04 65 71 21 03 / 04”

@@ -38,7 +38,10 @@ LETTER_REPLACEMENTS = {
 
 @dataclass(frozen=True)
 class MessageSize:
-    """The size of a message. A single `non_gsm` character reduces an SMS from 160 characters to 70."""
+    """The size of a message. `texts` is the number of SMS that it takes.
+
+    `non_gsm` lists its characters outside the GSM alphabet. A single one reduces an SMS from 160 characters to 70.
+    """
 
     characters: int
     texts: int

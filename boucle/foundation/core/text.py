@@ -1,4 +1,4 @@
-"""Clean user input; fold, tokenize and stem text for comparison."""
+"""Clean user input. For comparisons, fold text (drop case and accents), tokenize it and stem it."""
 
 import re
 import unicodedata
@@ -61,7 +61,7 @@ def tokenize(value: str) -> list[str]:
 
 @lru_cache(maxsize=65536)
 def stem(word: str) -> str:
-    """Return the folded French Snowball stem (M. F. Porter, 2001)."""
+    """Return a word's French Snowball stem (M. F. Porter, 2001), in lower case and without accents."""
     return fold(str(snowballstemmer.stemmer("french").stemWord(word)))
 
 

@@ -23,6 +23,7 @@ class TokenSigner:
         return signer(salt=self.salt).sign(str(value))
 
     def unsign(self, token: str) -> str:
+        """Return the signed value, or "" if the token is forged or expired."""
         try:
             if self.max_age is None:
                 return signing.Signer(salt=self.salt).unsign(token)

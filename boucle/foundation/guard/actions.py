@@ -9,6 +9,7 @@ HOUR_SECONDS = 60 * 60
 
 
 def record_submission(*, network: str, scope: str = "sent") -> int:
+    """Add one to the network's counter called `scope`, and return its count for this hour."""
     key = rules.build_throttle_key(network, scope)
     count = int(cache.get(key, 0)) + 1
     # `incr` is not used, because our cache backends would reset the timeout to five minutes.

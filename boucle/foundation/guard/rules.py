@@ -33,6 +33,8 @@ CSRF_FAILED = "boucle.csrf_failed"  # in `request.META`; no header can set this 
 
 @dataclass(frozen=True)
 class Visitor:
+    """The client of a request. `network` is its hashed network, and `sent` counts that network's forms this hour."""
+
     network: str
     sent: int
     failed_csrf: bool = False

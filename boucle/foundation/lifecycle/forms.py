@@ -13,7 +13,7 @@ class VersionedForm(forms.Form):
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
 
     def set_seen_version(self, seen: int | None) -> None:
-        """Update the version after a conflict was shown, so that the form can be resubmitted."""
+        """Set the hidden transition number to `seen`. Call this after a conflict, so that the form can be resent."""
         self.data = copy_with_value(self.data, "seen", str(seen or ""))
 
 

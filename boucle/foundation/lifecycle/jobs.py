@@ -1,6 +1,6 @@
-"""Transactional outbox: run each delivery's job until it succeeds, with exponential backoff.
+"""The transactional outbox: run the jobs that transitions queued, retrying with exponential backoff.
 
-PostgreSQL workers share the outbox with SKIP LOCKED; SQLite has one writer at a time.
+Each queued job is a `Delivery` row. PostgreSQL workers share them with SKIP LOCKED; SQLite has one writer at a time.
 """
 
 import math

@@ -54,13 +54,15 @@ class Contribution(models.Model):
     has_waiting_revision = models.BooleanField(default=False)
     merged_into = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="merged")
     is_urgent = models.BooleanField(default=False)
+    # The moderator who has claimed the contribution, and when that claim expires.
     held_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     held_until = models.DateTimeField(null=True, blank=True)
+    # While a decision is pending: the territory and theme whose moderators are assigned, and since when.
     asked_territory = models.ForeignKey(Territory, models.PROTECT, null=True, blank=True, related_name="+")
     asked_theme = models.ForeignKey(Theme, models.PROTECT, null=True, blank=True, related_name="+")
     asked_at = models.DateTimeField(null=True, blank=True)
     due_at = models.DateTimeField(null=True, blank=True)  # escalated if still undecided by then
-    climbs = models.PositiveSmallIntegerField(default=0)
+    climbs = models.PositiveSmallIntegerField(default=0)  # how many times it has been escalated
     erased_at = models.DateTimeField(null=True, blank=True)  # erased by its author: only the history remains
 
     class Meta:
@@ -212,7 +214,7 @@ class Revision(models.Model):
     content = models.JSONField()  # public fields only, including the kind's own
     role = models.CharField(max_length=11, choices=Role.choices)
     created_at = models.DateTimeField()
-    is_waiting = models.BooleanField(default=False)
+    is_waiting = models.BooleanField(default=False)  # pending a moderator's decision
 
     class Meta:
         ordering = ["contribution", "number"]
@@ -275,6 +277,8 @@ class Contact(models.Model):
 
 
 class ContactReading(models.Model):
+    """An access log entry: a member saw a contact's personal data."""
+
     contact = models.ForeignKey(Contact, models.CASCADE, related_name="readings")
     reader = models.ForeignKey(USER, models.CASCADE, related_name="+")
     at = models.DateTimeField()

@@ -44,7 +44,7 @@ REVISION_VERB_LABELS = {
 @dataclass(frozen=True)
 class HistoryEntry:
     what: Any  # lazy translation
-    how: str
+    how: str  # the reason, if any
     at: datetime
     who: str = ""
     note: str = ""
@@ -74,12 +74,13 @@ def get_pending_revision(contribution: Contribution) -> Revision | None:
 
 
 def get_latest_content(contribution: Contribution) -> dict[str, Any]:
+    """Return the content of the pending revision if there is one, and otherwise the current content."""
     pending = get_pending_revision(contribution)
     return pending.content if pending else get_content(contribution)
 
 
 def find_by_reference(reference: str) -> Contribution | None:
-    normalized = reference.upper().replace("O", "0").replace("I", "1").replace("L", "1")
+    normalized = reference.upper().replace("O", "0").replace("I", "1").replace("L", "1")  # look-alike characters
     if not (normalized.isascii() and normalized.isalnum()):  # PostgreSQL rejects NUL
         return None
     return list_with_related().filter(reference=normalized).first()
@@ -104,6 +105,7 @@ def _split_detail_path(url_name: str) -> tuple[str, str]:
 
 
 def find_by_secret(secret: str) -> Contribution | None:
+    """Find the contribution that a private link opens. A secret with a colon comes from `build_signed_secret`."""
     if ":" not in secret:
         return list_with_related().filter(secret_hash=ids.hash_secret(secret)).first() if secret else None
     uid = secret.partition(":")[0]
@@ -116,7 +118,7 @@ def _is_uid(text: str) -> bool:
 
 
 def is_valid_secret(contribution: Contribution, secret: str) -> bool:
-    """Return whether `secret` opens the author's private page. Transferring the fiche revokes earlier secrets."""
+    """Return whether `secret` opens the author's private page. A change of author revokes earlier secrets."""
     if not secret or not contribution.secret_hash:
         return False
     if ":" in secret:
@@ -142,6 +144,7 @@ def list_with_related() -> QuerySet[Contribution]:
 
 
 def get_user_posts(contribution: Contribution, user: User, right: Right) -> set[str]:
+    """Return the posts ("referent", "coordinator") in which the user has this right on the contribution."""
     place = accounts_queries.match_covering(contribution.territory_id, contribution.theme_id)
     return set(
         accounts_queries.list_scopes(user)
@@ -167,6 +170,7 @@ def get_version(contribution: Contribution) -> int:
 
 
 def get_open_question(contribution: Contribution) -> str:
+    """Return the question with which a moderator last returned the contribution, or "" if it has moved on."""
     last = get_last_transition(contribution)
     return last.note if last is not None and last.verb == Verb.RETURN else ""
 

@@ -1,6 +1,6 @@
-"""Registries of kinds, jobs, periodic tasks and facts.
+"""Registries of contribution kinds, outbox jobs, periodic tasks and statistics for debriefs.
 
-Packages register in `ready()`, so that lower layers can use them without importing them.
+Packages register in `ready()`, so that lower layers can use their code without importing it.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -17,6 +17,8 @@ from boucle.foundation.territories.models import Territory
 
 @dataclass(frozen=True)
 class Column:
+    """A column of the open data exports. `read` takes a row and returns the column's value."""
+
     name: str
     meaning: Any  # lazy translation
     read: Callable[[Any], Any]
@@ -85,7 +87,7 @@ class Kind:
 
 @dataclass(frozen=True)
 class Job:
-    """An idempotent function called with a transition's id."""
+    """An idempotent function that the worker calls, with the transition's id, after each matching transition."""
 
     name: str
     run: Callable[[int], None]
@@ -117,7 +119,7 @@ class Fact:
     what: Any  # lazy label
     figure: float | None  # None: nothing to count yet
     unit: Any  # lazy: "minutes", "out of 12"; may be empty
-    address: str
+    address: str  # the path of the page that gives the details
 
 
 FactProvider = Callable[[Situation], list[Fact]]

@@ -68,7 +68,7 @@ def find_role(
     """Return the first of the `allowed` roles that `by` has.
 
     Roles are tried in this order: system, author, coordinator, referent. A coordinator or referent must also have
-    `right`. Pass preloaded `posts` to avoid a query.
+    `right`. `posts` saves a query: it maps each right to the result of `queries.get_user_posts`.
     """
     if Role.SYSTEM in allowed and by.is_system:
         return Role.SYSTEM
@@ -101,7 +101,7 @@ def list_allowed_verbs(contribution: Contribution, verbs: Iterable[Verb], by: Pr
 def check_move(
     contribution: Contribution, verb: Verb, by: Principal, posts: PostsByRight | None = None
 ) -> tuple[transitions.Move, Role]:
-    """Return the applicable move and the principal's role.
+    """Return the row of the transition table that applies to this verb, and the role in which `by` acts.
 
     Raise NotAllowedError if the contribution's state or kind forbids the move. Raise ForbiddenError if the principal
     has no role that may make the move.
@@ -174,7 +174,7 @@ def _format_state_error(contribution: Contribution, verb: Verb) -> str:
 
 
 def check_not_claimed(contribution: Contribution, by: Principal, acting_role: Role) -> None:
-    """Raise NotAllowedError if another moderator has an active claim. Authors are never blocked by a claim."""
+    """Raise NotAllowedError if another moderator has claimed (locked) the contribution. Authors are not blocked."""
     holder = contribution.held_by
     if acting_role not in transitions.DECIDERS or holder is None or holder == by.user:
         return

@@ -1,4 +1,4 @@
-"""WSGI middleware that serves polls from memory, without Django: 300 open pages send 600 requests a second."""
+"""WSGI middleware that answers live pages' polls without Django: 300 open pages send 600 requests a second."""
 
 from collections.abc import Iterable
 from typing import Any

@@ -7,7 +7,7 @@ class Channel(models.Model):
     """A stream of numbered events. Publishing locks this row until commit, so events become visible in order."""
 
     name = models.CharField(max_length=60, unique=True)
-    last = models.PositiveBigIntegerField(default=0)
+    last = models.PositiveBigIntegerField(default=0)  # the number of its latest event
 
     class Meta:
         ordering = ["name"]

@@ -1,4 +1,4 @@
-"""Tickets, and a per-process buffer of recent events shared by all polling pages."""
+"""Tickets (signed channel names), and a per-process buffer of recent events shared by all polling pages."""
 
 import threading
 import time
@@ -65,8 +65,9 @@ def get_last_event_number(channel: str) -> int:
 
 
 def render_events(channel: str, after: int) -> bytes:
+    """Return the events numbered above `after`, as server-sent events, or STALE_EVENT if some are no longer kept."""
     buffer = _get_buffer(channel)
-    _refresh_buffer(buffer, channel, after)
+    _refresh_buffer(buffer, channel)
     events = list(buffer.events)
     first = events[0][0] if events else after + 1
     if first > after + 1:
@@ -83,7 +84,7 @@ def _get_buffer(channel: str) -> EventBuffer:
     return buffer
 
 
-def _refresh_buffer(buffer: EventBuffer, channel: str, after: int) -> None:
+def _refresh_buffer(buffer: EventBuffer, channel: str) -> None:
     if time.monotonic() - buffer.read_at < REFRESH_SECONDS:
         return
     with buffer.lock:

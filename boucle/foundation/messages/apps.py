@@ -13,7 +13,7 @@ class MessagesConfig(AppConfig):
         from boucle.foundation.accounts.events import invitation_closed
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.messages import jobs, queries
-        from boucle.foundation.messages.actions import enqueue, sms
+        from boucle.foundation.messages.actions import enqueue, reminders, sms
         from boucle.foundation.messages.actions.task_emails import notify_task_ended, notify_task_owner
         from boucle.foundation.sms.events import attention_needed, delivery_failed
         from boucle.foundation.tasks import events
@@ -29,4 +29,4 @@ class MessagesConfig(AppConfig):
         )
         registry.register_periodic(emails)
         registry.register_periodic(registry.PeriodicTask("digests", 60, jobs.send_digests))
-        registry.register_periodic(registry.PeriodicTask("late_tasks", 3600, jobs.remind_overdue_tasks))
+        registry.register_periodic(registry.PeriodicTask("late_tasks", 3600, reminders.remind_overdue_tasks))

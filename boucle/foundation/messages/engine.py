@@ -31,6 +31,7 @@ class ErrorClassification(NamedTuple):
 
 
 def split_subject(text: str) -> tuple[str, str]:
+    """Split a rendered email into its subject, which is the first line, and its body."""
     subject, _, body = text.strip().partition("\n")
     return " ".join(subject.split()), re.sub(r"\n{3,}", "\n\n", body.strip()) + "\n"
 
@@ -50,6 +51,7 @@ def _linkify(block: str) -> str:
 
 
 def compute_retry_delay(attempts: int) -> timedelta | None:
+    """Return the delay before the next attempt, with exponential backoff. Return None when it is time to give up."""
     if attempts >= MAX_ATTEMPTS:
         return None
     return min(MAX_DELAY, INITIAL_DELAY * (1 << max(0, attempts - 1)))

@@ -1,4 +1,4 @@
-"""Background jobs: send queued emails, digests, reminders and decision notices."""
+"""Background jobs: send queued emails and digests, and tell authors about moderators' decisions."""
 
 import smtplib
 from contextlib import suppress
@@ -59,10 +59,6 @@ def send_digests(limit: int = 200) -> int:
     while checked < limit and actions.process_next_digest():
         checked += 1
     return checked
-
-
-def remind_overdue_tasks() -> int:
-    return actions.remind_overdue_tasks()
 
 
 def notify_author(transition_id: int) -> None:

@@ -29,13 +29,13 @@ class OutgoingEmail(models.Model):
     reply_to = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
     context = models.JSONField(default=dict)  # public facts only
     once = models.JSONField(default=dict)  # private links and user text; cleared once sent
-    dedupe = models.CharField(max_length=120, unique=True)
+    dedupe = models.CharField(max_length=120, unique=True)  # idempotency key, such as "receipt:<uid>"
     created_at = models.DateTimeField()
     next_at = models.DateTimeField(null=True, blank=True)  # null: sent, or given up
     sent_at = models.DateTimeField(null=True, blank=True)
     attempts = models.PositiveSmallIntegerField(default=0)
     error = models.CharField(max_length=120, blank=True)  # type and code of the last failure, never an address
-    trouble = models.CharField(max_length=7, choices=ErrorType.choices, blank=True)  # empty: no error so far
+    trouble = models.CharField(max_length=7, choices=ErrorType.choices, blank=True)  # error type; empty if none
     taken_by = models.CharField(max_length=120, blank=True)  # host and pid of the worker that claimed it
     is_bulk = models.BooleanField(default=False)  # sent after all other emails
 

@@ -44,6 +44,7 @@ def list_failed_emails() -> QuerySet[OutgoingEmail]:
 
 
 def count_failures_by_type() -> dict[str, tuple[int, str]]:
+    """Map each error type to its number of failed emails and to one of their error messages."""
     emails = list_failed_emails().order_by().values("trouble").annotate(count=Count("id"), last=Max("error"))
     return {row["trouble"]: (row["count"], row["last"]) for row in emails}
 
@@ -75,19 +76,13 @@ def sign_unsubscribe_token(subscription_id: int) -> str:
     return UNSUBSCRIBE_SIGNER.sign(subscription_id)
 
 
-def _parse_unsubscribe_token(token: str) -> str:
-    return UNSUBSCRIBE_SIGNER.unsign(token)
-
-
 def is_unsubscribe_token(token: str) -> bool:
-    return bool(_parse_unsubscribe_token(token))
+    """Return whether the token's signature is valid, even if its subscription no longer exists."""
+    return bool(UNSUBSCRIBE_SIGNER.unsign(token))
 
 
 def find_by_unsubscribe_token(token: str) -> Subscription | None:
-    found = _parse_unsubscribe_token(token)
-    if not found:
-        return None
-    return Subscription.objects.select_related("contact", "territory", "theme").filter(pk=found).first()
+    return _find_subscription(UNSUBSCRIBE_SIGNER.unsign(token))
 
 
 def sign_confirm_token(subscription_id: int) -> str:
@@ -95,9 +90,11 @@ def sign_confirm_token(subscription_id: int) -> str:
 
 
 def find_by_confirm_token(token: str) -> Subscription | None:
-    if not (found := CONFIRM_SIGNER.unsign(token)):
-        return None
-    return Subscription.objects.select_related("contact", "territory", "theme").filter(pk=found).first()
+    return _find_subscription(CONFIRM_SIGNER.unsign(token))
+
+
+def _find_subscription(pk: str) -> Subscription | None:
+    return Subscription.objects.select_related("contact", "territory", "theme").filter(pk=pk).first() if pk else None
 
 
 def list_digest_items(subscription: Subscription, until: datetime) -> list[Contribution]:

@@ -61,7 +61,7 @@ def status_page(request: HttpRequest) -> HttpResponse:
         return redirect("running:state")
     findings = list(diagnostics.run_diagnostics())
     context = {
-        "mends": [finding for level in ("problem", "advice") for finding in findings if finding.level == level],
+        "issues": [finding for level in ("problem", "advice") for finding in findings if finding.level == level],
         "fine": [finding for finding in findings if finding.level == "ok"],
     }
     return render(request, "running/state.html", context)

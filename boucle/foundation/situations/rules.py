@@ -23,7 +23,7 @@ def check_end_review(day: date) -> None:
 
 
 def check_version(situation: Situation, seen: str) -> None:
-    """Reject a stale form; an empty `seen` skips the check."""
+    """Raise NotAllowedError unless `seen`, the version that a form showed, is current. An empty `seen` passes."""
     if seen and seen != get_version(situation):
         raise NotAllowedError(
             _("These texts have changed since you opened this page. Review them; your input has been kept.")

@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 class Priority(models.IntegerChoices):
     """The sending order of messages: the lowest value is sent first."""
 
-    CALL_OUT = 0  # to the crisis cell; never held back by the daily limit
+    CALL_OUT = 0  # calls in the crisis team; never held back by the daily limit
     SINGLE = 1
     BULK = 2
 

@@ -1,7 +1,7 @@
-"""Create, assign, start, finish, drop and reopen tasks.
+"""Create, assign, start, finish, drop and reopen tasks, and add evidence to them.
 
-A status or assignment change locks the task, checks the rules and appends a step. Repeating one is a no-op; a
-conflicting one raises NotAllowedError.
+A change of status or assignee locks the task, checks the rules and appends a `Step` to its history. Repeating a change
+does nothing, and a conflicting change raises NotAllowedError.
 """
 
 from collections.abc import Sequence
@@ -46,7 +46,7 @@ class TaskDraft:
 
 
 def create_task(*, territory: Territory, draft: TaskDraft, by: User | None, situation: Situation | None = None) -> Task:
-    """Create a task; idempotent on the draft's `form_key`.
+    """Create a task. A repeated `form_key` in the draft returns the task that it first created.
 
     `by` must coordinate the territory, or be None for the system.
     """
@@ -216,7 +216,7 @@ def assign_task(*, task: Task, by: User, to: User | None, role: str = "", note: 
 
 @transaction.atomic
 def reassign_refused(*, task: Task, draft: TaskDraft, by: User) -> Task:
-    """Reassign a refused task, using the draft's role, title and deadline.
+    """Reassign a task that its assignee could not do, using the draft's role, title and deadline.
 
     If the role changes, the contacts who were assigned to the task are removed from it.
     """
@@ -272,7 +272,7 @@ def update_status_as_contact(*, task: Task, contact: Contact, target: TaskStatus
 
 @transaction.atomic
 def report_failure(*, task: Task, contact: Contact, note: str) -> Task:
-    """Record that a contact cannot do a task: reset it to "to do", and raise an urgent signal in the crisis room."""
+    """Record that a contact cannot do a task, and reset it to "to do". In a crisis, also alert the crisis room."""
     locked = _lock_task(task)
     rules.check_assigned_contact(locked, contact)
     rules.check_task_open(locked)
@@ -292,13 +292,16 @@ def attach_evidence(*, task: Task, by: User, files: Sequence[Attachment]) -> Non
         raise NotAllowedError(_("Choose a file."))
     new = [each for each in files if not locked.files.filter(name=each.name, content=each.content).exists()]
     if locked.files.count() + len(new) > MAX_EVIDENCE_FILES:
-        raise NotAllowedError(_("A task can have at most %(most)d files.") % {"most": MAX_EVIDENCE_FILES})
+        raise NotAllowedError(_("A task can have at most %(limit)d files.") % {"limit": MAX_EVIDENCE_FILES})
     for each in new:
         locked.files.create(name=each.name, type=each.type, content=each.content, at=clock.now(), by=by)
 
 
 def check_unchanged(*, task: Task, by: User, seen: str) -> None:
-    """Lock the task. Raise TaskChangedError if somebody other than `by` has changed it since the version `seen`."""
+    """Lock the task, and raise TaskChangedError if somebody other than `by` has changed it.
+
+    `seen` is the `Task.version` that the user's page showed.
+    """
     locked = _lock_task(task)
     last = locked.steps.select_related("by").order_by("-number").first()
     if locked.version != seen and last is not None and last.by != by:

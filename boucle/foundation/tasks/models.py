@@ -36,7 +36,7 @@ class Task(models.Model):
     due_at = models.DateTimeField(null=True, blank=True)
     is_rescue = models.BooleanField(default=False)  # rescue tasks are listed first, whatever their deadline
     is_refused = models.BooleanField(default=False)  # its assignee cannot do it, and nobody has taken over yet
-    standing = models.CharField(max_length=9, choices=TaskStatus.choices, default=TaskStatus.TO_DO)
+    standing = models.CharField(max_length=9, choices=TaskStatus.choices, default=TaskStatus.TO_DO)  # its status
     evidence = models.CharField(max_length=1000, blank=True)  # text or URL; an open task may already have some
     reason = models.CharField(max_length=500, blank=True)  # why it was dropped
     form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
@@ -114,6 +114,8 @@ class Entrusted(models.Model):
 
 
 class Step(models.Model):
+    """An entry in a task's history. `source` and `target` are its status before and after."""
+
     task = models.ForeignKey(Task, models.PROTECT, related_name="steps")
     number = models.PositiveSmallIntegerField()  # 1 is the creation
     source = models.CharField(max_length=9, choices=TaskStatus.choices, blank=True)

@@ -60,13 +60,14 @@ def list_ended_by(user: User, since: datetime) -> QuerySet[Task]:
 
 
 def list_unclaimed_tasks(user: User) -> QuerySet[Task]:
+    """List the open tasks that have a role but no owner, in the territories where the user sees every theme."""
     held = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.SEE), theme__isnull=True)
     places = accounts_queries.list_covered_territories(held).order_by().values("pk")
     return list_tasks().open().filter(territory__in=places, owner__isnull=True).exclude(role="")
 
 
 def list_overdue_tasks(now: datetime | None = None) -> QuerySet[Task]:
-    """List overdue tasks, even in closed situations. A task due "at once" is overdue only after ten minutes."""
+    """List overdue tasks, even in closed situations. A task due immediately is overdue only after ten minutes."""
     as_of = now or clock.now()
     tasks = list_tasks().open().filter(due_at__lt=as_of)
     return tasks.exclude(

@@ -32,10 +32,9 @@ from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.forms import AssignForm, EvidenceForm, ReasonForm
 from boucle.foundation.tasks.models import Task
 
-STATUS_INVALID = 422
 RECENT_PERIOD = timedelta(days=14)
 MAX_LISTED_TASKS = 200
-FORM_CONTEXT_KEYS = {EvidenceForm: "evidence", ReasonForm: "reason", AssignForm: "give"}
+FORM_CONTEXT_KEYS: dict[type, str] = {EvidenceForm: "evidence", ReasonForm: "reason", AssignForm: "give"}
 TaskAction = Callable[[Task, User, dict[str, Any]], object]
 
 TASK_ACTIONS: dict[str, TaskAction] = {
@@ -79,20 +78,20 @@ def update_task(request: HttpRequest, uid: UUID) -> HttpResponseBase:
     """Start, finish, drop, reopen or assign a task, then redirect back."""
     task = _get_visible_task_or_404(request, uid)
     _forward_alarming_note(request, task)
-    wanted = request.POST.get("do", "")
-    if wanted not in TASK_ACTIONS:
+    action = request.POST.get("do", "")
+    if action not in TASK_ACTIONS:
         messages.error(request, _("Unknown command: go back to the task and try again."))
         return redirect(_get_redirect_url(request, task))
-    form = _build_action_form(wanted, task, request.POST)
+    form = _build_action_form(action, task, request.POST)
     if form is not None and not form.is_valid():
         return _render_task(request, task, form)
     user = current_user.get_member(request)
     try:
         with transaction.atomic():
             # On an ended task, check the version only to reopen it. Other actions cannot change its status.
-            if "seen" in request.POST and (task.is_open or wanted == "reopen"):
+            if "seen" in request.POST and (task.is_open or action == "reopen"):
                 actions.check_unchanged(task=task, by=user, seen=request.POST["seen"])
-            TASK_ACTIONS[wanted](task, user, form.cleaned_data if form else {})
+            TASK_ACTIONS[action](task, user, form.cleaned_data if form else {})
     except rules.TaskChangedError as error:
         messages.error(request, str(error))
         response = _render_task(request, task, form)
@@ -155,15 +154,15 @@ def contact_task_list(request: HttpRequest, token: str) -> HttpResponseBase:
 
 def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
     task = queries.list_contact_tasks(contact).filter(pk=get_post_int(request, "task")).first()
-    wanted, note = request.POST.get("do"), request.POST.get("evidence", "")
-    target = TaskStatus.DONE if wanted == "finish" else TaskStatus.UNDER_WAY
+    action, note = request.POST.get("do"), request.POST.get("evidence", "")
+    target = TaskStatus.DONE if action == "finish" else TaskStatus.UNDER_WAY
     error = ""
     try:
         if task is None:
             raise NotAllowedError(_("Unknown command: go back to the task and try again."))
-        if wanted != "fail" or not task.is_open:  # `report_failure` forwards the note itself
+        if action != "fail" or not task.is_open:  # `report_failure` forwards the note itself
             _forward_alarming_note(request, task)
-        if wanted == "fail":
+        if action == "fail":
             actions.report_failure(task=task, contact=contact, note=note)
         else:
             actions.update_status_as_contact(task=task, contact=contact, target=target, evidence=note)
@@ -173,7 +172,7 @@ def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
         return live_views.acknowledge(error)
     if error:
         messages.error(request, error)
-    elif wanted == "fail":
+    elif action == "fail":
         messages.warning(request, _("Recorded: the task stays open. If anyone is in danger, call 112 now."))
     elif target == TaskStatus.DONE:
         messages.success(request, _("It is done: thank you."))
@@ -187,13 +186,13 @@ def _forward_alarming_note(request: HttpRequest, task: Task) -> None:
         messages.warning(request, _("If anyone is in danger, call 112 now. Your note is passed to the crisis room."))
 
 
-def _build_action_form(wanted: str, task: Task, data: Any = None) -> Any:
-    if wanted == "drop":
+def _build_action_form(action: str, task: Task, data: Any = None) -> Any:
+    if action == "drop":
         return ReasonForm(data)
-    if wanted == "give":
+    if action == "give":
         return AssignForm(data, people=queries.list_possible_owners(task), initial={"to": task.owner_id})
     has_evidence = data is None or bool(data.get("evidence", "").strip())
-    return EvidenceForm(data) if wanted in ("finish", "begin", "take") and has_evidence else None
+    return EvidenceForm(data) if action in ("finish", "begin", "take") and has_evidence else None
 
 
 def _render_task(request: HttpRequest, task: Task, rejected_form: Any = None) -> HttpResponse:
@@ -217,7 +216,9 @@ def _render_task(request: HttpRequest, task: Task, rejected_form: Any = None) ->
     if rejected_form is None:
         return render(request, "tasks/task.html", context)
     key = FORM_CONTEXT_KEYS[type(rejected_form)]
-    return render(request, "tasks/task.html", {**context, key: rejected_form, "rejected": key}, status=STATUS_INVALID)
+    return render(
+        request, "tasks/task.html", {**context, key: rejected_form, "rejected": key}, status=form_actions.STATUS_INVALID
+    )
 
 
 def _get_visible_task_or_404(request: HttpRequest, uid: UUID) -> Task:
@@ -228,6 +229,6 @@ def _get_visible_task_or_404(request: HttpRequest, uid: UUID) -> Task:
 
 
 def _get_redirect_url(request: HttpRequest, task: Task) -> str:
-    wanted = request.POST.get("next", "")
-    is_safe = url_has_allowed_host_and_scheme(wanted, {request.get_host()}, require_https=request.is_secure())
-    return wanted if wanted and is_safe else reverse("tasks:task", args=[task.uid])
+    url = request.POST.get("next", "")
+    is_safe = url_has_allowed_host_and_scheme(url, {request.get_host()}, require_https=request.is_secure())
+    return url if url and is_safe else reverse("tasks:task", args=[task.uid])

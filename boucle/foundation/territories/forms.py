@@ -29,7 +29,10 @@ class GeocodingMixin(forms.BaseForm):
     asks_address = False
 
     def geocode_address(self, field: str, entered: str, around: Territory, chosen: str) -> geocoder.Address | None:
-        """Return the address that the user chose, or the only good match. Add a field error if they must choose."""
+        """Return the address that the user chose, or the only good match. Add a field error if they must choose.
+
+        `entered` is the text of `field`, and is searched inside `around`. `chosen` is the label of the selected match.
+        """
         if not geocoder.has_addresses(around):
             return None
         result = geocoder.geocode(entered, inside=around)
@@ -82,7 +85,7 @@ class PlaceForm(GeocodingMixin, forms.Form):
             address = self.geocode_address(
                 "address", entered["address"], commune or self.home, entered.get("spot") or ""
             )
-            if address is not None and address.label == entered.get("spot") and not address.has_more:
+            if address is not None and address.label == entered.get("spot") and not address.has_extra_text:
                 entered["address"] = address.line
             if address is not None:
                 point, commune = (
@@ -96,6 +99,7 @@ class PlaceForm(GeocodingMixin, forms.Form):
         return point if point is not None else (None, None)
 
     def has_stale_point(self, entered: dict[str, Any]) -> bool:
+        """Return whether the user changed the address but left the old point."""
         point, address = self.initial.get("point"), self.initial.get("address")
         return bool(point) and entered.get("point") == point and entered["address"] != address
 
@@ -136,10 +140,7 @@ class PlaceForm(GeocodingMixin, forms.Form):
         return cache(partial(_find_inside, self.home))
 
     def find_commune(self, name: str, point: tuple[float, float] | None) -> Territory | None:
-        inside = tuple(
-            candidate for candidate in queries.search_places(name, inside=self.home).candidates if candidate.is_inside
-        )
-        exact = tuple(candidate for candidate in inside if candidate.is_exact) or inside
+        exact = tuple(queries.search_places(name, inside=self.home).best_inside)
         if len(exact) == 1:
             return exact[0].territory
         if not exact:

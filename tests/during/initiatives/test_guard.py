@@ -103,7 +103,7 @@ def test_an_unconfigured_proxy_is_detected_but_a_forged_header_is_not() -> None:
     rules.get_client_ip(RequestFactory().get("/", headers=output, REMOTE_ADDR="198.51.101.4"))
     assert diagnostics.diagnose_proxy().level == "ok"
     rules.get_client_ip(RequestFactory().get("/", headers=output))
-    assert "BOUCLE_BEHIND_PROXY=1" in diagnostics.diagnose_proxy().mend
+    assert "BOUCLE_BEHIND_PROXY=1" in diagnostics.diagnose_proxy().remedy
 
 
 def test_a_quiet_network_gets_no_challenge(client: Client) -> None:

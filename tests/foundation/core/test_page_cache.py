@@ -243,7 +243,7 @@ def test_page_views_are_counted_anonymously(site: page_cache.PageCache, place: T
 
 def test_during_maintenance_django_responds(site: page_cache.PageCache, place: Territory, tmp_path: Any) -> None:
     first = RecordedResponse(site, f"/plain/{place.slug}")
-    site.maintenance, site.closed = tmp_path, (0.0, False)
+    site.maintenance, site.maintenance_check = tmp_path, (0.0, False)
     assert RecordedResponse(site, f"/plain/{place.slug}").body != first.body
 
 

@@ -25,9 +25,9 @@ pytestmark = pytest.mark.django_db
 
 
 def test_an_empty_installation_is_told_what_to_do_in_order() -> None:
-    mends = [finding.mend for finding in diagnostics.run_diagnostics() if finding.level == "problem"]
-    assert insert_no_break_spaces("Lancez : boucle territories load, puis boucle territories open CODE") in mends
-    assert insert_no_break_spaces("Lancez : boucle serve, ou boucle work") in mends
+    remedies = [finding.remedy for finding in diagnostics.run_diagnostics() if finding.level == "problem"]
+    assert insert_no_break_spaces("Lancez : boucle territories load, puis boucle territories open CODE") in remedies
+    assert insert_no_break_spaces("Lancez : boucle serve, ou boucle work") in remedies
 
 
 def test_the_command_exits_with_one_when_there_is_a_problem() -> None:
@@ -36,6 +36,7 @@ def test_the_command_exits_with_one_when_there_is_a_problem() -> None:
         call_command("doctor", "--json", stdout=output)
     assert exit_.value.code == 1
     assert {finding["level"] for finding in json.loads(output.getvalue())} >= {"ok", "problem"}
+    assert list(json.loads(output.getvalue())[0]) == ["level", "what", "mend"]
 
 
 def test_a_running_worker_is_detected() -> None:
@@ -44,7 +45,7 @@ def test_a_running_worker_is_detected() -> None:
 
 
 def test_every_finding_that_is_not_ok_says_what_to_do() -> None:
-    assert all(finding.mend for finding in diagnostics.run_diagnostics() if finding.level != "ok")
+    assert all(finding.remedy for finding in diagnostics.run_diagnostics() if finding.level != "ok")
 
 
 def test_a_mail_server_that_does_not_answer_is_a_problem(settings: pytest.FixtureRequest, closed_port: int) -> None:
@@ -69,7 +70,7 @@ def test_undeliverable_emails_are_reported_with_advice() -> None:
     messages_actions.enqueue_email(template="receipt", contact=contact, dedupe="one")
     OutgoingEmail.objects.update(trouble=ErrorType.SERVER, error="SMTPDataError 554")
     found = email_diagnostics.diagnose_email_queue()
-    assert (found.level, "boucle undelivered" in found.mend) == ("problem", True)
+    assert (found.level, "boucle undelivered" in found.remedy) == ("problem", True)
     assert "SMTPDataError 554" in found.what
 
 
@@ -79,7 +80,7 @@ def test_a_database_without_tables_is_told_to_make_them(tmp_path: Path) -> None:
         assert findings[-1] == diagnostics.diagnose_integrity()  # nothing that reads rows comes after
         with pytest.raises(CommandError, match="boucle start"):
             call_command("serve")
-    assert [finding.level for finding in findings if finding.mend.endswith("boucle start")] == ["problem"]
+    assert [finding.level for finding in findings if finding.remedy.endswith("boucle start")] == ["problem"]
 
 
 def test_the_command_prints_french_and_aligns_its_status_symbols(settings: Settings) -> None:
@@ -96,6 +97,6 @@ def test_a_territory_without_addresses_is_reported_to_the_administrator() -> Non
     found = diagnostics.diagnose_addresses()
     assert found.level == "advice"
     assert "Métropole de Lyon" in found.what
-    assert "boucle addresses load" in found.mend
+    assert "boucle addresses load" in found.remedy
     addresses.load()
     assert diagnostics.diagnose_addresses().level == "ok"

@@ -66,7 +66,7 @@ def test_a_wrong_clock_neither_deletes_nor_blocks_backups(
 def test_the_worker_backs_up_in_the_background_and_the_doctor_reports_the_age(
     folder: Path, set_clock: Clock, settings: Settings
 ) -> None:
-    assert diagnostics.diagnose_backups().mend.endswith("boucle backup")
+    assert diagnostics.diagnose_backups().remedy.endswith("boucle backup")
     registry.PERIODIC_TASKS["copies"].run()
     assert background.join_all() <= 1  # it is on a thread of its own
     [copy] = retention.list_backups()
@@ -74,7 +74,7 @@ def test_the_worker_backs_up_in_the_background_and_the_doctor_reports_the_age(
     assert not registry.PERIODIC_TASKS["copies"].run()
     assert diagnostics.diagnose_backups().level == "ok"
     settings.DATA = folder.parent
-    assert "BOUCLE_COPIES" in diagnostics.diagnose_backups().mend  # beside the database: lost with it
+    assert "BOUCLE_COPIES" in diagnostics.diagnose_backups().remedy  # beside the database: lost with it
     set_clock(clock.now() + timedelta(hours=50))
     assert diagnostics.diagnose_backups().level == "problem"
     assert diagnostics.format_datetime(copy.made_at) in diagnostics.diagnose_backups().what

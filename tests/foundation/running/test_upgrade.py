@@ -63,7 +63,7 @@ def test_an_upgrade_that_fails_leaves_everything_as_it_was(
     }
     Heartbeat.objects.create(name="worker", at=clock.now())
     before = connection.introspection.table_names()
-    assert diagnostics.diagnose_migrations().mend.endswith("boucle upgrade")
+    assert diagnostics.diagnose_migrations().remedy.endswith("boucle upgrade")
     with pytest.raises(CommandError, match=r"est comme avant.*this town has 3 coordinators"):
         call_command("upgrade")
     assert connection.introspection.table_names() == before

@@ -110,7 +110,7 @@ def test_after_a_clock_jump_nothing_irreversible_runs_until_it_is_confirmed(
         with clock.freeze(clock.now() + timedelta(days=days)):
             scheduler.run_cycle()
             assert done == ["climb"]
-            assert "boucle clock --right" in diagnostics.diagnose_clock().mend
+            assert "boucle clock --right" in diagnostics.diagnose_clock().remedy
     done.clear()
     with clock.freeze(clock.now() + timedelta(hours=2)):
         scheduler.run_cycle()

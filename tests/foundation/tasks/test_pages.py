@@ -11,6 +11,7 @@ from django.urls import reverse
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs
+from boucle.foundation.messages.actions import reminders
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import Nature
@@ -171,7 +172,7 @@ def test_an_owner_gets_one_email_a_day_about_all_overdue_tasks(place: Territory)
     tasks_factories.task(place, owner=accounts.user(), due_at=clock.now() + timedelta(days=30))
     morning = datetime.combine(clock.today(), datetime.min.time(), PARIS) + timedelta(days=1, hours=8)
     with clock.freeze(morning):
-        assert (jobs.remind_overdue_tasks(), jobs.remind_overdue_tasks()) == (1, 0)
+        assert (reminders.remind_overdue_tasks(), reminders.remind_overdue_tasks()) == (1, 0)
     email = OutgoingEmail.objects.get(template=Template.LATE_TASKS)
     assert (email.user, email.context["more"]) == (user, 0)
     assert {(task["title"], task["is_trial"]) for task in email.once["tasks"]} == {
@@ -179,14 +180,14 @@ def test_an_owner_gets_one_email_a_day_about_all_overdue_tasks(place: Territory)
         ("Essayer la sirène", True),
     }
     with clock.freeze(morning + timedelta(days=1)):
-        assert jobs.remind_overdue_tasks() == 1
+        assert reminders.remind_overdue_tasks() == 1
 
 
 def test_no_email_is_sent_at_night() -> None:
     tasks_factories.late(owner=accounts.user())
     night = datetime.combine(clock.today(), datetime.min.time(), PARIS) + timedelta(days=1, hours=3)
     with clock.freeze(night):
-        assert jobs.remind_overdue_tasks() == 0
+        assert reminders.remind_overdue_tasks() == 0
     assert not OutgoingEmail.objects.filter(template=Template.LATE_TASKS).exists()
 
 
@@ -208,7 +209,7 @@ def test_the_email_renders_correctly(mailoutbox: list[Any]) -> None:
     mailoutbox.clear()
     morning = datetime.combine(clock.today(), datetime.min.time(), PARIS) + timedelta(days=1, hours=8)
     with clock.freeze(morning):
-        jobs.remind_overdue_tasks()
+        reminders.remind_overdue_tasks()
         assert jobs.send_due() == 1
     (mail,) = mailoutbox
     assert mail.subject == "Une de vos actions est en retard"

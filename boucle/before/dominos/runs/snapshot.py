@@ -175,7 +175,7 @@ def build_snapshot_map(run: Run, snapshot: Snapshot) -> SnapshotMap | None:
         [
             path
             for _one, path in territories_queries.build_outline_paths(
-                communes, box, WIDTH, HEIGHT, most=MAX_OUTLINE_SIZE
+                communes, box, WIDTH, HEIGHT, max_length=MAX_OUTLINE_SIZE
             )
         ],
         _spread_marks(marks),

@@ -72,7 +72,10 @@ def build_background(territory: Territory, box: tiles.Box, width: int, height: i
 
 def build_border_paths(communes: Sequence[Territory], box: tiles.Box, width: int, height: int) -> list[str]:
     return [
-        path for _, path in territories_queries.build_outline_paths(communes, box, width, height, most=MAX_PATHS_LENGTH)
+        path
+        for _, path in territories_queries.build_outline_paths(
+            communes, box, width, height, max_length=MAX_PATHS_LENGTH
+        )
     ]
 
 

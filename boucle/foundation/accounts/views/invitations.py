@@ -14,7 +14,7 @@ from boucle.foundation.accounts import actions, forms, queries, rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.accounts.views.profile import get_form_status
+from boucle.foundation.core.shortcuts import get_form_status
 
 
 @never_cache

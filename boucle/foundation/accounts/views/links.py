@@ -8,7 +8,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts import actions, forms, rules
-from boucle.foundation.accounts.views.profile import get_form_status
+from boucle.foundation.core.shortcuts import get_form_status
 
 
 @never_cache

@@ -1,4 +1,4 @@
-"""Coordinators' views of members, scopes and pending invitations."""
+"""Coordinators' views of members, their scopes (rights on a territory and theme) and pending invitations."""
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -13,8 +13,8 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from boucle.foundation.accounts import actions, forms, queries, rules
 from boucle.foundation.accounts.models import Invitation, Scope
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.accounts.views.profile import get_form_status
 from boucle.foundation.core import clock
+from boucle.foundation.core.shortcuts import get_form_status
 
 PAGE_SIZE = 100
 

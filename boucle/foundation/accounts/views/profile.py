@@ -4,7 +4,6 @@ from allauth.mfa.utils import is_mfa_enabled
 from django.contrib import messages
 from django.contrib.auth import logout
 from django.contrib.auth.decorators import login_required
-from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
@@ -14,6 +13,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from boucle.foundation.accounts import actions, forms, queries
 from boucle.foundation.accounts.views import current_user, sign_in
 from boucle.foundation.core import clock
+from boucle.foundation.core.shortcuts import get_form_status
 
 
 @never_cache
@@ -83,7 +83,3 @@ def delete_account(request: HttpRequest) -> HttpResponse:
         return sign_in.clear_site_data(render(request, "accounts/deleted.html"))
     context = {"form": form, "orphans": queries.list_solely_coordinated(user)}
     return render(request, "accounts/delete.html", context, status=get_form_status(form))
-
-
-def get_form_status(form: BaseForm) -> int:
-    return 422 if form.is_bound else 200

@@ -1,4 +1,4 @@
-"""Steps shared by tie and meeting requests."""
+"""Steps shared by the two requests between actors: a tie (a working relationship) and a meeting."""
 
 from collections.abc import Callable
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""Expire unanswered requests and purge old ones, because they are personal data."""
+"""Expire unanswered requests between actors, and purge old ones because they are personal data."""
 
 from datetime import timedelta
 

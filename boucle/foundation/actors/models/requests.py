@@ -1,4 +1,4 @@
-"""Requests between actors: ties and meetings."""
+"""Requests between actors: ties (working relationships) and meetings."""
 
 from typing import Any
 
@@ -68,7 +68,7 @@ class Meeting(models.Model):
 
     asker = models.ForeignKey(Actor, models.CASCADE, related_name="meetings_asked")
     asked = models.ForeignKey(Actor, models.CASCADE, related_name="meetings_received")
-    words = models.CharField(max_length=1000, blank=True)
+    words = models.CharField(max_length=1000, blank=True)  # the asker's message
     answer = models.CharField(max_length=8, choices=RequestStatus.choices, default=RequestStatus.ASKED)
     asked_at = models.DateTimeField()
     expires_on = models.DateField()

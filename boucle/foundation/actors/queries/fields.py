@@ -1,4 +1,4 @@
-"""An actor's public fields, as JSON content of its contribution."""
+"""An actor's public fields: as JSON for revisions, as text for the search index, and formatted for moderators."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Queries on tie and meeting requests."""
+"""Queries on requests between actors: ties (working relationships) and meetings."""
 
 from collections.abc import Iterable
 from typing import TypeVar
@@ -30,6 +30,7 @@ def count_pending_requests(model: type[Tie] | type[Meeting], actor: Actor) -> in
 
 
 def list_contacted_ids(actor: Actor, others: Iterable[int]) -> set[int]:
+    """Return the ids among `others` that have sent this actor a request, or received one from this actor."""
     known: set[int] = set()
     for model in (Tie, Meeting):
         rows = model._default_manager.filter(

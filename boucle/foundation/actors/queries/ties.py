@@ -1,4 +1,4 @@
-"""Queries on confirmed ties between public actors."""
+"""Queries on ties: working relationships that two public actors have both confirmed."""
 
 from django.db.models import Q, QuerySet
 

@@ -17,9 +17,9 @@ Response = TypeVar("Response", bound=HttpResponseBase)
 
 
 class HasRevision(Protocol):
-    """An object with a territory's id and revision.
+    """A territory's id and revision. The revision is a counter that increases whenever its public pages change.
 
-    Load it before the page's data. Otherwise an outdated page could be cached under a newer revision.
+    Load this object before the page's data. Otherwise an outdated page could be cached under a newer revision.
     """
 
     pk: Any

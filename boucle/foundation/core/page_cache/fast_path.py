@@ -34,7 +34,8 @@ routes: list[FastRoute] = []
 def register_fast_route(path: str, parameter: str, view: Callable[..., HttpResponseBase]) -> None:
     """Serve a view without Django's middleware, which halves the response time of a list.
 
-    The view must mark its response as public. If it does not, or if it fails, the request is run again through Django.
+    The route applies if the path matches the regular expression `path` and the query string contains `parameter`. The
+    view must mark its response as public. If it does not, or if it fails, the request is run again through Django.
     """
     routes.append(FastRoute(re.compile(path), parameter, view))
 

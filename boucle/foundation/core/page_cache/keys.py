@@ -15,11 +15,11 @@ PERSONAL_COOKIES = frozenset({settings.SESSION_COOKIE_NAME, "messages"})
 class CacheKey(NamedTuple):
     scheme: str
     host: str
-    forwarded: str
+    forwarded: str  # the X-Forwarded-Proto header
     path: str
     query: str  # sorted parameters
     language: str
-    accepted: str
+    accepted: str  # the Accept header
     fragment: str  # htmx headers
 
 

@@ -40,7 +40,7 @@ class PageCache:
         self.revisions: dict[int, tuple[float, int | None]] = {}
         self.last_revisions: dict[int, int] = {}  # kept while the database is down
         self.maintenance = Path(str(settings.BOUCLE["MAINTENANCE"]))
-        self.closed = (0.0, False)
+        self.maintenance_check = (0.0, False)  # the time of the last check, and its result
         self.renderings: dict[CacheKey, threading.Event] = {}  # in progress; each event is set when it ends
 
     def __call__(self, environ: Environ, start: StartResponse) -> Iterable[bytes]:
@@ -78,9 +78,9 @@ class PageCache:
     def is_under_maintenance(self) -> bool:
         """Return whether the site is under maintenance. The result is cached briefly, to avoid disk access."""
         now = time.monotonic()
-        if now - self.closed[0] > RECHECK_SECONDS:
-            self.closed = (now, bool(settings.BOUCLE["IN_MAINTENANCE"]) or self.maintenance.exists())
-        return self.closed[1]
+        if now - self.maintenance_check[0] > RECHECK_SECONDS:
+            self.maintenance_check = (now, bool(settings.BOUCLE["IN_MAINTENANCE"]) or self.maintenance.exists())
+        return self.maintenance_check[1]
 
     def is_fresh(self, page: CachedPage) -> bool:
         if page.expires <= time.time():

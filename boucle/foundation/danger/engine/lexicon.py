@@ -29,7 +29,7 @@ _SMS_SPELLINGS = {
 
 
 def normalize(text: str) -> str:
-    """Return folded words separated by single spaces, with common misspellings and abbreviations replaced."""
+    """Return lower-case words without accents, with common misspellings and abbreviations replaced."""
     tokens = [token if token.isalnum() else "." for token in _TOKEN.findall(core_text.fold(text))]
     words = (_REPEATED_LETTER.sub(r"\1", _SMS_SPELLINGS.get(token, token)) for token in tokens)
     return _FRENCH_NE.sub("", f" {' '.join(_SMS_SPELLINGS.get(word, word) for word in words)} ")

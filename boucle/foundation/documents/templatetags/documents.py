@@ -11,8 +11,8 @@ register = template.Library()
 
 
 @register.simple_tag(name="qr")
-def qr_svg(address: str, label: str = "") -> SafeString:
-    side, path = engine.build_qr_path(address)
+def qr_svg(url: str, label: str = "") -> SafeString:
+    side, path = engine.build_qr_path(url)
     aria_label = label or _("QR code linking to this page")
     return format_html(
         '<svg viewBox="0 0 {} {}" role="img" aria-label="{}"><path stroke="currentColor" d="{}"/></svg>',
@@ -34,5 +34,5 @@ def markdown_line(text: str) -> SafeString:
 
 
 @register.filter
-def summary(text: str, most: int = 160) -> str:
-    return engine.summarize(text, most)
+def summary(text: str, max_length: int = 160) -> str:
+    return engine.summarize(text, max_length)

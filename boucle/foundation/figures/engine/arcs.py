@@ -61,15 +61,15 @@ class ArcDiagram:
         for first, other in self.pairs:
             neighbours[first].add(other)
             neighbours[other].add(first)
-        placed: dict[int, None] = {}
+        ordered: dict[int, None] = {}
         for start in sorted(range(len(self.nodes)), key=lambda rank: (-len(neighbours[rank]), rank)):
             queue = deque([start])
             while queue:
                 rank = queue.popleft()
-                if rank not in placed:
-                    placed[rank] = None
-                    queue.extend(sorted(neighbours[rank] - placed.keys()))
-        return list(placed)
+                if rank not in ordered:
+                    ordered[rank] = None
+                    queue.extend(sorted(neighbours[rank] - ordered.keys()))
+        return list(ordered)
 
 
 def _row_centre(row: int) -> int:

@@ -7,6 +7,7 @@ from boucle.foundation.figures.engine import shapes
 
 
 def render_meter(share: float, style: str, height: int, track: str = "") -> str:
+    """Render a bar filled to `share`, from 0 to 1. `style` and `track` are the CSS classes of fill and background."""
     svg = Element("svg", {"width": "100%", "height": str(height), "aria-hidden": "true"})
     round_end = {"rx": "2"} if track else {}
     if track:

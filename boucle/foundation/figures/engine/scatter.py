@@ -39,7 +39,7 @@ class ScatterPlot:
     clouds: Sequence[Cloud]
     ungrouped: Sequence[Point] = ()
     ungrouped_name: str = ""
-    mine: Point | None = None
+    mine: Point | None = None  # the viewer's own position
     mine_name: str = ""
 
     box: str = f"0 0 {WIDTH} {HEIGHT}"
@@ -108,6 +108,7 @@ def _choose_anchor(x: int) -> str:
 
 
 def place_labels(clouds: Sequence[Cloud]) -> list[tuple[int, int]]:
+    """Return a position in pixels for each group's label, above or below the group and clear of other labels."""
     taken: list[tuple[bool, int]] = []
     found = []
     for cloud in clouds:

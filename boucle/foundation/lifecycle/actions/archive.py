@@ -1,4 +1,7 @@
-"""Withdraw, archive, restore and merge contributions."""
+"""Withdraw, archive, restore and merge contributions.
+
+`seen` is the number of the last transition that the user saw. If a later one exists, the action raises StaleError.
+"""
 
 from datetime import datetime
 
@@ -37,7 +40,7 @@ def unpublish(
     seen: int | None,
 ) -> Contribution:
     locked = record.lock(contribution, seen=seen)
-    record.check(locked, verb, by)
+    rules.check_move(locked, verb, by)
     decide.clear_pending_revision(locked)
     record.clear_assignment(locked)
     record.apply_move(locked, verb, by, reason=reason, note=note)
@@ -54,7 +57,7 @@ def restore(
     archived but was never published.
     """
     locked = record.lock(contribution, seen=seen)
-    move, role = record.check(locked, Verb.RESTORE, by)
+    move, role = rules.check_move(locked, Verb.RESTORE, by)
     if move.target == State.PUBLISHED:
         if locked.published_at is None:
             raise rules.NotAllowedError(_("This fiche was never published: ask its author to propose it again."))
@@ -69,8 +72,8 @@ def restore(
 def undo_archive(*, contribution: Contribution, since: datetime, note: str) -> bool:
     """Restore a contribution that was archived when its situation closed. Return whether it was restored.
 
-    The contribution returns to its previous state, bypassing the transition table. A proposal awaits moderation again.
-    A published fiche keeps its review date, because nobody has checked it.
+    `since` is the time of that closing. The contribution returns to its previous state, bypassing the transition table.
+    A proposal awaits moderation again. A published fiche keeps its review date, because nobody has checked it.
     """
     locked = record.lock(contribution)
     last, *earlier = locked.transitions.order_by("-number")[:2]
@@ -103,14 +106,14 @@ def merge(
 ) -> Contribution:
     """Archive a duplicate and redirect its URL to `into`. Both histories are kept.
 
-    `into` must be another active contribution of the same kind and nature. If the duplicate is public, `into` must be
-    public too.
+    `into` must be another active contribution of the same kind and nature (real, exercise…). If the duplicate is
+    public, `into` must be public too.
     """
     first, second = sorted([contribution.pk, into.pk])  # a fixed lock order prevents deadlocks
     locked = {pk: record.lock(Contribution(pk=pk)) for pk in (first, second)}
     row, other = record.lock(contribution, seen=seen), locked[into.pk]
     _check_merge(row, other, by)
-    move, role = record.check(row, Verb.MERGE, by)
+    move, role = rules.check_move(row, Verb.MERGE, by)
     decide.clear_pending_revision(row)
     record.clear_assignment(row)
     row.merged_into = other

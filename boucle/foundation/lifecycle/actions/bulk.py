@@ -31,7 +31,10 @@ class Proposal:
 
 @transaction.atomic
 def propose_many(*, proposals: Sequence[Proposal], publisher: rules.Principal) -> None:
-    """Save proposals on behalf of the system. If one raises NotAllowedError or IntegrityError, none is saved."""
+    """Save proposals on behalf of the system. Those marked `is_published` are also published, by `publisher`.
+
+    If one proposal raises NotAllowedError or IntegrityError, none is saved.
+    """
     themes: dict[str, Any] = {}
     for each in proposals:
         _set_contribution_fields(each, themes)
@@ -71,7 +74,7 @@ def _build_history(proposal: Proposal, publisher: rules.Principal) -> list[Trans
     )
     if not proposal.is_published:
         return [first]
-    move, role = record.check(contribution, Verb.PUBLISH, publisher)
+    move, role = rules.check_move(contribution, Verb.PUBLISH, publisher)
     contribution.state, contribution.published_at = move.target, clock.now()
     decide.mark_verified(contribution)
     fields = {"verb": Verb.PUBLISH, "source": State.PROPOSED, "target": move.target, "role": role}

@@ -1,4 +1,7 @@
-"""Publish, return, reject and verify contributions."""
+"""Publish, return, reject and verify contributions.
+
+`seen` is the number of the last transition that the user saw. If a later one exists, the action raises StaleError.
+"""
 
 from datetime import date, timedelta
 
@@ -26,6 +29,7 @@ def _compute_review_date(contribution: Contribution) -> date:
 
 
 def mark_verified(contribution: Contribution) -> None:
+    """Set the verification time to now and schedule the next review. The caller saves."""
     contribution.verified_at = clock.now()
     contribution.review_on = _compute_review_date(contribution)
 
@@ -36,7 +40,7 @@ def publish(
 ) -> Contribution:
     """Publish a proposed contribution. If it is already published, publish its pending revision."""
     locked = record.lock(contribution, seen=seen)
-    move, role = record.check(locked, Verb.PUBLISH, by)
+    move, role = rules.check_move(locked, Verb.PUBLISH, by)
     changed: list[str] = []
     if move.about_revision:
         changed = _apply_pending_revision(locked)
@@ -73,7 +77,7 @@ def return_to_author(
     if not question:
         raise rules.NotAllowedError(_("Enter your question to the author."))
     locked = record.lock(contribution, seen=seen)
-    record.check(locked, Verb.RETURN, by)
+    rules.check_move(locked, Verb.RETURN, by)
     record.clear_assignment(locked)
     record.apply_move(locked, Verb.RETURN, by, note=question)
     return locked
@@ -87,7 +91,7 @@ def reject(
     if reason not in Reason.values:
         raise rules.NotAllowedError(_("Select a reason from the charter: the author will read it."))
     locked = record.lock(contribution, seen=seen)
-    move, role = record.check(locked, Verb.REJECT, by)
+    move, role = rules.check_move(locked, Verb.REJECT, by)
     if move.about_revision:
         clear_pending_revision(locked)
     record.clear_assignment(locked)
@@ -101,7 +105,7 @@ def reject(
 def verify(*, contribution: Contribution, by: rules.Principal, note: str = "", seen: int | None = None) -> Contribution:
     """Confirm that the content is still true, and reschedule its review."""
     locked = record.lock(contribution, seen=seen)
-    record.check(locked, Verb.VERIFY, by)
+    rules.check_move(locked, Verb.VERIFY, by)
     mark_verified(locked)
     record.apply_move(locked, Verb.VERIFY, by, note=text.clean(note))
     return locked

@@ -1,4 +1,4 @@
-"""Complete and reschedule the outbox's deliveries."""
+"""Complete and reschedule deliveries. A delivery is an outbox row: one job to run for one transition."""
 
 import logging
 import traceback

@@ -1,4 +1,4 @@
-"""Create and update managed fiches, which mirror another record such as a shelter.
+"""Create and update managed fiches: public pages that mirror another record, such as a shelter.
 
 A managed fiche has no author, is never moderated or reviewed, and is not archived when a situation closes.
 """

@@ -53,7 +53,8 @@ def propose(
 ) -> ProposalResult:
     """Create a contribution with its first revision and transition, and assign it to moderators.
 
-    Idempotent on `form_key`. Raise NotAllowedError if the situation is closed.
+    A repeated `form_key` returns the contribution that it first created. Raise NotAllowedError if the situation is
+    closed.
     """
     form_key = options.get("form_key")
     replay = _find_replay(form_key)

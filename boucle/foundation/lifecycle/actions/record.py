@@ -1,4 +1,4 @@
-"""Steps shared by every verb: lock the row, check the move and record the transition."""
+"""Steps shared by the lifecycle's actions: lock the contribution, check the change and record it as a transition."""
 
 from collections.abc import Iterable, Sequence
 from typing import Any
@@ -10,7 +10,6 @@ from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import engine, queries, registry, rules
 from boucle.foundation.lifecycle.enums import Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Delivery, Transition
-from boucle.foundation.lifecycle.transitions import Move
 
 
 def lock(contribution: Contribution, *, seen: int | None = None) -> Contribution:
@@ -85,6 +84,7 @@ def enqueue_jobs(transitions: Iterable[Transition]) -> None:
 
 
 def clear_assignment(contribution: Contribution) -> None:
+    """Take the contribution out of the moderation queue: clear its claim, assignees and deadline. The caller saves."""
     contribution.held_by = contribution.held_until = None
     contribution.asked_territory = contribution.asked_theme = None
     contribution.asked_at = contribution.due_at = None
@@ -100,7 +100,8 @@ def apply_move(
     note: str = "",
     changed: Sequence[str] = (),
 ) -> Transition:
-    move, role = check(contribution, verb, by)
+    """Check that `by` may apply the verb to the contribution, then record the transition."""
+    move, role = rules.check_move(contribution, verb, by)
     return record_transition(
         contribution,
         verb=verb,
@@ -111,8 +112,3 @@ def apply_move(
         note=note,
         changed=changed,
     )
-
-
-def check(contribution: Contribution, verb: Verb, by: rules.Principal) -> tuple[Move, Role]:
-    """Return the applicable move and the principal's role, or raise. See `rules.check_move`."""
-    return rules.check_move(contribution, verb, by)

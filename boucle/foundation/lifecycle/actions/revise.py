@@ -23,10 +23,10 @@ def revise(
     """Change some or all of a contribution's fields.
 
     If the contribution is published, the changes go into its pending revision. If that revision then equals the public
-    content, it is cancelled.
+    content, the revision is cancelled. Raise StaleError if `seen` is not the number of the last transition.
     """
     locked = record.lock(contribution, seen=seen)
-    move, role = record.check(locked, Verb.REVISE, by)
+    move, role = rules.check_move(locked, Verb.REVISE, by)
     proposed = {**queries.get_latest_content(locked), **content}
     changed = lifecycle_content.list_changed_fields(locked, proposed)
     if locked.state == State.PUBLISHED:

@@ -23,7 +23,6 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.views import layout
 
-STATUS_INVALID, STATUS_CONFLICT = 422, 409
 require_form_methods = method_decorator(require_http_methods(["GET", "HEAD", "POST"]))
 
 
@@ -47,7 +46,7 @@ class ContributionPages(ABC):
 
     @abstractmethod
     def find(self, request: HttpRequest, secret: str) -> Any:
-        """Return the kind's row (such as an Initiative) that a private link opens, or None. Set the page context."""
+        """Return the kind's row (such as an Initiative) that a link opens, or None. Also set the page's territory."""
 
     def get_extra_context(self, own: Any) -> dict[str, Any]:
         return {}
@@ -83,7 +82,7 @@ class ContributionPages(ABC):
             result = write()
         except rules.NotAllowedError as error:
             form.add_error(None, str(error))
-            return self.render_form(request, form, context, status=STATUS_INVALID)
+            return self.render_form(request, form, context, status=form_actions.STATUS_INVALID)
         if isinstance(result, HttpResponse):
             return result
         return self.render_receipt(request, result, {**context, "has_email": bool(form.cleaned_data["email"])})
@@ -185,7 +184,7 @@ class ContributionPages(ABC):
             **self.get_extra_context(own),
         }
         return self.render_with_row(
-            request, "follow", own, secret, context, status=STATUS_CONFLICT if error_message else 200
+            request, "follow", own, secret, context, status=form_actions.STATUS_CONFLICT if error_message else 200
         )
 
     def list_history(self, contribution: Contribution) -> list[queries.HistoryEntry]:
@@ -202,7 +201,7 @@ class ContributionPages(ABC):
             messages.success(request, self.get_revised_message(contribution))
             return redirect(self.build_private_path(secret))
         status = form_actions.get_form_status(form)
-        if status == STATUS_CONFLICT:
+        if status == form_actions.STATUS_CONFLICT:
             form.set_seen_version(queries.get_version(contribution))
         return self.render_with_row(
             request, "revise", own, secret, {"form": form, **self.get_extra_context(own)}, status=status

@@ -7,9 +7,11 @@ from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, QueryDict
 
+from boucle.foundation.core import shortcuts
 from boucle.foundation.lifecycle.rules import NotAllowedError, StaleError
 
 STATUS_INVALID, STATUS_CONFLICT = 422, 409
+get_form_status = shortcuts.get_form_status  # defined in `core`, because `accounts` cannot import this package
 
 
 def get_post_data(request: HttpRequest) -> QueryDict | None:
@@ -36,7 +38,7 @@ def run_form_action(form: Any, action: Callable[[], object]) -> bool:
 
 
 def run_with_message(request: HttpRequest, success_message: str, action: Callable[[], object]) -> bool:
-    """Run an action without a form, flashing its success or error message."""
+    """Run an action without a form, flash its success or error message, and return whether it succeeded."""
     try:
         action()
     except NotAllowedError as error:
@@ -48,7 +50,3 @@ def run_with_message(request: HttpRequest, success_message: str, action: Callabl
     if success_message:
         messages.success(request, success_message)
     return True
-
-
-def get_form_status(form: Any) -> int:
-    return int(getattr(form, "status", STATUS_INVALID)) if form.is_bound else 200

@@ -18,7 +18,6 @@ from boucle.foundation.messages.actions.enqueue import (
     send_review_request,
 )
 from boucle.foundation.messages.actions.outcome import MailServerDownError, reset_skewed_emails, retry_emails
-from boucle.foundation.messages.actions.reminders import remind_overdue_tasks
 from boucle.foundation.messages.actions.subscriptions import (
     confirm_subscription,
     process_next_digest,
@@ -49,7 +48,6 @@ __all__ = [
     "notify_task_contact",
     "process_next_digest",
     "release_dead_claims",
-    "remind_overdue_tasks",
     "reset_skewed_digests",
     "reset_skewed_emails",
     "retry_emails",

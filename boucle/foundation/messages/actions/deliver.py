@@ -53,6 +53,7 @@ def _get_hostname() -> str:
 
 
 def release_dead_claims() -> int:
+    """Requeue the emails that a dead worker process on this host had claimed. Return the count."""
     claimed = OutgoingEmail.objects.filter(next_at__isnull=False, taken_by__startswith=f"{_get_hostname()} ")
     workers = claimed.values_list("taken_by", flat=True).order_by().distinct()
     dead = [worker for worker in workers if not _is_other_process_alive(int(worker.split()[-1]))]
@@ -72,7 +73,8 @@ def _is_other_process_alive(pid: int) -> bool:
 def deliver_email(*, email: OutgoingEmail, backend: BaseEmailBackend) -> bool:
     """Send a claimed email or SMS and return whether it was sent.
 
-    A failure is recorded on its row and affects no other. Raise MailServerDownError if the server accepts nothing.
+    A failure is recorded on the email's row. If the mail server accepts nothing, the whole queue is postponed and
+    MailServerDownError is raised.
     """
     if "expires_at" in email.context and datetime.fromisoformat(email.context["expires_at"]) <= clock.now():
         outcome.abandon_email(email, "expired")

@@ -37,7 +37,7 @@ def enqueue_email(
     reply_to: Contact | None = None,
     language: str = "",
 ) -> OutgoingEmail:
-    """Queue an email to a contact or a user. Idempotent on `dedupe`.
+    """Queue an email to a contact or a user. If an email already has the key `dedupe`, return that one instead.
 
     `context` holds the template's public values. `once` holds its private values, such as links and user text, and is
     cleared after sending.
@@ -141,6 +141,11 @@ def notify_author(
     context: Mapping[str, Any] | None = None,
     once: Mapping[str, Any] | None = None,
 ) -> OutgoingEmail | None:
+    """Queue an email to a contribution's author. Return None if the author cannot be reached.
+
+    `dedupe` is a unique key that prevents a second sending. `context` adds public values for the template. `once` adds
+    private values, which are erased after sending.
+    """
     contact, user = _get_author_recipient(contribution, template)
     if contact is None and user is None:
         return None

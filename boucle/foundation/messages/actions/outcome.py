@@ -71,8 +71,8 @@ def handle_failure(email: OutgoingEmail, failure: DeliveryFailure) -> None:
     """Record a failed attempt and schedule a retry.
 
     After a permanent error or two days of retries, stop trying but keep the content. If the connection failed, postpone
-    the whole queue and raise MailServerDownError. A timeout affects only this email if the server recently accepted
-    other emails.
+    the whole queue and raise MailServerDownError. The exception is a connection lost midway while the server recently
+    accepted other emails: only this email is then retried.
     """
     if (
         failure.error_type == ErrorType.CONNECTION

@@ -39,7 +39,7 @@ def send_as_sms(email: OutgoingEmail, text: str) -> DeliveryFailure | None:
 
 
 def mark_undelivered(*, message: OutgoingSms, **kwargs: Any) -> None:
-    """Record that a message sent by SMS was not delivered. This puts its recipient on the callback list."""
+    """Mark a queued email as failed because the SMS that carried it was not delivered. Staff then phone instead."""
     if message.batch.startswith(BATCH_PREFIX):
         email = OutgoingEmail.objects.filter(pk=message.batch.removeprefix(BATCH_PREFIX).partition("/")[0])
         email.update(sent_at=None, next_at=None, trouble=ErrorType.MAILBOX, error="SMS not delivered")

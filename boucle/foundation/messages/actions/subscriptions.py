@@ -110,7 +110,10 @@ def unsubscribe(*, subscription: Subscription) -> None:
 
 @transaction.atomic
 def process_next_digest() -> bool:
-    """Process the next due subscription; return False if there is none. A failure postpones it by an hour."""
+    """Queue the digest of the next due subscription, if it has news. Return False if no subscription is due.
+
+    An error postpones that subscription by an hour.
+    """
     subscription = _lock_next_subscription()
     if subscription is None:
         return False

@@ -30,6 +30,7 @@ def notify_task_contact(
     """Email a task to an assignee who has no account. Return None if they have no email address.
 
     The email is sent only once. To send it again after a change, pass a new `update`, such as a log entry's number.
+    `quotes` are residents' messages to include.
     """
     if not contact.email:
         return None

@@ -75,12 +75,11 @@ def unsubscribe(request: HttpRequest, token: str) -> HttpResponse:
     if not queries.is_unsubscribe_token(token):
         raise Http404
     subscription = queries.find_by_unsubscribe_token(token)
-    if subscription is None:
-        return page_cache.mark_private(render(request, "messages/left.html"))
-    if request.method == "POST":
+    if subscription is not None:
+        if request.method != "POST":
+            return page_cache.mark_private(render(request, "messages/leave.html", _build_context(subscription)))
         actions.unsubscribe(subscription=subscription)
-        return page_cache.mark_private(render(request, "messages/left.html"))
-    return page_cache.mark_private(render(request, "messages/leave.html", _build_context(subscription)))
+    return page_cache.mark_private(render(request, "messages/left.html"))
 
 
 def _build_context(subscription: Subscription) -> dict[str, object]:

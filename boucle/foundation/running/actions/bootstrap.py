@@ -37,6 +37,7 @@ def is_site_configured() -> bool:
 
 @transaction.atomic
 def configure_site(*, territory: Territory, email: str) -> User:
+    """Open the territory, and make the owner of `email` its coordinator and an administrator of the site."""
     territories_actions.open_territory(territory=territory)
     user = User.objects.filter(email=email.lower()).first() or accounts_actions.create_member(email=email)
     accounts_actions.grant_scope(user=user, offer=rules.ScopeOffer(territory, None, Post.COORDINATOR, frozenset(Right)))

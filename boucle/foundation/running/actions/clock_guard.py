@@ -1,7 +1,7 @@
 """Suspend irreversible tasks after a clock jump, until an operator confirms the date.
 
-The last trusted time is stored as a heartbeat. Downtime longer than MAX_CLOCK_JUMP looks like a clock jump, so it must
-be confirmed too. If the clock is set back to the right time, the tasks resume without confirmation.
+The last trusted time is stored in a `Heartbeat` row. Downtime longer than MAX_CLOCK_JUMP looks like a clock jump, so it
+must be confirmed too. If the clock is set back to the right time, the tasks resume without confirmation.
 """
 
 from datetime import datetime, timedelta

@@ -20,7 +20,7 @@ def register_server() -> None:
         return
     finding = servers.diagnose_shared_key()
     if finding.level != "ok":
-        raise CommandError(f"{finding.what}. {finding.mend}")
+        raise CommandError(f"{finding.what}. {finding.remedy}")
     Heartbeat.objects.filter(name__startswith=servers.get_heartbeat_prefix()).delete()
     Heartbeat.objects.filter(name__startswith=servers.PREFIX, at__lt=clock.now() - HEARTBEAT_RETENTION).delete()
     _save_heartbeat()

@@ -14,7 +14,7 @@ WILDCARD_TO_LOOPBACK = {"0.0.0.0": "127.0.0.1", "::": "::1"}
 
 
 def save_settings(*, values: Mapping[str, str]) -> None:
-    """Save the values, except those of locked settings. An empty value deletes its setting."""
+    """Save the values, except for settings that the environment fixes. An empty value deletes its setting."""
     with transaction.atomic():
         current = stored_settings.load()
         changed = {

@@ -24,6 +24,8 @@ GRACE_SECONDS = 8.0  # container engines kill a process after ten seconds
 
 
 class WorkerThread:
+    """A thread that calls `work` in a loop. When `work` returns a false value, it sleeps up to `pause()` seconds."""
+
     def __init__(self, name: str, work: Callable[[], object], pause: Callable[[], float], is_stopping: threading.Event):
         self.work, self.pause, self.is_stopping = work, pause, is_stopping
         self.is_woken = threading.Event()
@@ -47,7 +49,10 @@ class WorkerThread:
         connection.close()
 
     def sleep_until_change(self, seconds: float, version: tuple[int, int]) -> None:
-        """Sleep until another connection commits. The thread ignores its own commits, or it would never sleep."""
+        """Sleep up to `seconds`, or until another connection commits and so changes the data `version`.
+
+        The thread ignores its own commits, or it would never sleep.
+        """
         deadline = time.monotonic() + seconds
         while self.is_woken.wait(max(0.0, deadline - time.monotonic())) and not self.is_stopping.is_set():
             self.is_woken.clear()  # before the check, so that a concurrent commit is not missed
@@ -87,7 +92,7 @@ class Worker:
         return not any(worker_thread.thread.is_alive() for worker_thread in self.threads)
 
     def recover_and_listen(self) -> wakeup.CommitListener | None:
-        """Release the claims left by a killed worker, and return a commit listener.
+        """Requeue the emails that a killed worker had claimed, and return a commit listener.
 
         Return None if the database is down.
         """

@@ -118,7 +118,7 @@ def extract_and_verify(source: Path, folder: Path) -> dict[str, Any]:
 def _extract_archive(source: Path, folder: Path) -> dict[str, Any]:
     if not source.exists():
         raise BackupError(_("There is no file %(path)s.") % {"path": source})
-    params = {"copy": source.name, "folder": folder.parent}
+    params = {"backup": source.name, "folder": folder.parent}
     try:
         extract_files(source, folder)
         manifest: dict[str, Any] = json.loads((folder / MANIFEST_FILE).read_text(encoding="utf-8"))
@@ -126,23 +126,26 @@ def _extract_archive(source: Path, folder: Path) -> dict[str, Any]:
         dict(manifest["rows"])
     except (OSError, tarfile.TarError, zlib.error, EOFError, ValueError, KeyError, TypeError) as error:
         if isinstance(error, OSError) and error.errno in DISK_FULL_ERRNOS:
-            raise BackupError(_("Not enough space to open %(copy)s: free some in %(folder)s.") % params) from error
+            raise BackupError(_("Not enough space to open %(backup)s: free some in %(folder)s.") % params) from error
         if isinstance(error, PermissionError):
             raise BackupError(format_filesystem_error(error)) from error
         raise BackupError(
-            _("%(copy)s is not a complete backup made by boucle backup. `boucle restore` lists the available backups.")
+            _(
+                "%(backup)s is not a complete backup made by boucle backup. "
+                "`boucle restore` lists the available backups."
+            )
             % params
         ) from error
     if number != FORMAT_VERSION:
-        raise BackupError(_("%(copy)s was made by a later version of Boucle: install it first.") % params)
+        raise BackupError(_("%(backup)s was made by a later version of Boucle: install it first.") % params)
     if engine not in ENGINES:
         params["engine"] = engine
-        raise BackupError(_("%(copy)s was made on %(engine)s, which is neither SQLite nor PostgreSQL.") % params)
+        raise BackupError(_("%(backup)s was made on %(engine)s, which is neither SQLite nor PostgreSQL.") % params)
     for name, expected in files.items():
         if not (folder / name).exists() or _compute_sha256(folder / name) != expected:
             params["file"] = name
             raise BackupError(
-                _("%(copy)s is corrupt: %(file)s differs from the saved file. Use another backup.") % params
+                _("%(backup)s is corrupt: %(file)s differs from the saved file. Use another backup.") % params
             )
     return manifest
 

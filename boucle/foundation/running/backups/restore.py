@@ -35,7 +35,7 @@ class RestoreResult:
     """
 
     manifest: dict[str, Any]
-    histories: int
+    histories: int  # how many contributions' histories were checked
     broken: list[str]  # references of broken histories
     key: str
     safety_backup: Path | None  # the backup of the data that was replaced
@@ -90,7 +90,10 @@ def _prepare_staged_database(folder: Path, manifest: dict[str, Any]) -> None:
 
 
 def restore_secret_key(backed_up: Path) -> str:
-    """Restore the secret key, which signs emailed links. The replaced key is kept in a `.before` file."""
+    """Restore the secret key, which signs emailed links, and return the outcome (see `RestoreResult.key`).
+
+    The replaced key is kept in a `.before` file.
+    """
     if not backed_up.exists():
         return "lacking"
     key = backed_up.read_text(encoding="utf-8")

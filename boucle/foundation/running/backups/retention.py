@@ -37,7 +37,7 @@ MAX_SAFETY_BACKUPS = 3  # applies separately to pre-upgrade and pre-restore back
 @dataclass(frozen=True)
 class Backup:
     path: Path
-    reason: str
+    reason: str  # NIGHTLY, UPGRADE or RESTORE
     made_at: datetime
 
 

@@ -18,6 +18,7 @@ from boucle.foundation.running.backups.archive import DATABASE_FILE
 
 @contextmanager
 def use_sqlite_file(path: Path) -> Iterator[None]:
+    """Point Django's default connection at this SQLite file inside the block."""
     original = connections["default"]
     settings = {"ENGINE": "django.db.backends.sqlite3", "NAME": str(path), "OPTIONS": {}}
     connections["default"] = DatabaseWrapper({**original.settings_dict, **settings}, "default")

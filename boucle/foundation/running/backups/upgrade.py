@@ -21,8 +21,8 @@ class UpgradeError(Exception):
 
 @dataclass(frozen=True)
 class UpgradeResult:
-    migrations: int
-    copy: Path | None  # the backup made before the upgrade; None for a new database
+    migrations: int  # how many were applied
+    backup: Path | None  # made before the upgrade; None for a new database
 
 
 def upgrade_database() -> UpgradeResult:
@@ -47,7 +47,7 @@ def upgrade_database() -> UpgradeResult:
 def _maintenance_mode() -> Iterator[None]:
     """Serve the maintenance page inside this block, because writes would hang until the upgrade ends."""
     flag_file = Path(str(settings.BOUCLE["MAINTENANCE"]))
-    was_closed = flag_file.exists()
+    was_in_maintenance = flag_file.exists()
     flag_file.touch()
     # Also store the flag in the database, for the other servers. Older releases lack the StoredSetting table.
     is_shared = connection.vendor == "postgresql" and StoredSetting._meta.db_table in tables.list_content_tables()
@@ -58,5 +58,5 @@ def _maintenance_mode() -> Iterator[None]:
     finally:
         if is_shared:
             StoredSetting.objects.filter(name=stored_settings.MAINTENANCE, value=BY_UPGRADE).delete()
-        if not was_closed:
+        if not was_in_maintenance:
             flag_file.unlink(missing_ok=True)

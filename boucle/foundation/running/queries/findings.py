@@ -18,16 +18,16 @@ SETUP_PATHS = {
 
 @dataclass(frozen=True)
 class Finding:
-    """The result of a check. `level` is "ok", "advice" or "problem", and `mend` is the remedy, if any."""
+    """The result of a check. `level` is "ok", "advice" or "problem", and `what` is the sentence that reports it."""
 
     level: str
     what: str
-    mend: str = ""
+    remedy: str = ""
 
     @property
     def setup_path(self) -> str:
         """Return the path of the set-up page that fixes the problem. Return "" if it must be fixed from a shell."""
-        return next((path for pattern, path in SETUP_PATHS.items() if re.search(pattern, self.mend)), "")
+        return next((path for pattern, path in SETUP_PATHS.items() if re.search(pattern, self.remedy)), "")
 
 
 def format_settings_hint(remedy: str) -> str:

@@ -77,8 +77,8 @@ def _authenticate(server: smtplib.SMTP) -> None:
         server.login(settings.EMAIL_HOST_USER, settings.EMAIL_HOST_PASSWORD)
     except smtplib.SMTPResponseException as error:
         raise MailServerError(
-            _("The mail server refuses the account: %(said)s")
-            % {"said": _format_reply(error.smtp_code, error.smtp_error)},
+            _("The mail server refuses the account: %(reply)s")
+            % {"reply": _format_reply(error.smtp_code, error.smtp_error)},
             _("Check BOUCLE_SMTP_USER and BOUCLE_SMTP_PASSWORD; some providers require an app password."),
         ) from error
     except smtplib.SMTPNotSupportedError as error:
@@ -128,7 +128,7 @@ def send_message(server: smtplib.SMTP, email: EmailMessage, to: str) -> str:
 
 def _check_reply(reply: tuple[int, bytes], what: str, remedy: str) -> None:
     if reply[0] >= 400:
-        raise MailServerError(_("%(what)s: %(said)s") % {"what": what, "said": _format_reply(*reply)}, remedy)
+        raise MailServerError(_("%(what)s: %(reply)s") % {"what": what, "reply": _format_reply(*reply)}, remedy)
 
 
 def _format_reply(code: int, reply: bytes | str) -> str:

@@ -80,6 +80,7 @@ def refresh() -> None:
 
 
 def apply(stored: Mapping[str, str]) -> None:
+    """Override this process's Django settings with the stored values, and undo overrides that are no longer stored."""
     global _applied  # one state per process, like the settings themselves
     values = {name: value for name, value in stored.items() if value and not is_locked(name)}
     with _lock:
@@ -147,13 +148,13 @@ class RefreshMiddleware:
 
     def __init__(self, application: Application, on_change: Callable[[], None]) -> None:
         self.application, self.on_change = application, on_change
-        self.next_at, self.seen = 0.0, _applied
+        self.next_at, self.last_applied = 0.0, _applied
 
     def __call__(self, environ: dict[str, Any], start: Any) -> Iterable[bytes]:
         if time.monotonic() >= self.next_at:
             self.next_at = time.monotonic() + RECHECK_SECONDS
             refresh()
-        if self.seen is not _applied:
-            self.seen = _applied
+        if self.last_applied is not _applied:
+            self.last_applied = _applied
             self.on_change()
         return self.application(environ, start)

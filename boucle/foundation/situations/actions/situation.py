@@ -37,7 +37,7 @@ def activate(
 ) -> Situation:
     """Create a situation, with defaults from the template.
 
-    Idempotent on `form_key`. Raise ValidationError if a field is invalid.
+    A repeated `form_key` returns the situation that it first created. Raise ValidationError if a field is invalid.
     """
     replay = Situation.objects.filter(form_key=form_key).first() if form_key else None
     if replay is not None:
@@ -91,7 +91,10 @@ def _clean_value(name: str, value: Any) -> Any:
 
 @transaction.atomic
 def update_texts(*, situation: Situation, seen: str = "", **fields: Unpack[queries.SituationFields]) -> Situation:
-    """Update a situation's texts, themes and delays. Fail if it is closed, a value is invalid or `seen` is stale."""
+    """Update a situation's texts, themes and delays. Fail if the situation is closed or a value is invalid.
+
+    `seen` is the `rules.get_version` that the user's form showed. Fail too if the texts have been saved since.
+    """
     locked = lock_situation(situation)
     rules.check_situation_open(locked)
     rules.check_version(locked, seen)

@@ -1,4 +1,4 @@
-"""Queries on the situations of a territory and its ancestors."""
+"""Queries on the situations of a territory and of those around it, and on the themes that a situation offers."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -64,7 +64,7 @@ def get_current_situation(territory: Territory) -> Situation | None:
 def find_by_slug(territory: Territory, slug: str) -> Situation | None:
     """Find an open or closed situation by slug, in the territory, then its ancestors, then its descendants.
 
-    Descendants are searched because a commune's exercise is shown on its basin's site.
+    Descendants are searched because a commune's exercise is shown on the site of its basin (a group of communes).
     """
     around = Within.objects.filter(inside=territory, outside=OuterRef("territory")).values("distance")
     inside = Within.objects.filter(outside=territory, inside=OuterRef("territory")).values("distance")

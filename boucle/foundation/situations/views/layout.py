@@ -38,6 +38,7 @@ def build_tabs(request: HttpRequest, links: Sequence[tuple[Any, str]], default: 
 
 
 def get_open_territory_or_404(slug: str) -> Territory:
+    """Return the territory with this slug, provided that it is open, which means that it has its own site."""
     place = territories_queries.find_by_slug(slug)
     if place is None or not place.is_open:
         raise Http404

@@ -1,4 +1,4 @@
-"""Queue SMS in the caller's transaction; the worker sends them."""
+"""Queue SMS in the caller's transaction, for the worker to send. Also cancel, expire and purge them."""
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
@@ -32,10 +32,10 @@ def enqueue_many(
     expires_at: datetime | None = None,
     ignores_opt_out: bool = False,
 ) -> None:
-    """Queue the same text for up to 1,000 mobile numbers, in E.164. Each number gets it at most once per `batch`.
+    """Queue the same text for up to 1,000 mobile numbers, in E.164.
 
-    A number that replied STOP gets a failed row instead. Set `ignores_opt_out` to send a code that the number's owner
-    asked for.
+    `batch` names this sending, such as "alert:12", and each number gets at most one SMS per batch. A number that
+    replied STOP gets a failed row instead. Set `ignores_opt_out` to send a code that the number's owner asked for.
     """
     text, now = prepare_text(text, territory), clock.now()
     opted_out = (

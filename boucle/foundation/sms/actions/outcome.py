@@ -1,4 +1,4 @@
-"""Claim messages within the daily limit, and record what the gateway answered."""
+"""Claim SMS within the daily limit, record what the gateway answered, and pause or resume sending."""
 
 from collections.abc import Iterable
 from datetime import timedelta
@@ -120,7 +120,10 @@ def resume_sending(*, lifts_limit: bool = False) -> None:
 
 
 def report_problems() -> int:
-    """Send `attention_needed` for each problem that blocks the queue or soon will. Return the count."""
+    """Send the Django signal `attention_needed` for each problem that blocks the queue or soon will.
+
+    Return the number of problems.
+    """
     state, error = queries.get_gateway_state(), queries.get_blocking_error()
     problems: list[str] = [events.NEAR_LIMIT] if queries.get_usage(state).is_near_limit else []
     is_brief = state.error_since is not None and clock.now() - state.error_since < REPORT_OUTAGE_AFTER

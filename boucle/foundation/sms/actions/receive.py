@@ -123,6 +123,7 @@ def _dispatch(pk: int) -> None:
 
 
 def _apply_keyword(message: IncomingSms) -> bool:
+    """Apply a STOP or START message, and return whether the message was one."""
     words = " ".join(re.findall(r"\w+", text.fold(message.text)))
     if not phones.to_e164(message.number):
         return False

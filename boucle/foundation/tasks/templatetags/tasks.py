@@ -27,7 +27,7 @@ STATUS_CLASSES = {
 @dataclass(frozen=True)
 class Badge:
     css: str  # also sets the shape
-    words: str
+    label: str
     delay: timedelta | None = None  # shown after the label
 
 

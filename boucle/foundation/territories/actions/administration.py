@@ -1,4 +1,4 @@
-"""Create basins, open territories and bump revisions."""
+"""Create basins (groups of communes that share a risk), open territories, and invalidate their cached pages."""
 
 from collections.abc import Collection, Sequence
 

@@ -20,7 +20,7 @@ NAME_KEYS = ("nom", "name", "nom_com", "nom_fr", "libelle")
 
 @dataclass(frozen=True)
 class OutlineReport:
-    drawn: tuple[str, ...]
+    drawn: tuple[str, ...]  # the labels of the features whose border was saved
     repaired: tuple[str, ...]  # the territories in `drawn` whose geometry had to be repaired
     unknown: tuple[str, ...]  # no territory has this code or name
     refused: tuple[str, ...]  # not a polygon in valid coordinates
@@ -69,6 +69,7 @@ def _build_outline(territory_id: int, shape: Any) -> Outline:
 
 
 def _match_features(features: Sequence[Mapping[str, Any]]) -> dict[int, int]:
+    """Map each feature's index to a territory id. A feature is matched by its code or, if it has none, by name."""
     wanted = {number: _list_candidate_codes(_get_properties(feature)) for number, feature in enumerate(features)}
     known = dict(Territory.objects.values_list("code", "pk").filter(code__in=set().union(*wanted.values())))
     found = {

@@ -5,9 +5,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.db import connection, transaction
-from django.db.models import Model, QuerySet
+from django.db.models import QuerySet
 from django.utils.text import slugify
 
+from boucle.foundation.core import actions as core_actions
 from boucle.foundation.territories.engine import names
 from boucle.foundation.territories.engine.places import Place
 from boucle.foundation.territories.enums import Level
@@ -67,6 +68,7 @@ def _analyze_tables() -> None:
 
 
 def _copy_fields(territory: Territory, place: Place) -> bool:
+    """Copy the place's fields to the territory, and return whether any changed."""
     before = [getattr(territory, field) for field in LOADED_FIELDS]
     after = [getattr(place, field) for field in LOADED_FIELDS]
     for field, value in zip(LOADED_FIELDS, after, strict=True):
@@ -90,7 +92,7 @@ def _insert_territories(new: Sequence[tuple[Place, str]], ids: dict[str, int]) -
             )
             for place, slug in here
         ]
-        _insert_rows(Territory, columns, rows)
+        core_actions.insert_rows(Territory, columns, rows)
         ids.update(Territory.objects.filter(level=level).values_list("code", "pk"))
 
 
@@ -148,7 +150,7 @@ def _sync_names(wanted: dict[str, Place], ids: dict[str, int]) -> None:
 
 
 def _list_search_names(place: Place) -> set[tuple[str, str]]:
-    """Return the `(postal code, folded name)` pairs to index for a place. Alternative names get no postal code."""
+    """Return the `(postal code, normalized name)` pairs to index for a place. Other names get no postal code."""
     name = names.fold(place.name)
     others = {names.fold(other) for other in place.other_names} | {names.strip_article(name)}
     others |= {names.strip_article(other) for other in others}
@@ -168,12 +170,4 @@ def _sync_rows(rows: QuerySet[Any], fields: tuple[str, str, str], wanted: set[An
     surplus = [existing[row] for row in existing.keys() - wanted]
     for start in range(0, len(surplus), MAX_IN_VALUES):
         rows.model.objects.filter(pk__in=surplus[start : start + MAX_IN_VALUES]).delete()
-    _insert_rows(rows.model, fields, sorted(wanted - existing.keys()))
-
-
-def _insert_rows(model: type[Model], columns: Sequence[str], rows: Sequence[Any]) -> None:
-    # This is four times faster than `bulk_create`, because it builds no model instances.
-    table, *quoted = (connection.ops.quote_name(name) for name in (model._meta.db_table, *columns))
-    places = ", ".join(["%s"] * len(columns))
-    with connection.cursor() as cursor:
-        cursor.executemany(f"INSERT INTO {table} ({', '.join(quoted)}) VALUES ({places})", rows)
+    core_actions.insert_rows(rows.model, fields, sorted(wanted - existing.keys()))

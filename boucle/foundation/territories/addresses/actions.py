@@ -5,14 +5,14 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import islice
 from pathlib import Path
-from typing import Any
 
 from django.db import connection, transaction
 from django.db.models import Max, Model
 
+from boucle.foundation.core import actions as core_actions
 from boucle.foundation.territories import actions
 from boucle.foundation.territories.addresses import files, house_numbers, tokens
-from boucle.foundation.territories.engine import names
+from boucle.foundation.territories.engine import codes, names
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import PostalName, Street, StreetWord, StreetWordUse, Territory
 
@@ -23,7 +23,6 @@ STREET_COLUMNS = (
     "id", "territory_id", "postal_code", "locality", "names", "words", "lat", "lon", "numbers", "is_hamlet",
 )  # fmt: skip
 PROGRESS_INTERVAL = 100_000  # rows
-DISTRICT_PREFIXES = {"751": "75056", "6938": "69123", "132": "13055"}  # Paris, Lyon and Marseille use district codes
 ProgressCallback = Callable[[int], object]  # receives the rows read so far
 CommuneKey = tuple[str, str]  # country and official code
 StreetKey = tuple[CommuneKey, str, str, tuple[str, ...]]  # commune, postal code, locality, names
@@ -105,9 +104,7 @@ def _match_communes(content: ParsedAddresses, report: ImportReport) -> dict[Comm
     found: dict[CommuneKey, int] = {}
     for commune, (name, postal_code) in content.communes.items():
         country, code = commune
-        code = next(
-            (commune_code for district, commune_code in DISTRICT_PREFIXES.items() if code.startswith(district)), code
-        )
+        code = codes.DISTRICT_COMMUNES.get(code, code)  # Paris, Lyon and Marseille are listed by district
         territory = known.get((country, f"BE-{code}" if country == "BE" else code))
         if territory is None:
             territory = _find_merged_commune(name, postal_code, country)
@@ -140,12 +137,12 @@ def _replace_streets(content: ParsedAddresses, territories: dict[CommuneKey, int
     vocabulary = dict(StreetWord.objects.values_list("word", "pk"))
     uses: list[tuple[int, int, int]] = []
     while batch := list(islice(rows, BATCH_SIZE)):
-        _insert_rows(Street, STREET_COLUMNS, batch)
+        core_actions.insert_rows(Street, STREET_COLUMNS, batch)
         entries = {(word, row[1], row[0]) for row in batch for word in _extract_index_words(row[5])}
         insert_words({word for word, _, _ in entries} - vocabulary.keys(), vocabulary)
         uses += [(vocabulary[word], territory, street) for word, territory, street in entries]
     uses.sort()  # in index order, so that inserts append
-    _insert_rows(StreetWordUse, ("word_id", "territory_id", "street_id"), uses)
+    core_actions.insert_rows(StreetWordUse, ("word_id", "territory_id", "street_id"), uses)
     StreetWord.objects.filter(uses=None).delete()
     report.communes = len(set(territories.values()))
     with connection.cursor() as cursor:  # without statistics, lookups scan the tables
@@ -227,7 +224,7 @@ def _extract_index_words(street_tokens: str) -> set[str]:
 
 def insert_words(new: Iterable[str], vocabulary: dict[str, int]) -> None:
     ordered = sorted(new)
-    _insert_rows(StreetWord, ("word", "backwards"), [(word, word[::-1]) for word in ordered])
+    core_actions.insert_rows(StreetWord, ("word", "backwards"), [(word, word[::-1]) for word in ordered])
     for start in range(0, len(ordered), MAX_IN_VALUES):
         written = StreetWord.objects.filter(word__in=ordered[start : start + MAX_IN_VALUES])
         vocabulary.update(written.values_list("word", "pk"))
@@ -235,15 +232,3 @@ def insert_words(new: Iterable[str], vocabulary: dict[str, int]) -> None:
 
 def _quote_table(model: type[Model]) -> str:
     return connection.ops.quote_name(model._meta.db_table)
-
-
-def _insert_rows(model: type[Model], columns: Sequence[str], rows: Sequence[Sequence[Any]]) -> None:
-    listed = ", ".join(map(connection.ops.quote_name, columns))
-    with connection.cursor() as cursor:
-        if connection.vendor == "postgresql":
-            with cursor.copy(f"COPY {_quote_table(model)} ({listed}) FROM STDIN") as copy:
-                for row in rows:
-                    copy.write_row(row)
-        else:
-            placeholders = ", ".join(["%s"] * len(columns))
-            cursor.executemany(f"INSERT INTO {_quote_table(model)} ({listed}) VALUES ({placeholders})", rows)

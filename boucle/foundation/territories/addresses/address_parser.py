@@ -32,8 +32,8 @@ MONTHS = frozenset(
 class ParsedAddress:
     """An address split into words.
 
-    `folded` holds the words, without the postal code. `words` holds their normalized forms. `suffixes` maps house
-    numbers to their suffixes, as in `{"12": "bis"}`.
+    `folded` holds the words in lower case, without accents or postal code. `words` holds them without articles and with
+    abbreviations expanded. `suffixes` maps house numbers to their suffixes, as in `{"12": "bis"}`.
     """
 
     folded: tuple[str, ...]

@@ -34,9 +34,9 @@ class Address:
     lat: float
     lon: float
     is_exact: bool
-    people: int  # the commune's population, used to break ties
+    population: int  # of the commune; used to break ties
     score: float
-    has_more: bool  # the input also has a venue name, a floor…
+    has_extra_text: bool  # the input also has a venue name, a floor…
 
     @property
     def line(self) -> str:
@@ -143,7 +143,7 @@ def _match_address(query: address_parser.ParsedAddress, inside: Territory | None
         for match in matches[: 2 * limit]
         if (point := _build_address(match, query)).score >= MIN_SCORE
     }
-    ranked = sorted(addresses.values(), key=lambda address: (-round(address.score, 2), -address.people, address.label))
+    ranked = sorted(addresses.values(), key=lambda each: (-round(each.score, 2), -each.population, each.label))
     return GeocodeResult(tuple(ranked[:limit]))
 
 

@@ -59,7 +59,10 @@ def unpack_houses(packed: str, middle: tuple[float, float]) -> list[tuple[int, f
 
 
 def locate_house(packed: str, middle: tuple[float, float], number: int | None, suffix: str) -> Location:
-    """Locate a house. If its number is unknown, use the nearest known number, preferably on the same side."""
+    """Locate a house. If its number is unknown, use the nearest known number, preferably on the same side.
+
+    `packed` and `middle`, the street's centre, come from `pack_houses`.
+    """
     if number is None or not packed:
         return Location(*middle, is_exact=False)
     suffixes = (suffix, SUFFIX_ALIASES.get(suffix, suffix))

@@ -1,4 +1,4 @@
-"""Render traces to tiles, block by block, so that only one block's shapes are in memory."""
+"""Render the map's lines and rings (its traces) to tiles. Only one block of 16 × 16 tiles is in memory at a time."""
 
 import gzip
 from collections.abc import Callable, Iterator
@@ -28,11 +28,11 @@ def render_tiles(traces: Traces, on_progress: Callable[[int, int], object]) -> I
     """Yield gzipped tiles; `on_progress` receives the blocks done and their total."""
     if not len(traces.kinds):
         return
-    placed = labels.place_labels(traces)
+    all_labels = labels.place_labels(traces)
     boxes = traces.boxes()
     covered = _list_covered_squares(traces)
     blocks = [(zoom, *block) for zoom in ZOOMS for block in _list_blocks(covered, zoom)]
-    labels_by_tile = {zoom: labels.group_labels_by_tile(placed, zoom) for zoom in ZOOMS}
+    labels_by_tile = {zoom: labels.group_labels_by_tile(all_labels, zoom) for zoom in ZOOMS}
     for number, (zoom, column, row) in enumerate(blocks):
         on_progress(number, len(blocks))
         yield from _render_block(traces, boxes, covered, labels_by_tile[zoom], (zoom, column, row))
@@ -80,10 +80,10 @@ def _select_visible_traces(traces: Traces, boxes: Array, kind: Kind, block: Tile
     side = TILE_SIZE * BLOCK_SIDE * unit
     left, top, right, bottom = boxes.T
     x, y = column * side, row * side
-    is_seen = (traces.kinds == kind) & (right >= x) & (left <= x + side) & (bottom >= y) & (top <= y + side)
+    is_visible = (traces.kinds == kind) & (right >= x) & (left <= x + side) & (bottom >= y) & (top <= y + side)
     if kind in SURFACES and unit > 1:
-        is_seen &= np.maximum(right - left, bottom - top) >= MIN_SURFACE_SIZE * unit
-    return np.flatnonzero(is_seen)
+        is_visible &= np.maximum(right - left, bottom - top) >= MIN_SURFACE_SIZE * unit
+    return np.flatnonzero(is_visible)
 
 
 def _is_covered(covered: set[tuple[int, int]], tile: Tile) -> bool:
@@ -107,6 +107,7 @@ class Layer:
         self.traces_of = self.index_by_tile(column * BLOCK_SIDE, row * BLOCK_SIDE)
 
     def index_by_tile(self, column: int, row: int) -> dict[tuple[int, int], Array]:
+        """Map each tile to the indexes of the shapes near it. `column` and `row` give the block's first tile."""
         low = np.floor((self.boxes[:, :2] - TILE_BUFFER) / TILE_SIZE).astype(np.int64) - [column, row]
         high = np.floor((self.boxes[:, 2:] + TILE_BUFFER) / TILE_SIZE).astype(np.int64) - [column, row]
         low, high = np.clip(low, 0, BLOCK_SIDE), np.clip(high, -1, BLOCK_SIDE - 1)
@@ -124,7 +125,7 @@ class Layer:
         }
 
     def clip_to_tile(self, place: tuple[int, int], coarseness: int) -> tile_svg.TileGeometry:
-        """Return the shapes clipped to one tile.
+        """Return the shapes clipped to the tile at `place` (column, row). A `coarseness` above 1 simplifies them.
 
         A shape that extends only slightly past the tile is left whole, and the browser clips it.
         """

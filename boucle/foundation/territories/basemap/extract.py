@@ -24,7 +24,7 @@ class InvalidExtractError(ValueError):
 
 
 def read_extract(path: Path, area: tiles.Box | None, on_progress: ProgressCallback) -> Traces:
-    """Return the traces within an area; `on_progress` receives the number of objects read."""
+    """Return the map's lines and rings within an area. `on_progress` receives the number of objects read."""
     collector = TraceCollector(area)
     lines, surfaces = ShapeBuffer(collector.add_lines), ShapeBuffer(collector.add_surfaces)
     wkb_factory = osmium.geom.WKBFactory()

@@ -50,20 +50,20 @@ class Label:
 def place_labels(traces: Traces) -> list[Label]:
     streets = list(_merge_named_lines(traces))
     places = sorted(traces.places, key=lambda place: (kinds.PLACES[place.rank][0], place.text, place.x))
-    placed: list[Label] = []
+    labels: list[Label] = []
     for zoom in range(ZOOMS[0], MAX_ZOOM):
         grid = CollisionGrid(zoom)
-        for name in placed:
-            if name.last >= zoom:
-                grid.occupy(name)
-        before = len(placed)
-        placed += grid.label_places(places)
+        for label in labels:
+            if label.last >= zoom:
+                grid.occupy(label)
+        before = len(labels)
+        labels += grid.label_places(places)
         for street in streets:
             if zoom >= FIRST_LABEL_ZOOM[street.kind]:
-                placed += grid.label_line(street)
-        if len(placed) > before:
-            placed.sort(key=lambda name: name.first)
-    return placed
+                labels += grid.label_line(street)
+        if len(labels) > before:
+            labels.sort(key=lambda label: label.first)
+    return labels
 
 
 @dataclass(frozen=True)
@@ -97,27 +97,27 @@ class CollisionGrid:
         self.cells: set[tuple[int, int]] = set()
         self.where: dict[str, list[tuple[float, float]]] = defaultdict(list)
 
-    def occupy(self, name: Label) -> None:
-        self.cells |= self.list_cells(name)
-        self.where[name.text].append((name.x, name.y))
+    def occupy(self, label: Label) -> None:
+        self.cells |= self.list_cells(label)
+        self.where[label.text].append((label.x, label.y))
 
-    def try_place(self, name: Label) -> bool:
-        if not self.cells.isdisjoint(self.list_cells(name)):
+    def try_place(self, label: Label) -> bool:
+        if not self.cells.isdisjoint(self.list_cells(label)):
             return False
-        self.occupy(name)
+        self.occupy(label)
         return True
 
-    def list_cells(self, name: Label) -> set[tuple[int, int]]:
-        radians = math.radians(name.angle)
+    def list_cells(self, label: Label) -> set[tuple[int, int]]:
+        radians = math.radians(label.angle)
         across, down = math.cos(radians), math.sin(radians)
-        half, side = name.length / 2, self.pixel * GRID_CELL_SIZE
-        high = GRID_CELL_SIZE * FONT_SCALES.get(name.style, 1) / 2
-        steps = max(2, math.ceil(name.length / GRID_CELL_SIZE) + 1)
+        half, side = label.length / 2, self.pixel * GRID_CELL_SIZE
+        high = GRID_CELL_SIZE * FONT_SCALES.get(label.style, 1) / 2
+        steps = max(2, math.ceil(label.length / GRID_CELL_SIZE) + 1)
         cells = set()
         for step in range(steps):
-            s = -half + name.length * step / (steps - 1)
+            s = -half + label.length * step / (steps - 1)
             for t in (-high, high):
-                x, y = name.x + (s * across - t * down) * self.pixel, name.y + (s * down + t * across) * self.pixel
+                x, y = label.x + (s * across - t * down) * self.pixel, label.y + (s * down + t * across) * self.pixel
                 cells.add((int(x // side), int(y // side)))
         return cells
 
@@ -128,9 +128,9 @@ class CollisionGrid:
                 continue
             style = place.rank if place.rank in FONT_SCALES else "quarter"
             length = len(place.text) * CHARACTER_WIDTH * FONT_SCALES.get(style, 1) + LABEL_MARGIN
-            name = Label(place.text, style, place.x, place.y, 0, self.zoom, last, length)
-            if self.try_place(name):
-                yield name
+            label = Label(place.text, style, place.x, place.y, 0, self.zoom, last, length)
+            if self.try_place(label):
+                yield label
 
     def label_line(self, line: NamedLine) -> Iterator[Label]:
         length = len(line.text) * CHARACTER_WIDTH + LABEL_MARGIN
@@ -141,17 +141,20 @@ class CollisionGrid:
         for number in range(times):
             middle = (number + 0.5) * total_length / times
             for shift in (0.0, width / 2, -width / 2, width, -width):
-                name = self.fit_label(line, middle + shift, width, length)
+                label = self.fit_label(line, middle + shift, width, length)
                 if (
-                    name is not None
-                    and not self.has_duplicate_nearby(name.text, name.x, name.y)
-                    and self.try_place(name)
+                    label is not None
+                    and not self.has_duplicate_nearby(label.text, label.x, label.y)
+                    and self.try_place(label)
                 ):
-                    yield name
+                    yield label
                     break
 
     def fit_label(self, line: NamedLine, middle: float, width: float, length: float) -> Label | None:
-        """Return a label centred at the distance `middle` along the line, or None if the line bends or ends there."""
+        """Return a label centred at the distance `middle` along the line, or None if the line bends or ends there.
+
+        `width` is the label's size in world units, and `length` is the same size in pixels.
+        """
         begin, end = middle - width / 2, middle + width / 2
         if begin < 0 or end > line.along[-1]:
             return None
@@ -172,22 +175,22 @@ class CollisionGrid:
         return any(math.hypot(x - one, y - other) < apart for one, other in self.where.get(text, ()))
 
 
-def _iter_label_tiles(name: Label, zoom: int) -> Iterator[tuple[int, int]]:
+def _iter_label_tiles(label: Label, zoom: int) -> Iterator[tuple[int, int]]:
     side = kinds.TILE_SIZE * 2.0 ** (ZOOMS[-1] - zoom)
-    reach = name.length * 0.6 * 8 * 2.0 ** (ZOOMS[-1] - max(zoom, name.first))
-    radians = math.radians(name.angle)
-    high = reach / name.length * 24
+    reach = label.length * 0.6 * 8 * 2.0 ** (ZOOMS[-1] - max(zoom, label.first))
+    radians = math.radians(label.angle)
+    high = reach / label.length * 24
     x, y = reach * abs(math.cos(radians)) + high, reach * abs(math.sin(radians)) + high
-    for column in range(int((name.x - x) // side), int((name.x + x) // side) + 1):
-        for row in range(int((name.y - y) // side), int((name.y + y) // side) + 1):
+    for column in range(int((label.x - x) // side), int((label.x + x) // side) + 1):
+        for row in range(int((label.y - y) // side), int((label.y + y) // side) + 1):
             yield column, row
 
 
-def group_labels_by_tile(names: Sequence[Label], zoom: int) -> dict[tuple[int, int], list[Label]]:
+def group_labels_by_tile(labels: Sequence[Label], zoom: int) -> dict[tuple[int, int], list[Label]]:
     shown = MAX_ZOOM if zoom == ZOOMS[-1] else zoom + 1
     by_tile: dict[tuple[int, int], list[Any]] = defaultdict(list)
-    for name in names:
-        if name.first <= shown and name.last >= zoom:
-            for tile in _iter_label_tiles(name, zoom):
-                by_tile[tile].append(name)
+    for label in labels:
+        if label.first <= shown and label.last >= zoom:
+            for tile in _iter_label_tiles(label, zoom):
+                by_tile[tile].append(label)
     return by_tile

@@ -24,7 +24,7 @@ class TileGeometry:
     lengths: Array
 
 
-def render_svg(zoom: int, shown: dict[Kind, TileGeometry], names: Sequence[Label], corner: tuple[float, float]) -> str:
+def render_svg(zoom: int, shown: dict[Kind, TileGeometry], labels: Sequence[Label], corner: tuple[float, float]) -> str:
     """Render a tile as SVG. `corner` is the tile's origin in world units."""
     paths = {kind: build_path_data(geometry, kind in SURFACES) for kind, geometry in sorted(shown.items())}
     parts = [
@@ -39,7 +39,7 @@ def render_svg(zoom: int, shown: dict[Kind, TileGeometry], names: Sequence[Label
         parts += [f'<use class="{css_prefix}{kind:d}" href="#r{kind:d}"/>' for css_prefix in "ek" for kind in roads]
     else:
         parts += [f'<path class="k{kind:d}" d="{data}"/>' for kind, data in roads.items()]
-    return "".join([*parts, *_render_labels(zoom, names, corner), "</svg>"])
+    return "".join([*parts, *_render_labels(zoom, labels, corner), "</svg>"])
 
 
 def render_hatched_svg(zoom: int) -> str:
@@ -74,21 +74,21 @@ def build_path_data(geometry: TileGeometry, is_closed: bool) -> str:
     return ("z".join([*subpaths, ""]) if is_closed else "".join(subpaths)).replace(" -", "-")
 
 
-def _render_labels(zoom: int, names: Sequence[Label], corner: tuple[float, float]) -> Iterator[str]:
+def _render_labels(zoom: int, labels: Sequence[Label], corner: tuple[float, float]) -> Iterator[str]:
     scale = 2.0 ** (zoom - ZOOMS[-1])
 
-    def get_css_classes(name: Label) -> str:
-        css_prefix = stylesheet.LABEL_STYLES.get(name.style, ("",))[0]
-        return f"{css_prefix} h{name.first - zoom}".strip() if name.first > zoom else css_prefix
+    def get_css_classes(label: Label) -> str:
+        css_prefix = stylesheet.LABEL_STYLES.get(label.style, ("",))[0]
+        return f"{css_prefix} h{label.first - zoom}".strip() if label.first > zoom else css_prefix
 
     for classes, members in groupby(
-        sorted(names, key=lambda name: (get_css_classes(name), name.text, name.x)), key=get_css_classes
+        sorted(labels, key=lambda label: (get_css_classes(label), label.text, label.x)), key=get_css_classes
     ):
         yield f'<g class="{classes}">' if classes else "<g>"
-        for name in members:
-            x, y = round((name.x - corner[0]) * scale), round((name.y - corner[1]) * scale)
-            turn = f"rotate({name.angle})" if name.angle else ""
-            yield f'<text transform="translate({x} {y}){turn}">{escape(NOT_XML.sub("", name.text))}</text>'
+        for label in members:
+            x, y = round((label.x - corner[0]) * scale), round((label.y - corner[1]) * scale)
+            turn = f"rotate({label.angle})" if label.angle else ""
+            yield f'<text transform="translate({x} {y}){turn}">{escape(NOT_XML.sub("", label.text))}</text>'
         yield "</g>"
 
 

@@ -64,6 +64,7 @@ class TraceCollector:
     places: list[Place] = field(default_factory=list)
 
     def name(self, text: str) -> int:
+        """Store a name, and return its index in `texts`."""
         return self.texts.setdefault(text, len(self.texts)) if text else NO_NAME
 
     def add_place(self, text: str, rank: str, lat: float, lon: float) -> None:

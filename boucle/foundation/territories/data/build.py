@@ -108,13 +108,13 @@ def _build_wider_rows(rows: Sequence[Row], key: str, listed: Iterable[tuple[str,
 
 
 def _aggregate_communes(rows: Sequence[Row]) -> Row:
-    placed = [row for row in rows if row["lat"] != ""]
-    weights = [float(row["radius"] or 1) ** 2 for row in placed]
+    located = [row for row in rows if row["lat"] != ""]
+    weights = [float(row["radius"] or 1) ** 2 for row in located]
     totals = {"population": sum(row["population"] for row in rows), "lat": "", "lon": "", "radius": ""}
-    if not placed:
+    if not located:
         return totals
     lat, lon = (
-        round(sum(w * float(row[axis]) for w, row in zip(weights, placed, strict=True)) / sum(weights), 4)
+        round(sum(w * float(row[axis]) for w, row in zip(weights, located, strict=True)) / sum(weights), 4)
         for axis in ("lat", "lon")
     )
     return {**totals, "lat": lat, "lon": lon, "radius": round(math.sqrt(sum(weights)))}

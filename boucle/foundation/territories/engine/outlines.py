@@ -144,8 +144,8 @@ def _build_svg_path(shape: base.BaseGeometry) -> str:
     """
     parts = sorted(shapely.get_parts(shape), key=lambda part: -part.area)
     rings = [ring for part in parts for ring in (part.exterior, *part.interiors)]
-    seen = [ring for number, ring in enumerate(rings) if number == 0 or shapely.Polygon(ring).area >= 2]
-    return "".join(_build_ring_path(np.rint(shapely.get_coordinates(ring)).astype(int)) for ring in seen)
+    visible = [ring for number, ring in enumerate(rings) if number == 0 or shapely.Polygon(ring).area >= 2]
+    return "".join(_build_ring_path(np.rint(shapely.get_coordinates(ring)).astype(int)) for ring in visible)
 
 
 def _build_ring_path(points: np.ndarray[Any, Any]) -> str:

@@ -13,17 +13,17 @@ MAX_PATHS_LENGTH = 12_000  # characters of borders in one page
 
 
 def build_outline_paths(
-    territories: Sequence[Territory], box: tiles.Box, width: float, height: float, *, most: int = MAX_PATHS_LENGTH
+    territories: Sequence[Territory], box: tiles.Box, width: float, height: float, *, max_length: int = MAX_PATHS_LENGTH
 ) -> list[tuple[Territory, str]]:
     """Return `(territory, SVG path data)` for each territory that has a border, in the given order.
 
-    The box is projected with Mercator and centred in `width` × `height` units. `most` limits the paths' total length in
-    characters.
+    The box is projected with Mercator and centred in `width` × `height` units. The paths are simplified to about
+    `max_length` characters in total.
     """
     drawn = Outline.objects.in_bulk([territory.pk for territory in territories])
     shown = [territory for territory in territories if territory.pk in drawn]
     view = outlines.fit_viewport(box, width, height)
-    paths = outlines.build_svg_paths([drawn[territory.pk].geometry for territory in shown], view, most)
+    paths = outlines.build_svg_paths([drawn[territory.pk].geometry for territory in shown], view, max_length)
     return list(zip(shown, paths, strict=True))
 
 
@@ -51,5 +51,5 @@ def get_communes_box(territory: Territory, margin: float) -> tiles.Box | None:
         return around
     if Outline.objects.filter(territory__in=communes.values("pk")).count() == communes.count():
         return tiles.Box(**drawn)  # every commune has a border
-    most = {side: (min if side in ("south", "west") else max) for side in margins}
-    return tiles.Box(**{side: most[side](drawn[side], getattr(around, side)) for side in margins})
+    outermost = {side: (min if side in ("south", "west") else max) for side in margins}
+    return tiles.Box(**{side: outermost[side](drawn[side], getattr(around, side)) for side in margins})

@@ -73,6 +73,7 @@ def get_postal_codes(territory_ids: Iterable[int]) -> dict[int, list[str]]:
 
 
 def find_nearest_open(place: Territory) -> Territory:
+    """Return the closest territory that contains `place` and has its own site, or `place` itself if there is none."""
     if place.is_open:
         return place
     territories = Territory.objects.open().filter(inward__inside=place.pk)

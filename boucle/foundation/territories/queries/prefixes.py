@@ -5,7 +5,7 @@ from django.db.models import Q
 
 
 def match_prefix(field: str, prefix: str) -> Q:
-    """Match the rows whose `field` starts with `prefix`, using an index. The field holds folded text or a code.
+    """Match the rows whose `field` starts with `prefix`, using an index. The field holds lower-case text or a code.
 
     SQLite gets a range condition, because its LIKE ignores the index. PostgreSQL gets LIKE, because its sort order
     depends on the locale and a range would be wrong.

@@ -24,4 +24,4 @@ class Command(BaseCommand):
             )
             return
         finding = diagnostics.diagnose_clock()
-        self.stdout.write(f"{finding.what}. {finding.mend}".strip())
+        self.stdout.write(f"{finding.what}. {finding.remedy}".strip())

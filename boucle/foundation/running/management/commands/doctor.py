@@ -3,7 +3,6 @@
 import json
 import sys
 from argparse import ArgumentParser
-from dataclasses import asdict
 from typing import Any
 
 from django.core.management.base import BaseCommand
@@ -25,13 +24,15 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         findings = list(diagnostics.run_diagnostics())
         if options["json"]:
-            self.stdout.write(json.dumps([asdict(finding) for finding in findings], indent=2))
+            # "mend" is the released name of the remedy.
+            rows = [{"level": each.level, "what": each.what, "mend": each.remedy} for each in findings]
+            self.stdout.write(json.dumps(rows, indent=2))
         else:
             width = max(len(str(label)) for label in LEVEL_LABELS.values())
             for finding in findings:
-                remedy = f" → {finding.mend}" if finding.mend else ""
+                remedy = f" → {finding.remedy}" if finding.remedy else ""
                 self.stdout.write(f"{LEVEL_LABELS[finding.level]!s:<{width}} {finding.what}{remedy}")
-            hint = running_findings.format_settings_hint(" ".join(finding.mend for finding in findings))
+            hint = running_findings.format_settings_hint(" ".join(finding.remedy for finding in findings))
             if hint:
                 self.stdout.write(f"\n{hint}")
         if any(finding.level == "problem" for finding in findings):

@@ -55,7 +55,7 @@ class Command(BaseCommand):
         except OSError as error:
             raise CommandError(format_filesystem_error(error)) from error
         if restored.safety_backup:
-            self.stdout.write(_("The previous data is backed up here: %(copy)s") % {"copy": restored.safety_backup})
+            self.stdout.write(_("The previous data is backed up here: %(backup)s") % {"backup": restored.safety_backup})
         made_at = diagnostics.format_datetime(datetime.fromisoformat(restored.manifest["made_at"]))
         params = {"made_at": made_at, "rows": sum(restored.manifest["rows"].values())}
         self.stdout.write(_("Restored the backup of %(made_at)s: %(rows)d rows.") % params)
@@ -67,9 +67,9 @@ class Command(BaseCommand):
         self.stdout.flush()
 
     def print_result(self, restored: restore.RestoreResult) -> None:
-        params = {"held": restored.histories - len(restored.broken), "total": restored.histories}
+        params = {"intact": restored.histories - len(restored.broken), "total": restored.histories}
         message = ngettext(
-            "%(held)d of %(total)d history intact.", "%(held)d of %(total)d histories intact.", params["total"]
+            "%(intact)d of %(total)d history intact.", "%(intact)d of %(total)d histories intact.", params["total"]
         )
         if restored.histories:
             self.stdout.write(message % params)

@@ -28,7 +28,7 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         finding = diagnostics.diagnose_migrations()
         if finding.level != "ok":
-            raise CommandError(f"{finding.what}. {finding.mend}")
+            raise CommandError(f"{finding.what}. {finding.remedy}")
         try:
             supervisor.wait_for_port(options["host"], options["port"])
         except supervisor.BindError as error:

@@ -95,9 +95,9 @@ class Command(BaseCommand):
         if len(exact) == 1:
             return exact[0].territory
         if not candidates:
-            raise CommandError(_("No territory is called “%(typed)s”.") % {"typed": query})
+            raise CommandError(_("No territory is called “%(query)s”.") % {"query": query})
         several = _("Several places match: enter the code of yours.")
-        none = _("No territory is called “%(typed)s”. If it is one of these, give its code.") % {"typed": query}
+        none = _("No territory is called “%(query)s”. If it is one of these, give its code.") % {"query": query}
         lines = [f"  {candidate.territory.code}  {candidate.label}" for candidate in exact or candidates]
         raise CommandError("\n".join([several if exact else none, *lines]))
 

@@ -31,8 +31,8 @@ class Command(BaseCommand):
         if not result.migrations:
             self.stdout.write(_("The database is up to date."))
             return
-        if result.copy:
-            self.stdout.write(_("The previous data is backed up here: %(copy)s") % {"copy": result.copy})
+        if result.backup:
+            self.stdout.write(_("The previous data is backed up here: %(backup)s") % {"backup": result.backup})
         message = ngettext(
             "The database is upgraded: %(count)d step.", "The database is upgraded: %(count)d steps.", result.migrations
         )

@@ -17,13 +17,13 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         self.print_result(
-            _("Themes: %(made)d new, %(changed)d updated."),
+            _("Themes: %(created)d new, %(changed)d updated."),
             actions.load_themes(),
         )
         self.print_result(
-            _("Templates: %(made)d new, %(changed)d updated."),
+            _("Templates: %(created)d new, %(changed)d updated."),
             actions.load_templates(),
         )
 
     def print_result(self, sentence: str, loaded: actions.LoadResult) -> None:
-        self.stdout.write(sentence % {"made": loaded.created, "changed": loaded.changed})
+        self.stdout.write(sentence % {"created": loaded.created, "changed": loaded.changed})
