@@ -12,6 +12,7 @@ from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory, Within
 
+REMOVED_STATES = (State.REJECTED, State.WITHDRAWN, State.ARCHIVED)  # such a section is no longer part of its plan
 # Contributions of unpublished plans.
 CLOSED_SECTIONS = Q(section__plan__opened_at=None)
 CLOSED_NOTES = Q(note__section__plan__opened_at=None)

@@ -22,7 +22,7 @@ class PastLesson:
     """A lesson from an earlier event, shown on the contributions that it concerns."""
 
     title: str
-    address: str
+    address: str  # URL of the lesson
     words: str  # the practice to follow from now on
     event: str  # name of the situation; may be empty
     on: date  # when it was observed
@@ -41,7 +41,7 @@ class LessonQuery:
     places: Collection[int] = ()
     among: Collection[int] | None = None  # restrict to these lessons, by contribution id
     only_open: bool = False  # exclude lessons closed with evidence
-    most: int | None = None
+    most: int | None = None  # maximum number of results
 
 
 LESSON_PROVIDERS: list[Callable[[LessonQuery], list[PastLesson]]] = []

@@ -48,7 +48,7 @@ def test_the_timeline_matches_the_reference_page_to_the_minute() -> None:
 def test_knock_on_losses_are_distinguished_from_the_cut_itself() -> None:
     found = run_demo_schedule()
     assert found.direct == 11_900 * 3
-    assert round(found.ricochet, 6) == round(7_400 * 190 / 60 + 5_200 * 185 / 60, 6)
+    assert round(found.indirect, 6) == round(7_400 * 190 / 60 + 5_200 * 185 / 60, 6)
 
 
 def test_summaries_are_generated_from_the_figures() -> None:

@@ -119,6 +119,6 @@ def test_the_flood_of_the_vesdre_is_played_in_two_hours() -> None:
     assert len(timed) > 25 and [timed[0][0], timed[-1][0]] == [0, 120]
     scenario = plan_active_factories.scenario()
     user = plans.manager(scenario.plan)
-    assert injects.create_injects(scenario=scenario, user=user, timed=timed) == len(timed)
+    assert injects.create_injects(scenario=scenario, user=user, timed_events=timed) == len(timed)
     with pytest.raises(NotAllowedError):
-        injects.create_injects(scenario=scenario, user=user, timed=[])
+        injects.create_injects(scenario=scenario, user=user, timed_events=[])

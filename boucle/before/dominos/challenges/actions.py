@@ -1,4 +1,4 @@
-"""Submit, answer and save challenges to an inventory's figures."""
+"""Submit, answer and save challenges, in which anybody disputes a figure (such as an autonomy) in an inventory."""
 
 from typing import Any
 from uuid import UUID
@@ -39,7 +39,8 @@ def submit_challenge(
 ) -> lifecycle_actions.ProposalResult:
     """Submit a challenge to a public figure of a service or dependency, once per `form_key`.
 
-    `value` is in the format of `figures.serialize_figures`. Raise NotAllowedError for a private figure or empty text.
+    `value` is the proposed replacement, in the format of `figures.serialize_figures`. Raise NotAllowedError for a
+    private figure or empty text.
     """
     service = row if isinstance(row, Service) else row.service
     supplier = None if isinstance(row, Service) else row.supplier

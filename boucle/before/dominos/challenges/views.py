@@ -1,4 +1,4 @@
-"""Challenge views: submit, track, read and answer."""
+"""Views to submit, track, read and answer challenges (public objections to a figure in an inventory)."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Simulate many small outage cases in batches. Each case runs in its own copy of the territory."""
+"""Simulate many small sets of outages in batches. Each set runs in its own copy of the territory."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -95,4 +95,5 @@ class LabelEncoder:
 
 
 def lookup_rows(column: Sequence[str], rows: dict[str, int]) -> Ints:
+    """Return the row number of each id in the column, or -1 for an unknown id."""
     return np.array([rows.get(cell, -1) for cell in column], np.int32)

@@ -50,6 +50,7 @@ def _find_stuck(model: Model, is_down: Flags) -> Flags:
 
 
 def _pick_blockers(model: Model, stuck: Longs) -> Longs:
+    """Return, for each stuck service, the position in `stuck` of one supplier that it is waiting for."""
     position = np.full(len(model), -1, np.int64)
     position[stuck] = np.arange(len(stuck))
     edge_gate = np.repeat(np.arange(model.gates), np.diff(model.fed_from))

@@ -1,4 +1,4 @@
-"""Parse a dependencies file, validating each row and then each gate."""
+"""Parse a dependencies file. Each row is validated, then each gate (a group of suppliers that share a reserve)."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import fields

@@ -1,7 +1,7 @@
-"""Monte Carlo simulation, which repeats the same outages with random autonomies.
+"""Monte Carlo simulation, which repeats the same outages with random autonomies (how long each reserve lasts).
 
-Each gate's autonomy follows a triangular distribution (low, likely, high), and its backup fails to start with
-probability `failure`. Draw i is seeded from (seed, i) alone.
+Each gate (a group of suppliers with one reserve) has an autonomy that follows a triangular distribution: low, likely,
+high. Its backup fails to start with probability `failure`. Draw i is seeded from (seed, i) alone.
 """
 
 from dataclasses import dataclass
@@ -20,9 +20,11 @@ QUANTILES = (0.05, 0.5, 0.95)
 
 @dataclass(frozen=True)
 class Draws:
-    """Monte Carlo results, one row per draw. `breaks` has the minute of each vital kind's first loss, or NEVER.
+    """Monte Carlo results.
 
-    `by_place` and `by_vulnerability` are in person-hours. `lost` counts, per service, the draws in which it is lost.
+    `by_place` and `by_vulnerability` hold the person-hours lost, with one row per draw. `breaks` has one row per draw
+    too, with the minute at which each kind of vital service is first lost, or NEVER. `lost` counts, per service, the
+    draws in which it is lost.
     """
 
     by_place: Floats

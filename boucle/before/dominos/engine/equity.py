@@ -26,7 +26,7 @@ class Equity:
 def of_outages(model: Model, outages: Outages, horizon: int) -> Equity:
     """Compute how fairly the outages are spread.
 
-    It counts the people served by any service that is cut directly or belongs to a load-shedding group (tranche).
+    The people counted are those served by a service that is cut directly or belongs to a load-shedding group.
     """
     hours = np.zeros(len(model))
     outages = merge_outages(outages)

@@ -1,4 +1,4 @@
-"""Rank measures by the person-hours that they save on the same outages."""
+"""Rank mitigation measures, such as adding a generator, by the person-hours of lost service that they save."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

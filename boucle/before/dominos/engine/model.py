@@ -1,4 +1,8 @@
-"""A territory's services, gates and suppliers, compiled to read-only arrays for the simulation."""
+"""A territory's services and their suppliers, compiled to read-only arrays for the simulation.
+
+A service's suppliers are grouped in gates. A gate holds while enough of its suppliers are up. Otherwise the service
+runs on the gate's reserve, which lasts for its autonomy.
+"""
 
 from dataclasses import dataclass, field, replace
 from typing import TypeAlias
@@ -72,10 +76,10 @@ class Dependencies:
 class Model:
     """The dependency graph, in compressed sparse row (CSR) form.
 
-    Service s has the gates `gate_from[s]:gate_from[s + 1]`. Gate g has the suppliers `suppliers[fed_from[g]:fed_from[g
-    + 1]]`, and holds while at most `slack[g]` of them are down. Service s supplies the gates
-    `feeds[feeds_from[s]:feeds_from[s + 1]]`. `row` maps each entry of `suppliers` to its dependency. `in_loop` flags
-    the services that are in a cycle.
+    - Service s has the gates `gate_from[s]:gate_from[s + 1]`.
+    - Gate g has the suppliers `suppliers[fed_from[g]:fed_from[g + 1]]`, and holds while at most `slack[g]` are down.
+    - Service s supplies the gates `feeds[feeds_from[s]:feeds_from[s + 1]]`.
+    - `row` maps each entry of `suppliers` to its dependency, and `in_loop` flags the services that are in a cycle.
     """
 
     services: Services

@@ -27,7 +27,8 @@ def single(
 ) -> list[Case]:
     """Rank services by the person-hours lost when each is cut alone (N-1 analysis), costliest first.
 
-    The cut lasts `length` minutes, by default the horizon. `how` takes `workers` or `cluster`.
+    The cut lasts `length` minutes, by default the whole run (`horizon` minutes). `among` limits the services tested.
+    `how` takes `workers` or `cluster`.
     """
     rows = np.arange(len(model)) if among is None else among
     costs = cases.compute_costs(model, rows[:, None], length or horizon, horizon, **how)

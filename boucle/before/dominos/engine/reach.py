@@ -1,7 +1,7 @@
 """Find the nodes of a network that no working link connects to a source.
 
-The caller passes these nodes to a run as outages. Gates cannot model such a network: two nodes that each need "any
-neighbour" would keep each other up after losing the source.
+The caller passes these nodes to the simulation as outages. Ordinary dependencies cannot model such a network: two nodes
+that each need "any neighbour" would keep each other up after losing the source.
 """
 
 from collections.abc import Sequence

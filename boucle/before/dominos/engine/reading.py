@@ -1,4 +1,4 @@
-"""Parse a services file; invalid rows are skipped and reported with their line.
+"""Parse a territory's services and dependencies files. Invalid rows are skipped and reported with their line.
 
 Columns and units: docs/reference/recompute-dominos.md.
 """

@@ -121,7 +121,8 @@ def list_overnight_notes(block: Block) -> list[Problem]:
 def _reject_overlaps(table: Longs, problems: list[Problem]) -> Flags:
     """Return a mask of the rows to keep, rejecting those that overlap an earlier cut of the same service or tranche.
 
-    A service's own cut may overlap a cut of its tranche. The service is then down during both cuts.
+    The columns of `table` are start, end, line number and a code for what is cut. A service's own cut may overlap a cut
+    of its tranche (load-shedding group). The service is then down during both cuts.
     """
     valid = np.ones(len(table), bool)
     while True:

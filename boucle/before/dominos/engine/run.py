@@ -1,4 +1,8 @@
-"""The discrete-event simulation from outages to losses, vectorised over all services that change in a minute."""
+"""The discrete-event simulation from outages to losses, vectorised over all services that change in a minute.
+
+A gate is a group of suppliers that a service needs, with a reserve. It shuts when supply is missing and the reserve is
+empty, and the service is then lost. A loss's wave is its number of steps from the outage.
+"""
 
 import numpy as np
 
@@ -24,7 +28,7 @@ def run(
     """Simulate the outages and return every loss before minute `horizon`.
 
     `copies` simulates that many territories side by side, with service s of copy c numbered s * copies + c. `autonomy`
-    overrides the likely autonomies, in minutes per gate or per gate and copy. `later` holds mid-run changes.
+    overrides how many minutes each reserve lasts, per gate or per gate and copy. `later` holds mid-run changes.
     `explains=False` skips waves and causes and leaves the losses unsorted.
     """
     autonomy = model.autonomy if autonomy is None else autonomy

@@ -1,7 +1,8 @@
 """Rotating load-shedding schedules, as planned in Belgium and France. Times are in minutes.
 
-Belgium has eight tranches. Tranches 8 to 2 are cut in turn, one per evening, and tranche 1 is reserved for automatic
-shedding. France cuts medium-voltage feeders for at most two hours each, from 8:00 to 13:00 and from 18:00 to 20:00.
+Belgium has eight tranches (groups of customers). Tranches 8 to 2 are cut in turn, one per evening, and tranche 1 is
+reserved for automatic shedding. France cuts medium-voltage feeders for at most two hours each, from 8:00 to 13:00 and
+from 18:00 to 20:00.
 """
 
 from collections.abc import Iterable, Sequence

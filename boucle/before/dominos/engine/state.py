@@ -1,4 +1,7 @@
-"""The mutable state of a run, and the elementary operations on it.
+"""The mutable state of a simulation, and the elementary operations on it.
+
+A gate is a group of suppliers that a service needs. It is "unmet" while too few of them are up, and "shut" once its
+reserve is empty too.
 
 All arrays start at zero, which means that services are up and reserves are full. Memory that no outage reaches is
 therefore never written, so simulating many copies of a territory is cheap.
@@ -37,7 +40,7 @@ class State:
         self.lost_at, self.ready_at, self.wave, self.since, self.outage = (
             np.zeros(services, np.int32) for _ in range(5)
         )
-        self.because = np.zeros(services, np.int64)
+        self.because = np.zeros(services, np.int64)  # the supplier that caused the loss
         self.over = -np.repeat(model.slack, copies)  # how many more suppliers are down than the gate tolerates
         self.is_shut = np.zeros(gates, bool)  # supply is missing and the reserve is empty
         self.was_unmet = np.zeros(gates, bool)  # supply was missing before this minute
@@ -45,7 +48,7 @@ class State:
         self.renewed = np.zeros(gates if len(later) else 0, np.int32)  # when the gate's reserve was last replaced
         # How much of the reserve was used when it last changed.
         self.used = np.zeros(gates if model.has_refill else 0, np.int64)
-        self.breaker = np.zeros(gates, np.int64)
+        self.breaker = np.zeros(gates, np.int64)  # the supplier whose loss left the gate unmet
         self.breaker_wave = np.zeros(gates, np.int32)
         self.crossed: list[Longs] = []
         self.service_marks, self.gate_marks = np.zeros(services, np.int32), np.zeros(gates, np.int32)
@@ -98,7 +101,8 @@ class State:
     def blame(self, edges: Longs, gates: Longs, suppliers: Longs) -> None:
         """Record which supplier broke each newly failed gate.
 
-        If several suppliers of a gate failed together, the one that comes last in `edges` is recorded.
+        `gates` and `suppliers` are parallel arrays, and `edges` selects the positions whose gate has just failed. If
+        several suppliers of a gate failed together, the one that comes last in `edges` is recorded.
         """
         edges = edges[~self.was_unmet[gates[edges]]]
         self.breaker[gates[edges]] = suppliers[edges]

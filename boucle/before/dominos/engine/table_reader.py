@@ -121,7 +121,7 @@ def _resolve_header(columns: Sequence[str], known: Mapping[str, str]) -> list[st
 def _resolve_durations(block: Block, column: str, header: str, problems: list[Problem]) -> Sequence[str]:
     """Return a duration column's cells, with the header's unit added to bare numbers.
 
-    A range such as “4 à 6 h” becomes its pessimistic end: 4 h for a likely or minimum autonomy. Other columns get 6 h.
+    A range becomes its pessimistic end. “4 à 6 h” is 4 h for a likely or minimum autonomy, and 6 h in other columns.
     """
     header = MINIMUM.sub(" ", header, count=1) if column == "autonomy_min" else header
     cells, bounds, unit = block.get(column), {}, units.find_unit(header, is_duration=True)

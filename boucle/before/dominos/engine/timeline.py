@@ -25,6 +25,7 @@ class Outages:
         return len(self.service)
 
     def in_each(self, copies: int) -> "Outages":
+        """Repeat the outages in each of `copies` copies of the territory."""
         service = np.add.outer(self.service * copies, np.arange(copies)).ravel()
         return Outages(service, np.repeat(self.start, copies), np.repeat(self.end, copies))
 
@@ -45,10 +46,12 @@ def merge_outages(outages: Outages) -> Outages:
 class Losses:
     """The periods in which services are down, as parallel arrays sorted by service, then start.
 
-    `end` is NEVER if the service is not back before the `horizon`. `because` is the supplier whose loss broke the gate
-    at minute `since`. For a direct outage, `because` is NOBODY, `wave` is 0 and `outage` is the outage's row. With
-    `explains=False`, only `service`, `start` and `end` are filled, and the rows are unsorted. With several copies,
-    service s of copy c is numbered s * copies + c.
+    `end` is NEVER if the service is not back before minute `horizon`. `wave` is the number of steps from the outage.
+    `because` is the supplier whose loss at minute `since` left the service short of supply. For a direct outage,
+    `because` is NOBODY, `wave` is 0 and `outage` is the outage's row.
+
+    With `explains=False`, only `service`, `start` and `end` are filled, and the rows are unsorted. With several copies
+    of the territory, service s of copy c is numbered s * copies + c.
     """
 
     services: int
@@ -69,11 +72,13 @@ class Losses:
         return np.minimum(self.end, self.horizon).astype(np.int64) - self.start
 
     def first(self) -> Longs:
+        """Return the row of each service's first loss."""
         is_first = np.ones(len(self), bool)
         is_first[1:] = self.service[1:] != self.service[:-1]
         return np.flatnonzero(is_first)
 
     def of(self, service: int) -> slice:
+        """Return the rows of this service's losses."""
         low, high = np.searchsorted(self.service, [service, service + 1])
         return slice(int(low), int(high))
 

@@ -1,7 +1,7 @@
-"""Sensitivity analysis: how much the cost of outages depends on each uncertain autonomy.
+"""Sensitivity analysis: how much the cost of outages depends on each uncertain autonomy (duration of a reserve).
 
-The outages are simulated with one family of gates at its lowest autonomy, then at its highest. A family is the gates of
-one service kind that are fed by one supplier kind, such as masts fed by feeders.
+The outages are simulated with one family of reserves at its lowest autonomy, then at its highest. A family is the
+reserves of one service kind that is fed by one supplier kind, such as masts fed by feeders.
 """
 
 from dataclasses import dataclass

@@ -1,7 +1,7 @@
-"""Downloads of a run: CSV files to recompute it, and GeoJSON for the animated map.
+"""Downloads of an inventory and its simulations: CSV files to recompute them, and GeoJSON for the animated map.
 
-Public files omit private services, but hold everything needed to recompute the public page. Durations are written as
-hours and minutes, such as `1:30`.
+Public files omit private services, but hold everything needed to recompute the public page. With `is_whole`, a view
+includes private services and is for crisis staff only. Durations are written like `1:30`.
 """
 
 from collections.abc import Iterable, Sequence
@@ -235,18 +235,18 @@ def download_measures(request: HttpRequest, slug: str, is_whole: bool) -> HttpRe
 def download_schedule(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -> HttpResponseBase:
     """Download a schedule's cuts as CSV."""
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
-    opened = access.get_schedule_or_404(inventory, schedule)
-    text = render_schedule_csv(inventory_queries.get_town(inventory, is_whole=is_whole), opened)
-    return _build_csv_response(request, inventory, f"{opened.slug}-schedule", text, is_whole=is_whole)
+    outage_schedule = access.get_schedule_or_404(inventory, schedule)
+    text = render_schedule_csv(inventory_queries.get_town(inventory, is_whole=is_whole), outage_schedule)
+    return _build_csv_response(request, inventory, f"{outage_schedule.slug}-schedule", text, is_whole=is_whole)
 
 
 @require_safe
 def download_timeline(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -> HttpResponseBase:
     """Download a run's complete timeline as CSV. The page's table is truncated."""
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
-    opened = access.get_schedule_or_404(inventory, schedule)
-    text = _render_timeline_csv(simulation.run_schedule(opened, is_whole=is_whole))
-    return _build_csv_response(request, inventory, f"{opened.slug}-timeline", text, is_whole=is_whole)
+    outage_schedule = access.get_schedule_or_404(inventory, schedule)
+    text = _render_timeline_csv(simulation.run_schedule(outage_schedule, is_whole=is_whole))
+    return _build_csv_response(request, inventory, f"{outage_schedule.slug}-timeline", text, is_whole=is_whole)
 
 
 @require_safe

@@ -177,6 +177,7 @@ def _parse_service_row(
 
 
 def _list_kept(service: Service, fields: dict[str, Any], cell: dict[str, str], line: int) -> list[Problem]:
+    """Return a warning for each empty cell that leaves a stored service's position or public status unchanged."""
     is_kept = {
         EMPTY_POINT: "lat" in cell and "lat" not in fields and service.lat is not None and not cell.get("address"),
         EMPTY_OPEN: "open" in cell and "is_open" not in fields and service.is_open,

@@ -1,4 +1,4 @@
-"""Parse a schedules file, separating new cuts from those that the inventory already has."""
+"""Parse a file of outage schedules, separating new cuts from those that the inventory already has."""
 
 import math
 from collections.abc import Iterable, Iterator

@@ -77,10 +77,10 @@ class InventoryImport(ImportWizard[ParsedFiles]):
             "values": _format_values(upload),
             "schedules": upload.schedules[:MAX_ROWS_SHOWN],
             "schedules_more": max(0, len(upload.schedules) - MAX_ROWS_SHOWN),
-            "aside": [_format_problem(file, problem) for file, problem in skipped[:MAX_ROWS_SHOWN]],
-            "noted": [_format_problem(file, problem) for file, problem in warnings[:MAX_ROWS_SHOWN]],
+            "rejected": [_format_problem(file, problem) for file, problem in skipped[:MAX_ROWS_SHOWN]],
+            "warnings": [_format_problem(file, problem) for file, problem in warnings[:MAX_ROWS_SHOWN]],
             "more": max(0, len(skipped) - MAX_ROWS_SHOWN),
-            "aside_count": len(skipped),
+            "rejected_count": len(skipped),
         }
 
     def save(self, upload: ParsedFiles, form: Any) -> HttpResponse:

@@ -65,7 +65,7 @@ def render_reader_page(
         "is_whole": is_whole,
         "is_staff": request.user.is_authenticated and rules.is_staff(inventory, request.user),
         "can_manage": request.user.is_authenticated and rules.can_manage(inventory, request.user),
-        "to": {name: f"dominos:{name}{suffix}" for name in READER_ROUTES},
+        "routes": {name: f"dominos:{name}{suffix}" for name in READER_ROUTES},
         **extra_context,
     }
     response = render(request, template, context)

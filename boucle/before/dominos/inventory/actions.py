@@ -144,7 +144,7 @@ def save_dependencies(
     figure_source: FigureSource | None = None,
     **fields: Any,
 ) -> list[Dependency]:
-    """Create or update a service's dependencies on `suppliers`, as one gate.
+    """Create or update a service's dependencies on `suppliers`, as one gate (a group that shares a reserve).
 
     Raises NotAllowedError for a self-dependency, or a gate that needs more suppliers than it has.
     """
@@ -208,7 +208,8 @@ def record_provenance(
 ) -> None:
     """Record where each new or changed figure of a service or dependency comes from.
 
-    A figure that `figure_source` does not list is recorded as a default value, with the confidence "assumed".
+    `previous` holds the figures before the change, or None for a new row. A figure that `figure_source` does not list
+    is recorded as a default value, with the confidence "assumed".
     """
     holder: dict[str, Any] = {"service": row} if isinstance(row, Service) else {"dependency": row}
     default_source = FigureSource(_("default value, no source available"), Confidence.ASSUMED)

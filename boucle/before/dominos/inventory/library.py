@@ -111,22 +111,23 @@ def _is_outdated(dependency: Dependency, rule: Rule) -> bool:
 def _pick_supplier(service: Service, suppliers: Sequence[Service]) -> Service | None:
     """Pick a service's likeliest supplier.
 
-    A supplier in the same tranche is preferred. Next comes the nearest supplier, then the only one in the commune.
+    A supplier in the same load-shedding group is preferred. Next comes the nearest supplier, then the only one in the
+    commune.
     """
     others = [supplier for supplier in suppliers if supplier.pk != service.pk]
     same = [other for other in others if service.tranche and other.tranche == service.tranche]
-    placed = [
+    located = [
         (found, candidate)
         for candidate in same or others
         if (found := _measure_distance(service, candidate)) is not None
     ]
-    near = [(found, candidate) for found, candidate in placed if found <= MAX_SUPPLIER_DISTANCE_M]
+    near = [(found, candidate) for found, candidate in located if found <= MAX_SUPPLIER_DISTANCE_M]
     if near:
         return min(near, key=lambda pair: (pair[0], pair[1].code))[1]
     if len(same) == 1:
         return same[0]
     here = [other for other in others if other.place_id is not None and other.place_id == service.place_id]
-    return here[0] if len(here) == 1 and not placed else None
+    return here[0] if len(here) == 1 and not located else None
 
 
 def _measure_distance(service: Service, other: Service) -> float | None:

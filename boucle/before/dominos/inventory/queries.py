@@ -72,7 +72,7 @@ town_cache_lock = Lock()
 
 
 def get_town(inventory: Inventory, *, is_whole: bool) -> Town:
-    """Return the inventory compiled for the engine, from an LRU cache.
+    """Return the inventory compiled for the engine, from an LRU cache. `is_whole` includes private services.
 
     The cache key includes the inventory's revision. It also includes the creation time, in case a primary key is
     reused.
@@ -106,7 +106,8 @@ def _compile_town(inventory: Inventory, is_whole: bool) -> Town:
 def _list_dependencies(inventory: Inventory, rows: dict[int, int]) -> list[Dependency]:
     """List the dependencies between the services in `rows`.
 
-    If this leaves a gate with fewer suppliers than it needs, its `need` is lowered to the number that remain.
+    Leaving out private services may leave an "at least k" group with fewer than k suppliers. Its k (`need`) is then
+    lowered to the number that remain.
     """
     dependencies = Dependency.objects.filter(service__inventory=inventory).order_by("service__code", "pk")
     remaining = [

@@ -37,6 +37,7 @@ def save_measure(
     cost: int | None = None,
     delay: str = "",
 ) -> Measure:
+    """Create or update the measure with this name, replacing all of its changes."""
     rules.check_manage(inventory, user)
     name = text.clean_line(name)[:120]
     if not name:

@@ -19,8 +19,8 @@ class Fate(models.TextChoices):
 class Challenge(models.Model):
     """An objection to a figure of a service or dependency. The reason is in `contribution.text`.
 
-    `value` is the proposed replacement, if any, in the same format as `Provenance.value`. A challenge is kept if its
-    dependency is deleted.
+    `value` is the proposed replacement, if any, in the same format as `Provenance.value`. `fate` records whether the
+    figure was changed. A challenge is kept if its dependency is deleted.
     """
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="challenge")

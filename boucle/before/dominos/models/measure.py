@@ -35,7 +35,7 @@ class Measure(models.Model):
 
 
 class Part(models.Model):
-    """One change that a measure makes to a service. `supplier` selects the gate to change, and None means all."""
+    """One change that a measure makes to a service. `supplier` limits it to one dependency, and None means all."""
 
     measure = models.ForeignKey(Measure, models.CASCADE, related_name="parts")
     service = models.ForeignKey(Service, models.CASCADE, related_name="+")

@@ -114,10 +114,10 @@ class Service(models.Model):
 
 
 class Dependency(models.Model):
-    """A dependency of `service` on `supplier`, with the reserve that covers a cut. Autonomies are in minutes.
+    """A dependency of `service` on `supplier`, with the reserve that covers a cut.
 
-    `refill` is the minutes of supply that restore an hour of autonomy (0: instant). `failure` is the probability that
-    the backup does not start.
+    `low`, `likely` and `high` estimate how many minutes the reserve lasts (its autonomy). `refill` is the minutes of
+    supply that restore an hour of autonomy (0: instant). `failure` is the probability that the backup does not start.
     """
 
     service = models.ForeignKey(Service, models.CASCADE, related_name="needs")

@@ -1,4 +1,4 @@
-"""Serialise, parse and format the figures of a service or dependency, with their sources."""
+"""Serialise, parse and format the figures (people served, autonomy…) of a service or dependency, with sources."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass

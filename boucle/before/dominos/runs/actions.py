@@ -1,4 +1,4 @@
-"""Queue Monte Carlo computations, and run them in a background thread of the worker.
+"""Queue the Monte Carlo computations of outage schedules, and run them in a background thread of the worker.
 
 The engine is imported only when there is something to compute.
 """

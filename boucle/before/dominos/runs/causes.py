@@ -27,6 +27,10 @@ class Explanation:
 
 
 def _pick_lost_service(affected_services: list[AffectedService], code: str) -> AffectedService | None:
+    """Return the knock-on loss to explain: that of the service `code`, or else the costliest.
+
+    Losses at least two steps from the outage are preferred.
+    """
     lost = [affected for affected in affected_services if affected.wave > 0]
     named = next((affected for affected in lost if affected.service.code == code), None)
     return named or max(lost, key=lambda affected: (affected.wave > 1, affected.person_hours), default=None)

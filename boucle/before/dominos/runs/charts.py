@@ -1,4 +1,4 @@
-"""Charts that compare a run's measures, losses by group, costliest services and uncertain autonomies."""
+"""Charts of a simulated outage: its measures, losses by group, costliest services and uncertain autonomies."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""Fairness of a rotation by commune, and anonymised totals for private services."""
+"""How evenly rotating power cuts fall on each commune, and anonymised totals for private services."""
 
 from dataclasses import dataclass
 

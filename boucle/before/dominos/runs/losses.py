@@ -1,4 +1,4 @@
-"""A run's timeline chart, its table and its text summaries."""
+"""The timeline chart, table and text summaries of a run (the simulation of one outage schedule)."""
 
 from dataclasses import dataclass
 
@@ -257,7 +257,7 @@ def _format_first_break(run: Run) -> str:
 
 def format_cost(run: Run, band: tuple[float, float] | None) -> str:
     """Return a sentence giving the indirect and direct person-hours lost, with the 90% interval if there is one."""
-    values = {"count": formatting.format_number(run.ricochet), "direct": formatting.format_number(run.direct)}
+    values = {"count": formatting.format_number(run.indirect), "direct": formatting.format_number(run.direct)}
     if band is None:
         message = _("%(count)s knock-on person-hours lost. This excludes the %(direct)s from the cut itself.")
         return message % values
@@ -282,6 +282,7 @@ def list_vital_failures(run: Run) -> list[tuple[str, str, str, str]]:
 
 
 def break_down_losses(run: Run) -> tuple[list[tuple[str, float]], list[tuple[str, float]]]:
+    """Return the knock-on person-hours lost by commune and by vulnerability, as two lists of (name, amount)."""
     town, cost = run.town, tally.compute_person_minutes(run.town.model, run.losses) * (run.losses.wave > 0)
     by_service = np.bincount(run.losses.service, cost, len(town.services)) / tally.HOUR
     places: dict[str, float] = {}

@@ -1,7 +1,7 @@
 """Compute and load a schedule's stored results: 90% intervals (bands), measures, rankings and tornado chart.
 
-The JSON has services by code, times in minutes and amounts in person-hours. It depends only on the inventory, schedule,
-seed and number of draws.
+In the stored JSON, services are given by code, times in minutes and amounts in person-hours. The results depend only on
+the inventory, schedule, seed and number of draws.
 """
 
 from collections.abc import Callable, Iterator

@@ -42,7 +42,8 @@ class Run:
         return float(cost[self.losses.wave == 0].sum()) / tally.HOUR
 
     @property
-    def ricochet(self) -> float:
+    def indirect(self) -> float:
+        """The person-hours lost by knock-on effects."""
         return self.tally.total - self.direct
 
 
@@ -117,7 +118,7 @@ def list_reserve_spans(schedule_run: Run, row: int) -> list[Span]:
     return _subtract_spans(merge_spans(short), list_loss_spans(schedule_run, row))
 
 
-def _find_overlaps(spans: Iterable[Span], slack: int) -> list[Span]:
+def _find_overlaps(spans: Sequence[Span], slack: int) -> list[Span]:
     """Return the periods during which more than `slack` of the given spans overlap."""
     events = sorted([(start, 1) for start, _ in spans] + [(end, -1) for _, end in spans])
     overlaps, count, began = [], 0, 0

@@ -1,4 +1,4 @@
-"""The state of a run at one minute (lost, on reserve, next to fail), and its SVG map."""
+"""The state of a simulated outage at one minute (services lost, on reserve, next to fail), and its SVG map."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -153,13 +153,13 @@ class SnapshotMap:
 
 def build_snapshot_map(run: Run, snapshot: Snapshot) -> SnapshotMap | None:
     services = run.town.services
-    placed = [row for row, service in enumerate(services) if service.lat is not None and service.lon is not None]
-    if not placed:
+    located = [row for row, service in enumerate(services) if service.lat is not None and service.lon is not None]
+    if not located:
         return None
-    points = [(float(services[row].lat or 0), float(services[row].lon or 0)) for row in placed]
+    points = [(float(services[row].lat or 0), float(services[row].lon or 0)) for row in located]
     box = _compute_bounding_box(points)
     view = outlines.fit_viewport(box, WIDTH, HEIGHT)
-    positions = dict(zip(placed, background.project_points(view, points), strict=True))
+    positions = dict(zip(located, background.project_points(view, points), strict=True))
     affected = [(row, "lost") for row in snapshot.lost] + [(row, "standing") for row in snapshot.on_reserve]
     marks = [
         MapMark(number, *positions[row], state, services[row].name, services[row].code)
@@ -179,7 +179,7 @@ def build_snapshot_map(run: Run, snapshot: Snapshot) -> SnapshotMap | None:
             )
         ],
         _spread_marks(marks),
-        "".join(f"M{positions[row][0]} {positions[row][1]}h0" for row in placed[:MAX_DOTS] if row not in busy),
+        "".join(f"M{positions[row][0]} {positions[row][1]}h0" for row in located[:MAX_DOTS] if row not in busy),
         _place_commune_labels(view, communes),
         [(services[row].code, services[row].name, state) for row, state in affected if row not in positions],
     )

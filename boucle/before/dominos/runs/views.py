@@ -1,4 +1,4 @@
-"""Run and ranking pages."""
+"""Pages of a run (the simulation of one outage schedule) and of its ranking of critical services."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -24,7 +24,8 @@ class Slider:
     step: int = simulation.SLIDER_STEP_MINUTES
 
     @property
-    def words(self) -> tuple[str, str, str]:
+    def labels(self) -> tuple[str, str, str]:
+        """The first, current and last minutes, as times of day."""
         return (
             formatting.format_clock(self.first),
             formatting.format_clock(self.minute),
@@ -36,10 +37,10 @@ class Slider:
 def run_detail(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -> HttpResponseBase:
     """Show a schedule's simulated losses, their causes and the measures that would help."""
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
-    opened = access.get_schedule_or_404(inventory, schedule)
-    run = simulation.run_schedule(opened, is_whole=is_whole)
+    outage_schedule = access.get_schedule_or_404(inventory, schedule)
+    run = simulation.run_schedule(outage_schedule, is_whole=is_whole)
     slider = build_slider(run, request.GET.get("t", ""))
-    context = _build_run_context(inventory, opened, run, slider, request.GET.get("why", ""))
+    context = _build_run_context(inventory, outage_schedule, run, slider, request.GET.get("why", ""))
     return access.render_reader_page(request, inventory, TEMPLATE, context, is_whole=is_whole)
 
 
@@ -60,15 +61,15 @@ def _build_run_context(inventory: Inventory, schedule: Schedule, run: Run, slide
         "schedule": schedule,
         "title": losses.format_run_title(schedule),
         "lede": losses.summarise_run(run, affected_services),
-        "found": run,
+        "run": run,
         "milliseconds": max(1, round(run.milliseconds)),
         "slider": slider,
-        "at": state,
+        "snapshot": state,
         "timeline": losses.build_timeline_chart(run, affected_services, slider.minute),
         "map": snapshot.build_snapshot_map(run, state),
         "cost": losses.format_cost(run, band),
         "why": causes.explain_loss(run, affected_services, code),
-        "askable": losses.list_indirectly_lost(affected_services),
+        "indirectly_lost": losses.list_indirectly_lost(affected_services),
         "vital": losses.list_vital_failures(run),
         "shares": [
             figure
@@ -81,8 +82,8 @@ def _build_run_context(inventory: Inventory, schedule: Schedule, run: Run, slide
         "computed": stored,
         "measures": charts.build_measures_chart(run, stored),
         "caution": charts.format_vital_caution(run, stored),
-        "fair": fairness.build_fairness_report(inventory, schedule, is_whole=run.town.is_whole),
-        "closed": [] if run.town.is_whole else fairness.summarize_private_groups(schedule),
+        "fairness": fairness.build_fairness_report(inventory, schedule, is_whole=run.town.is_whole),
+        "private_groups": [] if run.town.is_whole else fairness.summarize_private_groups(schedule),
         "deadlocks": charts.list_named_deadlocks(run, stored),
     }
 
@@ -91,13 +92,13 @@ def _build_run_context(inventory: Inventory, schedule: Schedule, run: Run, slide
 def run_ranking(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -> HttpResponseBase:
     """Show the costliest single and paired losses, and the tornado chart."""
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
-    opened = access.get_schedule_or_404(inventory, schedule)
-    run = simulation.run_schedule(opened, is_whole=is_whole)
-    stored = results.find_results(opened, is_whole=is_whole)
+    outage_schedule = access.get_schedule_or_404(inventory, schedule)
+    run = simulation.run_schedule(outage_schedule, is_whole=is_whole)
+    stored = results.find_results(outage_schedule, is_whole=is_whole)
     result = stored.result or {"single": [], "pairs": [], "tornado": []}
     context = {
-        "schedule": opened,
-        "title": losses.format_run_title(opened),
+        "schedule": outage_schedule,
+        "title": losses.format_run_title(outage_schedule),
         "computed": stored,
         "single": charts.build_ranking_chart(run, result["single"], is_pair=False),
         "pairs": charts.build_ranking_chart(run, result["pairs"], is_pair=True),

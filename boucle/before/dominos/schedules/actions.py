@@ -73,9 +73,10 @@ def _check_cut_target(inventory: Inventory, tranche: str, service: Service | Non
 def add_rotation(
     *, inventory: Inventory, user: User, country: str, first: date, days: int, season: str
 ) -> list[Schedule]:
+    """Create one schedule per day, following the country's rotation of power cuts."""
     rules.check_manage(inventory, user)
     if not 1 <= days <= MAX_DAYS:
-        raise NotAllowedError(_("Between 1 and %(most)s days.") % {"most": MAX_DAYS})
+        raise NotAllowedError(_("Between 1 and %(limit)s days.") % {"limit": MAX_DAYS})
     names = queries.list_tranches(inventory)
     if not names:
         raise NotAllowedError(_("No service has a tranche yet."))
@@ -96,9 +97,9 @@ def add_rotation(
 
 
 def _order_belgian_tranches(names: list[str]) -> list[str]:
-    """Return the tranches from 8 down to 2. Tranche 1 is reserved for automatic shedding.
+    """Return the load-shedding groups from 8 down to 2. Group 1 is reserved for automatic shedding.
 
-    If no tranche has such a number, return `names` unchanged.
+    If no group has such a number, return `names` unchanged.
     """
     numbered = [name for name in dominos_schedule.BELGIAN_ORDER if name in names]
     return numbered or names

@@ -37,7 +37,11 @@ def schedule_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         lambda: created.append(create_schedule(inventory=inventory, user=user, **schedule_form.cleaned_data)),
     ):
         return access.redirect_to("schedule", inventory, created[0].slug)
-    context = {"rows": list(queries.list_schedules(inventory)), "one": schedule_form, "many": rotation_form}
+    context = {
+        "rows": list(queries.list_schedules(inventory)),
+        "schedule_form": schedule_form,
+        "rotation_form": rotation_form,
+    }
     status = form_actions.STATUS_INVALID if form_data is not None else 200
     return access.render_manage_page(request, inventory, "schedules", context, status=status)
 
@@ -47,19 +51,20 @@ def schedule_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 def schedule_detail(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
     """Show a schedule's cuts and add one."""
     inventory, user = access.get_managed_inventory(request, slug)
-    opened = access.get_schedule_or_404(inventory, schedule)
+    outage_schedule = access.get_schedule_or_404(inventory, schedule)
     form = CutForm(form_actions.get_post_data(request), inventory=inventory)
-    if form_actions.run_form_action(form, lambda: _add_cut_from_form(inventory, opened, user, form)):
+    if form_actions.run_form_action(form, lambda: _add_cut_from_form(inventory, outage_schedule, user, form)):
         messages.success(request, _("Cut added."))
-        return access.redirect_to("schedule", inventory, opened.slug)
+        return access.redirect_to("schedule", inventory, outage_schedule.slug)
     context = {
-        "schedule": opened,
+        "schedule": outage_schedule,
         "form": form,
         "cuts": [
-            (cut, formatting.format_clock(cut.start), formatting.format_clock(cut.end)) for cut in opened.cuts.all()
+            (cut, formatting.format_clock(cut.start), formatting.format_clock(cut.end))
+            for cut in outage_schedule.cuts.all()
         ],
         "compute": ComputeForm(),
-        "computed": results.find_results(opened, is_whole=False),
+        "computed": results.find_results(outage_schedule, is_whole=False),
     }
     return access.render_manage_page(request, inventory, "schedule", context, status=form_actions.get_form_status(form))
 
@@ -77,8 +82,8 @@ def _add_cut_from_form(inventory: Inventory, schedule: Schedule, user: User, for
 def delete_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
     """Delete a schedule."""
     inventory, user = access.get_managed_inventory(request, slug)
-    opened = access.get_schedule_or_404(inventory, schedule)
-    form_actions.run_with_message(request, _("Removed."), lambda: remove_schedule(schedule=opened, user=user))
+    outage_schedule = access.get_schedule_or_404(inventory, schedule)
+    form_actions.run_with_message(request, _("Removed."), lambda: remove_schedule(schedule=outage_schedule, user=user))
     return access.redirect_to("schedules", inventory)
 
 
@@ -87,15 +92,17 @@ def delete_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpRespo
 def recompute_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
     """Queue a computation with another seed or number of draws. `whole=1` includes private services."""
     inventory, user = access.get_managed_inventory(request, slug)
-    opened = access.get_schedule_or_404(inventory, schedule)
+    outage_schedule = access.get_schedule_or_404(inventory, schedule)
     form = ComputeForm(request.POST)
     if not form.is_valid():
         messages.error(request, " ".join(str(error) for errors in form.errors.values() for error in errors))
-        return access.redirect_to("schedule", inventory, opened.slug)
+        return access.redirect_to("schedule", inventory, outage_schedule.slug)
     is_whole = request.POST.get("whole") == "1"
     form_actions.run_with_message(
         request,
         _("The calculation is running. This page shows its progress."),
-        lambda: runs_actions.queue_computation(schedule=opened, user=user, is_whole=is_whole, **form.cleaned_data),
+        lambda: runs_actions.queue_computation(
+            schedule=outage_schedule, user=user, is_whole=is_whole, **form.cleaned_data
+        ),
     )
-    return access.redirect_to("run_whole" if is_whole else "run", inventory, opened.slug)
+    return access.redirect_to("run_whole" if is_whole else "run", inventory, outage_schedule.slug)

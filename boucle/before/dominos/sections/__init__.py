@@ -1,1 +1,1 @@
-"""Runs attached to plan sections."""
+"""Runs (simulations of an outage schedule) attached to plan sections."""

@@ -1,4 +1,4 @@
-"""Attach a run to a plan section, and copy the run's risks and measures into the plan."""
+"""Attach a run (a simulated outage) to a plan section, and copy the run's risks and measures into the plan."""
 
 from uuid import UUID, uuid5
 

@@ -1,4 +1,4 @@
-"""Pages to attach a run to a plan section, and to adopt its risks and measures."""
+"""Pages to attach a run (a simulated outage) to a plan section, and to adopt its risks and measures."""
 
 from typing import Any
 

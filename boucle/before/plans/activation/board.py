@@ -1,4 +1,4 @@
-"""An activation's board (tasks by role, injects) and its statistics."""
+"""An activation's board (tasks by role, and the fictional events of an exercise) and its statistics."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -89,8 +89,8 @@ def _find_unsent_emails(rows: Iterable[Task]) -> dict[int, OutgoingEmail]:
 def find_unreached_roles(board: Board, recipients: list[Recipient]) -> set[str]:
     """Return the roles whose work is waiting for somebody who has not been reached.
 
-    Such a role has a task that nobody owns or has started, and everybody who holds the role either has not been
-    notified or must be replaced.
+    Such a role has a task that nobody owns or has started. Each of its holders is either not yet notified or needs a
+    replacement.
     """
     rows = (line.task for lane in board.lanes for line in lane.lines)
     waiting = {task.role for task in rows if task.standing == TaskStatus.TO_DO and task.owner_id is None}
@@ -132,6 +132,8 @@ def list_played(situation: Situation, role: str = "") -> list[Played]:
 
 @dataclass(frozen=True)
 class InjectCue:
+    """An inject (a fictional event of an exercise) with its planned time, and its record once it has been played."""
+
     inject: Inject
     expected_at: datetime
     played: Played | None
@@ -164,7 +166,7 @@ class ActivationStats:
 def compute_stats(activation: Activation) -> ActivationStats:
     """Count an activation's tasks and injects in two queries.
 
-    Lateness is judged at its end, or now if it is running.
+    A task's lateness is judged at the end of the activation, or now if the activation is running.
     """
     rows = list(tasks_queries.list_situation_tasks(activation.situation))
     timestamp = activation.ended_at or clock.now()
@@ -178,6 +180,7 @@ def compute_stats(activation: Activation) -> ActivationStats:
 
 
 def list_facts(situation: Situation) -> list[Fact]:
+    """Return the statistics of a situation's activation, each with a label, a unit and a link to the debrief."""
     activation = Activation.objects.filter(situation=situation).select_related("situation").first()
     if activation is None:
         return []

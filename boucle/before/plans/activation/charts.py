@@ -21,14 +21,12 @@ def build_progress_chart(board: Board) -> Figure:
     return _build_role_chart("progress", headline, reading, board.by_role)
 
 
-def build_outcome_chart(activation_figures: ActivationStats) -> Figure:
-    tally = activation_figures.tally
+def build_outcome_chart(stats: ActivationStats) -> Figure:
+    tally = stats.tally
     headline = _("%(done)s done out of %(total)s") % {"done": tally.done, "total": tally.total - tally.dropped}
     headline += _(", %(dropped)s dropped") % {"dropped": tally.dropped} if tally.dropped else ""
     headline += _(", %(late)s of them late") % {"late": tally.late_done} if tally.late_done else ""
-    return _build_role_chart(
-        "outcome", headline, _("One bar for each role, counted when it ended."), activation_figures.by_role
-    )
+    return _build_role_chart("outcome", headline, _("One bar for each role, counted when it ended."), stats.by_role)
 
 
 def _build_role_chart(key: str, headline: str, reading: str, roles: Roles) -> Figure:

@@ -11,11 +11,11 @@ from django.urls import reverse
 from boucle.before.plans import registry
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import Activation, Debrief, Exercise, Inject, Measure, Plan, Scenario, Section
+from boucle.before.plans.queries import REMOVED_STATES
 from boucle.before.plans.registry import PastLesson
 from boucle.before.plans.sections import engine as sections_engine
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories import queries as territories_queries
@@ -27,14 +27,15 @@ MAX_PLANS = 50
 MAX_OFFERED_LESSONS = 60  # enough for five exercises
 
 MAX_RECENT_DEBRIEFS = 3
-INACTIVE_STATES = (State.ARCHIVED, State.WITHDRAWN, State.REJECTED)  # sections in these states are not binding
 # A section's own measures come first, followed by the steps of its action cards.
 MEASURE_ORDERING = ("section__position", "section", F("card__position").asc(nulls_first=True), "position", "id")
-ACTIVE_MEASURES = Q(is_retired=False) & ~Q(section__contribution__state__in=INACTIVE_STATES)
+ACTIVE_MEASURES = Q(is_retired=False) & ~Q(section__contribution__state__in=REMOVED_STATES)
 
 
 @dataclass(frozen=True)
 class ScenarioHistory:
+    """What a scenario's earlier activations left behind. `last` is the latest of them, and `learnt` their lessons."""
+
     last: Activation | None
     changes: list["ChangedSection"]  # since the last activation
     tasks: list[Task]  # still open
@@ -107,7 +108,8 @@ def list_activations(plan: Plan) -> QuerySet[Activation]:
 
 
 def get_section_revisions(plan: Plan) -> dict[str, int]:
-    sections = plan.sections.exclude(contribution__state__in=INACTIVE_STATES).order_by("position", "contribution")
+    """Map the reference of each of the plan's sections to its current revision number."""
+    sections = plan.sections.exclude(contribution__state__in=REMOVED_STATES).order_by("position", "contribution")
     return dict(sections.values_list("contribution__reference", "contribution__number"))
 
 
@@ -178,9 +180,9 @@ def find_next_exercise(exercises: Iterable[Exercise]) -> Exercise | None:
 
 
 def list_offered_lessons(plan: Plan, among: Collection[int] | None = None) -> list[PastLesson]:
-    """Return open lessons about the plan's sections, past activations or territory, in one query.
+    """Return the unresolved lessons about the plan's sections, past activations or territory, in one query.
 
-    Limited to the newest sixty, or to the ids in `among`.
+    The result is limited to sixty lessons. `among` restricts it to the given contribution ids.
     """
     question = registry.LessonQuery(
         contributions=Section.objects.filter(plan=plan).values_list("pk", flat=True),

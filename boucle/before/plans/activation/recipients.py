@@ -8,9 +8,9 @@ from datetime import datetime
 from django.db.models import Count, Q
 from django.utils import timezone
 
-from boucle.before.plans.activation.queries import INACTIVE_STATES
 from boucle.before.plans.entries import on_call
 from boucle.before.plans.models import Measure, Person, Plan, Reserve
+from boucle.before.plans.queries import REMOVED_STATES
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
@@ -25,7 +25,11 @@ MAX_PHONE_LENGTH = 30
 
 @dataclass(frozen=True)
 class ListedPerson:
-    """A person or a reserve group listed in the plan. A measure is theirs if its role is one of their `names`."""
+    """A person or a volunteer group listed in the plan.
+
+    They are responsible for a measure whose role is in `names`, or whose discipline is in `disciplines`. `entry_ids`
+    are their directory entries. `is_on_call_list` is true if they have a rank in the call order.
+    """
 
     contact: Contact | None
     function: str
@@ -90,7 +94,7 @@ def list_crisis_staff(plan: Plan | None, territory: Territory) -> list[User]:
     scopes = Scope.objects.filter(accounts_queries.match_right(Right.SEE), territory__in=places, theme__isnull=True)
     here = Q(pk__in=scopes.order_by().values("user"))
     if plan:
-        owned_sections = plan.sections.exclude(contribution__state__in=INACTIVE_STATES).exclude(keeper=None)
+        owned_sections = plan.sections.exclude(contribution__state__in=REMOVED_STATES).exclude(keeper=None)
         here |= Q(pk__in=owned_sections.order_by().values("keeper"))
     return list(User.objects.filter(here, is_active=True).order_by("pk"))
 
@@ -145,7 +149,7 @@ def find_role_contacts(role: str, territory: Territory) -> list[Contact]:
 
 
 def _iter_directory_people(plan: Plan) -> Iterator[ListedPerson]:
-    people = Person.objects.filter(section__plan=plan).exclude(section__contribution__state__in=INACTIVE_STATES)
+    people = Person.objects.filter(section__plan=plan).exclude(section__contribution__state__in=REMOVED_STATES)
     for person in people.select_related("contact"):
         yield ListedPerson(
             person.contact,
@@ -163,7 +167,7 @@ def _iter_directory_people(plan: Plan) -> Iterator[ListedPerson]:
 
 def _iter_reserve_people(plan: Plan) -> Iterator[ListedPerson]:
     """Yield the plan's reserve groups. A group named "Réserve communale" also fills the role "Réserve"."""
-    reserves = Reserve.objects.filter(section__plan=plan).exclude(section__contribution__state__in=INACTIVE_STATES)
+    reserves = Reserve.objects.filter(section__plan=plan).exclude(section__contribution__state__in=REMOVED_STATES)
     for reserve in reserves.select_related("contact"):
         words = fold(reserve.name).split(" ")
         names = frozenset(" ".join(words[:size]) for size in range(1, len(words) + 1))

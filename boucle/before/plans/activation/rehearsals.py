@@ -20,8 +20,8 @@ class Rehearsal:
 def list_rehearsals(lessons: Collection[int], user: accounts_queries.AnyUser) -> list[Rehearsal]:
     """Return the exercises that test these lessons, by date, leaving out those that the user may not see.
 
-    Everyone sees the announced exercises of public plans. A plan's crisis staff see all of its exercises, and only they
-    get a URL. This takes one query, plus one permission check per plan.
+    Everyone sees the announced exercises of public plans. A plan's crisis staff see all of its exercises, and only
+    staff get a URL. This takes one query, plus one permission check per plan.
     """
     exercises = list(
         Exercise.objects.filter(lessons__in=lessons).select_related("plan").distinct().order_by("on", "pk")

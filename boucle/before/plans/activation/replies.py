@@ -1,4 +1,4 @@
-"""Parse an SMS reply to a call-out. Only a plain yes or no is recognised, and staff read any other reply."""
+"""Parse an SMS reply to a call-out (a summons to the crisis team). Staff read any reply that is not a yes or no."""
 
 import re
 from typing import NamedTuple

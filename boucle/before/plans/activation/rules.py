@@ -13,7 +13,10 @@ from boucle.foundation.tasks.models import Task
 
 
 def is_staff(activation: Activation, user: accounts_queries.AnyUser) -> bool:
-    """Return whether the user is on the plan's crisis staff or, without a plan, sees the whole territory."""
+    """Return whether the user is on the plan's crisis staff.
+
+    For an activation without a plan, the staff are those who may see every theme of the territory.
+    """
     if activation.plan is not None:
         return rules.is_staff(activation.plan, user)
     return accounts_rules.can(user, Right.SEE, territory_id=activation.situation.territory_id, theme_id=None)
@@ -31,6 +34,7 @@ def _can_follow(activation: Activation, user: accounts_queries.AnyUser) -> bool:
 
 
 def check_follow(activation: Activation, user: accounts_queries.AnyUser) -> None:
+    """Raise ForbiddenError unless the user is on the crisis staff or owns one of the activation's tasks."""
     if not _can_follow(activation, user):
         raise ForbiddenError(_("This board is for the crisis staff of the plan."))
 
@@ -50,7 +54,7 @@ def _check_running(activation: Activation) -> None:
 
 
 def check_playable(activation: Activation) -> None:
-    """Raise NotAllowedError unless the activation is a running exercise, since injects are fictional."""
+    """Raise NotAllowedError unless the activation is a running exercise. Only an exercise may play fictional events."""
     if activation.situation.nature != Nature.EXERCISE:
         raise NotAllowedError(_("Injects are fictional: they are only played in an exercise."))
     _check_running(activation)

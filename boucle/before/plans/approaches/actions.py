@@ -1,4 +1,4 @@
-"""Choose a plan's approach, and save people's placements."""
+"""Choose a plan's planning approach, and save placements (where a person puts an approach on two axes)."""
 
 from collections.abc import Mapping
 
@@ -29,7 +29,7 @@ def choose_approach(*, plan: Plan, user: User, code: str, with_steps: bool = Fal
     plan.model = chosen.code
     plan.save(update_fields=["model"])
     actions.invalidate_pages(plan)
-    title = core_text.clean_line(_("Method used for this plan: %(way)s") % {"way": chosen.name})
+    title = core_text.clean_line(_("Method used for this plan: %(approach)s") % {"approach": chosen.name})
     if not with_steps or plan.sections.filter(contribution__title=title).exists():
         return None
     text = "\n".join(f"{number}. {step}" for number, step in enumerate(chosen.steps, start=1))
@@ -38,10 +38,10 @@ def choose_approach(*, plan: Plan, user: User, code: str, with_steps: bool = Fal
 
 @transaction.atomic
 def save_placements(*, plan: Plan, token: str, points: Mapping[str, tuple[int, int] | None]) -> None:
-    """Save one person's placements, given by approach code.
+    """Save where one anonymous person, identified by their cookie's `token`, puts each approach on the two axes.
 
-    The code "" stands for the current plan. A placement of None is deleted. Raises for an unknown code or a point
-    outside the axes.
+    `points` maps an approach's code to (x, y), or to None to delete that placement. The code "" stands for the plan as
+    it is made today. Raises for an unknown code or a point outside the axes.
     """
     for code, point in points.items():
         if code and find_approach(code) is None:

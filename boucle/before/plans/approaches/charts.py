@@ -1,4 +1,4 @@
-"""Scatter chart of placements, with its headline and data table."""
+"""Scatter chart of where people put each planning approach on two axes, with its headline and data table."""
 
 from collections.abc import Sequence
 
@@ -14,45 +14,41 @@ def get_axis_labels() -> tuple[str, str, str, str]:
     return _("top down"), _("bottom up"), _("linear"), _("circular")
 
 
-def build_placement_chart(placed_subjects: Sequence[placements.PlacedSubject]) -> Figure | None:
-    shown = [placed_subject for placed_subject in placed_subjects if placed_subject.summary is not None]
+def build_placement_chart(subjects: Sequence[placements.SubjectPlacements]) -> Figure | None:
+    shown = [subject for subject in subjects if subject.summary is not None]
     if not shown:
         return None
     return Figure(
         key="carte",
-        headline=_format_headline(placed_subjects),
+        headline=_format_headline(subjects),
         reading=_(
             "Each mark is one person. The dotted box spans the first to third quartile on each axis; the table gives "
-            "the values. Nothing is shown below %(least)s people."
+            "the values. Nothing is shown below %(minimum)s people."
         )
-        % {"least": placements.MIN_PARTICIPANTS},
+        % {"minimum": placements.MIN_PARTICIPANTS},
         title=_("Positioning of planning methods"),
-        description="; ".join(_format_subject(placed_subject) for placed_subject in shown),
+        description="; ".join(_format_subject(subject) for subject in shown),
         picture=engine.QuadrantChart(
             clouds=[
                 engine.build_cloud(
-                    placed_subject.name,
-                    _format_people_count(placed_subject.summary),
-                    placed_subject.points,
-                    placed_subject.summary.x,
-                    placed_subject.summary.y,
+                    subject.name,
+                    _format_people_count(subject.summary),
+                    subject.points,
+                    subject.summary.x,
+                    subject.summary.y,
                 )
-                for placed_subject in shown
-                if placed_subject.summary is not None
+                for subject in shown
+                if subject.summary is not None
             ],
             ends=get_axis_labels(),
         ),
-        table=_build_table(placed_subjects),
+        table=_build_table(subjects),
     )
 
 
-def _format_headline(placed_subjects: Sequence[placements.PlacedSubject]) -> str:
+def _format_headline(subjects: Sequence[placements.SubjectPlacements]) -> str:
     today = next(
-        (
-            placed_subject.summary
-            for placed_subject in placed_subjects
-            if placed_subject.code == placements.CURRENT_PLAN_CODE
-        ),
+        (subject.summary for subject in subjects if subject.code == placements.CURRENT_PLAN_CODE),
         None,
     )
     if today is None:
@@ -69,16 +65,16 @@ def _format_people_count(summary: engine.Summary) -> str:
     return ngettext("%(number)s person", "%(number)s people", number) % {"number": number}
 
 
-def _format_subject(placed_subject: placements.PlacedSubject) -> str:
-    assert placed_subject.summary is not None
+def _format_subject(subject: placements.SubjectPlacements) -> str:
+    assert subject.summary is not None
     return _("%(name)s: %(x)s across, %(y)s upwards") % {
-        "name": placed_subject.name,
-        "x": _format_integer(placed_subject.summary.x.median),
-        "y": _format_integer(placed_subject.summary.y.median),
+        "name": subject.name,
+        "x": _format_integer(subject.summary.x.median),
+        "y": _format_integer(subject.summary.y.median),
     }
 
 
-def _build_table(placed_subjects: Sequence[placements.PlacedSubject]) -> Table:
+def _build_table(subjects: Sequence[placements.SubjectPlacements]) -> Table:
     head = [
         _("Planning method"),
         _("People"),
@@ -90,16 +86,16 @@ def _build_table(placed_subjects: Sequence[placements.PlacedSubject]) -> Table:
     caption = _(
         "Median: as many people on either side. Interquartile range: half of the people are between these two values."
     )
-    return Table(caption, head, [_build_row(placed_subject) for placed_subject in placed_subjects])
+    return Table(caption, head, [_build_row(subject) for subject in subjects])
 
 
-def _build_row(placed_subject: placements.PlacedSubject) -> list[str]:
-    if placed_subject.summary is None:
-        return [placed_subject.name, _("fewer than %(least)s") % {"least": placements.MIN_PARTICIPANTS}, "", "", "", ""]
-    x, y = placed_subject.summary.x, placed_subject.summary.y
+def _build_row(subject: placements.SubjectPlacements) -> list[str]:
+    if subject.summary is None:
+        return [subject.name, _("fewer than %(minimum)s") % {"minimum": placements.MIN_PARTICIPANTS}, "", "", "", ""]
+    x, y = subject.summary.x, subject.summary.y
     return [
-        placed_subject.name,
-        _format_integer(placed_subject.summary.people),
+        subject.name,
+        _format_integer(subject.summary.people),
         _format_integer(x.median),
         _format_quartile_range(x),
         _format_integer(y.median),

@@ -1,4 +1,4 @@
-"""Medians and quartiles of placements, and their scatter plot."""
+"""Medians, quartiles and a scatter plot of the points at which people put a planning approach on two axes."""
 
 import statistics
 from collections.abc import Sequence

@@ -1,4 +1,4 @@
-"""Load the four planning approaches, and summarise people's placements."""
+"""Load the four planning approaches, and summarise placements (where people put an approach on two axes)."""
 
 import json
 from collections import defaultdict
@@ -59,6 +59,7 @@ def find_approach(code: str) -> Approach | None:
 
 
 def list_subjects() -> list[tuple[str, str]]:
+    """Return the (code, name) of everything that people can place: each approach, then the current plan."""
     return [
         *((approach.code, approach.name) for approach in list_approaches()),
         (CURRENT_PLAN_CODE, _("This plan, as it is made today")),
@@ -78,7 +79,7 @@ def get_own_placements(plan: Plan, token: str) -> dict[str, tuple[int, int]]:
 
 
 @dataclass(frozen=True)
-class PlacedSubject:
+class SubjectPlacements:
     """An approach (or the current plan) with its placements.
 
     If there are too few placements to be anonymous, `summary` is None and `points` is empty.
@@ -90,12 +91,12 @@ class PlacedSubject:
     points: list[engine.Point]
 
 
-def list_placed_subjects(plan: Plan) -> list[PlacedSubject]:
+def list_placements_by_subject(plan: Plan) -> list[SubjectPlacements]:
     points: defaultdict[str, list[engine.Point]] = defaultdict(list)
     for code, x, y in Placement.objects.filter(plan=plan).values_list("model", "x", "y").order_by("model", "x", "y"):
         points[code].append((x, y))
-    placed_subjects = []
+    subjects = []
     for code, name in list_subjects():
         summary = engine.summarise_points(points[code], MIN_PARTICIPANTS)
-        placed_subjects.append(PlacedSubject(code, name, summary, points[code] if summary else []))
-    return placed_subjects
+        subjects.append(SubjectPlacements(code, name, summary, points[code] if summary else []))
+    return subjects

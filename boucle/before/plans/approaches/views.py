@@ -149,7 +149,7 @@ def _handle_placements(request: HttpRequest, plan: Plan, form: PlacementForm, to
 def _render_approaches(
     request: HttpRequest, plan: Plan, form: PlacementForm, *, message: str = "", status: int = 200
 ) -> HttpResponse:
-    approaches, placed = placements.list_approaches(), placements.list_placed_subjects(plan)
+    approaches, subjects = placements.list_approaches(), placements.list_placements_by_subject(plan)
     context: dict[str, Any] = {
         "plan": plan,
         "approaches": approaches,
@@ -159,9 +159,9 @@ def _render_approaches(
         ],
         "chosen": placements.find_approach(plan.model),
         "form": form,
-        "figure": charts.build_placement_chart(placed),
+        "figure": charts.build_placement_chart(subjects),
         "ends": charts.get_axis_labels(),
-        "least": placements.MIN_PARTICIPANTS,
+        "minimum": placements.MIN_PARTICIPANTS,
         "message": message,
         "is_saved": "kept" in request.GET and not form.is_bound,
         "can_manage": request.user.is_authenticated and rules.can_manage(plan, request.user),

@@ -1,4 +1,4 @@
-"""Derive measures from the steps of action cards, so that scenarios use them without retyping."""
+"""Turn the steps of action cards (a role's checklist) into measures, which become tasks when a plan is activated."""
 
 from collections.abc import Sequence
 

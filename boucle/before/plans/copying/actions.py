@@ -37,15 +37,16 @@ def copy_plan(*, source: Plan, territory: Territory, user: User, name: str, form
     public = content.load_plan_content(source, is_staff=False)
     copier = _Copier(plan, user, source, engine.build_local_pattern(_list_local_names(public)))
     above: list[Section] = []
-    for placed in public.sections:
-        above = above[: placed.depth - 1]
-        above.append(copier.copy_section(placed, above[-1] if above else None))
+    for numbered in public.sections:
+        above = above[: numbered.depth - 1]
+        above.append(copier.copy_section(numbered, above[-1] if above else None))
     plan.sections.update(is_model=True)  # the copied sections meet no legal requirement until they are reviewed
     introduction = copier.adapt(Plan, "introduction", source.introduction)
     return actions.update_plan(plan=plan, user=user, introduction=introduction)
 
 
 def _list_local_names(public: PlanContent) -> list[str]:
+    """Return the names that belong to the source town: its communes, and the names and addresses of its entries."""
     names = [public.plan.territory.name, *queries.list_communes(public.plan).values_list("name", flat=True)]
     return names + [getattr(entry, field, "") for entry in public.iter_entries() for field in LOCAL_FIELDS]
 
@@ -57,8 +58,8 @@ class _Copier:
     source: Plan
     local_pattern: re.Pattern[str]
 
-    def copy_section(self, placed: NumberedSection, parent: Section | None) -> Section:
-        original, contribution = placed.section, placed.section.contribution
+    def copy_section(self, numbered: NumberedSection, parent: Section | None) -> Section:
+        original, contribution = numbered.section, numbered.section.contribution
         url = settings.ORIGIN + queries.build_section_url(contribution.reference)
         credit = {"plan": self.source.name, "territory": self.source.territory.name, "url": url}
         section = sections_actions.add_section(
@@ -69,15 +70,15 @@ class _Copier:
             **{name: self.adapt(type(contribution), name, getattr(contribution, name)) for name in ("title", "text")},
             **{name: getattr(original, name) for name in ("phase", "hazard", "discipline", "content", "review_months")},
         )
-        for measure in placed.measures:
+        for measure in numbered.measures:
             values = {name: self.adapt(Measure, name, getattr(measure, name)) for name in MEASURE_FIELDS}
             sections_actions.add_measure(section=section, user=self.user, **values)
-        if placed.entry_list and (type_ := placed.entry_list.type).model in PORTABLE_ENTRIES:
+        if numbered.entry_list and (type_ := numbered.entry_list.type).model in PORTABLE_ENTRIES:
             drafts = [
                 entries_editing.EntryDraft(
                     {name: self.adapt(type_.model, name, getattr(row.entry, name)) for name in type_.fields}
                 )
-                for row in placed.entry_list.rows
+                for row in numbered.entry_list.rows
             ]
             entries_editing.add_entries(section=section, user=self.user, model=type_.model, drafts=drafts)
         return section

@@ -216,8 +216,8 @@ class CardForm(EntryForm):
         too_long = next((line for line in steps if len(line) > MAX_STEP_LENGTH), None)
         if too_long:
             raise forms.ValidationError(
-                _("“%(line)s…” is too long: %(most)d characters at most.")
-                % {"line": too_long[:40], "most": MAX_STEP_LENGTH}
+                _("“%(line)s…” is too long: %(limit)d characters at most.")
+                % {"line": too_long[:40], "limit": MAX_STEP_LENGTH}
             )
         return steps
 

@@ -122,6 +122,7 @@ class _PlanBuilder:
             self.add_text(_("%(title)s (part %(number)s)") % values, text, section, is_public=is_public)
 
     def add_list(self, title: str, table: Table, content: str, parent: Section | None) -> Section:
+        """Add a section that holds a table's rows as entries. If anything is lost, keep the table as staff text too."""
         section = sections_actions.add_section(
             plan=self.result.plan, user=self.user, title=title, parent=parent, content=content
         )

@@ -1,1 +1,1 @@
-"""The interview that drafts a complete plan from model text."""
+"""The interview: a questionnaire whose answers turn a country's model plan into a complete draft."""

@@ -1,4 +1,4 @@
-"""Save an interview's answers, and create the plan that they describe."""
+"""Save the answers to the plan questionnaire (the interview), and create the plan that they describe."""
 
 from datetime import timedelta
 from typing import Any
@@ -74,7 +74,10 @@ def _create_plan(draft: Draft, model: dict[str, Any], user: User) -> Plan:
 
 
 def _add_model_sections(draft: Draft, plan: Plan, model: dict[str, Any], user: User) -> None:
-    """Add the model plan's sections. If the plan already has a list of some type, new entries go into that list."""
+    """Add the model plan's sections, scenarios and legal checklist to `plan`.
+
+    If the plan already has a list of some type, such as shelters, new entries go into that list.
+    """
     own_ids = list(plan.sections.values_list("pk", flat=True))
     imported = draft.imported if own_ids else ImportedPlan(draft.territory, {})
     regime = checklists.load_regimes()[model["regime"]]
@@ -155,7 +158,7 @@ def _update_imported_directory(draft: Draft, user: User) -> None:
 def _find_own_entry(draft: Draft, name: str) -> Person | None:
     """Find the imported directory entry that has this name, in the section that lists the mayor.
 
-    Entries that already stand for a crisis role or for somebody's deputy are skipped.
+    Entries that already hold a crisis role or are somebody's deputy are skipped.
     """
     roles = {draft.imported.find_role(key) for key in draft.country["roles"]}
     mayor = draft.imported.find_role("director") or draft.imported.directory[0]

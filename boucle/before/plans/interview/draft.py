@@ -1,4 +1,4 @@
-"""Combine an interview's answers with the model text into the content of a plan."""
+"""Combine the answers to the plan questionnaire with the country's model text into the content of a plan."""
 
 from typing import Any
 

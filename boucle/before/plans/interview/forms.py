@@ -1,4 +1,4 @@
-"""The forms of the interview, one per step."""
+"""The forms of the interview (the questionnaire that drafts a plan), one per step."""
 
 import re
 from typing import Any, ClassVar
@@ -62,16 +62,16 @@ class StepForm(forms.Form):
     @property
     def groups(self) -> list[tuple[str, list[forms.BoundField], bool]]:
         return [
-            (legend, [self[name] for name in names], is_open or any(self._is_typed(name) for name in names))
+            (legend, [self[name] for name in names], is_open or any(self._has_input(name) for name in names))
             for legend, names, is_open in self._groups
         ]
 
-    def _is_typed(self, name: str) -> bool:
+    def _has_input(self, name: str) -> bool:
         return not isinstance(self.fields[name], forms.ChoiceField) and bool(self[name].value())
 
     def clean(self) -> None:
         for key in self._rows:
-            is_started = any(self._is_typed(name) for name in self.fields if name.startswith(f"{key}_"))
+            is_started = any(self._has_input(name) for name in self.fields if name.startswith(f"{key}_"))
             if is_started and self.cleaned_data.get(f"{key}_name") == "":
                 self.add_error(f"{key}_name", _("Enter a name, or empty the other fields of this entry."))
 

@@ -1,4 +1,4 @@
-"""Read what an imported plan already holds, so that the interview does not ask for it again."""
+"""Read what an imported plan already holds, so that the plan questionnaire does not ask for it again."""
 
 import re
 from collections.abc import Sequence
@@ -47,9 +47,10 @@ def _list_stems(text: str) -> list[str]:
 
 
 def is_named(name: str, label: str) -> bool:
-    """Return whether `name` starts with the first item in `label`, comparing word stems.
+    """Return whether `name` starts with the first item of `label`, ignoring case, accents and plurals.
 
-    For example, “Lit de camp” matches “Lits de camp et draps”.
+    The first item ends at “ et ”, “ ou ” or a bracket. So the name “Lit de camp” matches the label “Lits de camp et
+    draps”.
     """
     stems = _list_stems(re.split(r" \(| et | ou ", label)[0])
     return _list_stems(name)[: len(stems)] == stems
@@ -107,6 +108,7 @@ class ImportedPlan:
         return next((each for each in found if is_named(name, each.function)), None)
 
     def list_missing_services(self) -> dict[str, str]:
+        """Return {key: label} for the model plan's services that have no phone number in the directory."""
         reachable = [each for each in self.directory if each.public_phone or (each.contact and each.contact.phone)]
         names = [name for each in reachable for name in (each.function, each.organisation)]
         return {

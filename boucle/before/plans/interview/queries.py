@@ -1,4 +1,4 @@
-"""Read an interview's answers, and what the site already knows about the territory."""
+"""Read the answers to the plan questionnaire, and what the site already knows about the territory."""
 
 from typing import Any
 
@@ -22,15 +22,19 @@ def get_answers(territory: Territory) -> Answers:
 
 
 def rekey_people(territory: Territory, answers: Answers) -> Answers:
-    """Update the keys that identify people in the answers. A key changes when its person is invited or signs up."""
+    """Return the answers with up-to-date keys for the people that they name.
+
+    A key says where a person is known from: "person1" (entered in the form), "listed7" (directory), "invited3" or
+    "member5". It therefore changes when that person is invited or signs up.
+    """
     if not (before := answers.get("people")):
         return answers
-    typed, known = dict(answers.get("team", {})), list_known_people(territory, answers)
+    entered, known = dict(answers.get("team", {})), list_known_people(territory, answers)
     for old, new in _map_keys(before, known, territory.country).items():
         for name in ("name", "phone", "email"):
             if not old.startswith(PERSON_PREFIX) and not known[new][name]:
-                typed.setdefault(f"{new}_{name}", before[old][name])
-    answers = answers | ({"team": typed} if "team" in answers else {})
+                entered.setdefault(f"{new}_{name}", before[old][name])
+    answers = answers | ({"team": entered} if "team" in answers else {})
     if "roles" in answers:
         moved = _map_keys(before, list_team(territory, answers), territory.country)
         answers["roles"] = {role: moved.get(key, key) for role, key in answers["roles"].items()}

@@ -1,4 +1,4 @@
-"""The pages of the interview."""
+"""The pages of the interview, a questionnaire that drafts a plan."""
 
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponseBase

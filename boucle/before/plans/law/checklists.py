@@ -1,4 +1,4 @@
-"""Load the legal checklists from `data/regimes`."""
+"""Load the legal checklists of plans from `data/regimes`, and localise their texts and dates."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -22,7 +22,10 @@ MAX_ECHO_LENGTH = 30  # of user input quoted in an error message
 
 @lru_cache
 def load_regimes() -> Mapping[str, LegalRegime]:
-    """Return the legal regimes by code, France first. Raises InvalidRegimeError if a file is invalid."""
+    """Return the regimes (legal checklists with all their versions) by code, France first.
+
+    Raises InvalidRegimeError if a file is invalid.
+    """
     legal_lists = [
         regimes.load_regime(orjson.loads(path.read_bytes()), VOCABULARY) for path in sorted(REGIMES_DIR.glob("*.json"))
     ]

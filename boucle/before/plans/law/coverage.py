@@ -25,7 +25,7 @@ DRAFT_STATES = frozenset({State.PROPOSED, State.RETURNED})
 
 @dataclass(frozen=True)
 class CoveringSection:
-    """A section that covers a point. The public sees that an unpublished one exists, but not its title."""
+    """A section that covers a legal requirement. If it is unpublished, the public sees it without its title."""
 
     reference: str
     title: str
@@ -105,10 +105,10 @@ def list_coverage(plan: Plan) -> list[ChecklistCoverage]:
 
 
 def _list_claims(plan: Plan, chosen: Iterable[Regime]) -> dict[tuple[str, str, int], tuple[Any, bool]]:
-    """Map (regime, point code, section id) to (section, is_partial) for each point that a section covers.
+    """Map (checklist code, point code, section id) to (section, is_partial) for each point that a section covers.
 
-    A section covers the points that it is tagged with, and the points that its entries satisfy. If both apply, the tag
-    decides `is_partial`.
+    A point is one legal requirement. A section covers the points that staff tagged it with, and those that its entries
+    satisfy. If both apply, the tag decides `is_partial`.
     """
     listed = _list_listed_points(chosen)
     sections = plan.sections.filter(contribution__state__in=[State.PUBLISHED, *DRAFT_STATES]).annotate(
@@ -155,10 +155,10 @@ def _build_has_content_expression() -> Combinable:
 
 
 def _build_answer(code: str, section: Any, *, is_partial: bool) -> Answer:
-    """Build the engine's `Answer`, which says how well the section covers the checklist point `code`.
+    """Return how well the section covers the legal requirement `code`, in the form that the engine evaluates.
 
     `section` must have the annotations that `_list_claims` adds. Text from the model plan covers nothing until somebody
-    reviews it. A draft, an empty list or a text with blanks covers a point only in part.
+    reviews it. A draft, an empty list or a text with blanks covers a requirement only in part.
     """
     contribution, due_on = section.contribution, section.review_due_on
     is_empty = not (contribution.text.strip() or section.is_listing or section.is_filled)

@@ -25,7 +25,11 @@ PRODID = "-//Boucle//Boucle//FR"
 
 @dataclass(frozen=True)
 class Deadline:
-    """A legal deadline prepared for display. `needs` names the milestones from which it would be counted."""
+    """A legal deadline prepared for display.
+
+    If the deadline has no date yet, `needs` names the milestones (such as the plan's adoption) from which it would be
+    counted.
+    """
 
     regime: str
     code: str
@@ -34,7 +38,7 @@ class Deadline:
     article: str
     is_law: bool
     is_certain: bool
-    is_stay: bool
+    is_waiting_period: bool
     reading: ClockState
     needs: str = ""
     requires_exercise: bool = False
@@ -98,7 +102,7 @@ def _build_deadline(chosen: Regime, legal_clock: Clock, reading: ClockState) -> 
         article=legal_clock.article,
         is_law=legal_clock.basis == "law",
         is_certain=legal_clock.certain,
-        is_stay=legal_clock.kind == "stay",
+        is_waiting_period=legal_clock.kind == "stay",
         reading=reading,
         requires_exercise=MilestoneType.EXERCISED in legal_clock.done_by,
         needs=", ".join(str(name) for name in needed),

@@ -1,4 +1,4 @@
-"""Evaluate legal clocks and checklist coverage, and draw the coverage as a waffle chart."""
+"""Evaluate legal deadlines (clocks) and the coverage of legal requirements (points), and chart that coverage."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -179,8 +179,8 @@ def _evaluate_point(
 ) -> EvaluatedPoint:
     """Return the coverage of one point.
 
-    Some points also require a milestone. Such a point is only partly covered until the milestone is recorded. After
-    that, the point is late whenever its legal deadline is overdue.
+    Some points also require a milestone, such as an exercise. Such a point is only partly covered until the milestone
+    is recorded. After that, the point is late whenever its legal deadline is overdue.
     """
     verdict = compute_verdict(answers, today)
     if verdict != Verdict.COVERED or not point.proved_by:

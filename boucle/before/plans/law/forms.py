@@ -1,4 +1,4 @@
-"""Forms to choose a plan's checklists, tag a section's points and record milestones."""
+"""Forms to choose a plan's legal checklists, tag a section with the requirements it covers, and record milestones."""
 
 from collections.abc import Iterator, Mapping
 from datetime import date
@@ -111,6 +111,7 @@ class PointsForm(forms.Form):
             yield checklists.localize(checklist.regime.name), chapters
 
     def get_points(self) -> Mapping[str, dict[str, bool]]:
+        """Return {checklist code: {point code: is covered only in part}} for the requirements that are covered."""
         return {
             code: {
                 point.code: value == PART

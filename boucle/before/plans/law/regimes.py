@@ -64,11 +64,13 @@ class Point:
 
 @dataclass(frozen=True)
 class Clock:
-    """A legal or recommended deadline.
+    """A legal or recommended deadline, counted from a plan's milestones. `kind` selects the rule.
 
-    `kind` selects how the deadline is computed. With "once", it falls `months` after the first milestone. With "again",
-    it falls `months` after the requirement was last met. With "after", it falls `months` after each milestone. With
-    "fixed", it is a calendar date. "stay" is not a deadline but a waiting period of `months`.
+    - "once": `months` after the first milestone.
+    - "again": `months` after the requirement was last met.
+    - "after": `months` after each milestone.
+    - "fixed": the date `due_on`.
+    - "stay": not a deadline, but a waiting period of `months`.
     """
 
     code: str
@@ -172,6 +174,8 @@ class InvalidRegimeError(ValueError):
 
 @dataclass(frozen=True)
 class Vocabulary:
+    """The values that a checklist file may use for milestones, phases, disciplines and section contents."""
+
     milestones: Collection[str]
     phases: Collection[str]
     disciplines: Collection[str]

@@ -45,7 +45,7 @@ def compliance_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
             for section in _list_taggable_sections(plan)
             if can_manage or rules.is_section_owner(section, request.user)
         ]
-        context |= {"is_keeper": can_manage, "sections": editable}
+        context |= {"can_manage": can_manage, "sections": editable}
     return _set_cache_headers(_render_law_page(request, plan, "law", context), plan, is_staff=is_staff)
 
 

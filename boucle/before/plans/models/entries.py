@@ -68,7 +68,9 @@ class Risk(Entry):
 
 
 class Stake(Entry):
-    variety = models.CharField(max_length=10, choices=StakeType.choices)
+    """A site or population at risk, such as a school, a care home or a pumping station."""
+
+    variety = models.CharField(max_length=10, choices=StakeType.choices)  # type of site
     name = models.CharField(max_length=160)
     address = models.CharField(max_length=200, blank=True)
     lat = models.FloatField(null=True, blank=True)
@@ -143,11 +145,13 @@ class PersonPhoneKey(models.Model):
 
 
 class Means(Entry):
+    """A resource that the town can use in a crisis, such as a generator or a bus."""
+
     variety = models.CharField(max_length=9, choices=MeansType.choices)
     name = models.CharField(max_length=160)
     quantity = models.PositiveIntegerField(null=True, blank=True, default=1)  # None: unknown
     ownership = models.CharField(max_length=7, choices=Ownership.choices, default=Ownership.OWN)
-    holder = models.CharField(max_length=120, blank=True)
+    holder = models.CharField(max_length=120, blank=True)  # owner or supplier
     place = models.CharField(max_length=200, blank=True)
     lat = models.FloatField(null=True, blank=True)
     lon = models.FloatField(null=True, blank=True)
@@ -246,6 +250,8 @@ class Reserve(Entry):
 
 
 class Return(Entry):
+    """A step of the return to normal after a crisis."""
+
     title = models.CharField(max_length=160)
     service = models.CharField(max_length=120, blank=True)
     delay = models.CharField(max_length=80, blank=True)  # "within 24 hours"

@@ -1,4 +1,4 @@
-"""The saved answers of an unfinished plan interview."""
+"""The saved answers of an unfinished interview, the questionnaire that drafts a plan."""
 
 from django.db import models
 

@@ -90,7 +90,7 @@ class Reminder(models.Model):
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="reminders")
     # The legal regime that sets the deadline. Empty for a section review or an exercise.
     regime = models.CharField(max_length=12, blank=True)
-    clock = models.CharField(max_length=20, blank=True)
+    clock = models.CharField(max_length=20, blank=True)  # code of the legal deadline
     section = models.ForeignKey("plans.Section", models.CASCADE, null=True, blank=True, related_name="reminders")
     exercise = models.ForeignKey("plans.Exercise", models.CASCADE, null=True, blank=True, related_name="reminders")
     due_on = models.DateField()

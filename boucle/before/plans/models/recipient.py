@@ -65,10 +65,12 @@ class Recipient(models.Model):
 
     @property
     def is_silent(self) -> bool:
+        """Whether they were called at least five minutes ago and have not answered."""
         return not self.has_responded and self.called_at is not None and clock.now() >= self.called_at + ANSWER_WITHIN
 
     @property
     def is_standing_by(self) -> bool:
+        """Whether they are a deputy who will be called only if needed."""
         return self.stands_in_for_id is not None and self.call_at is None
 
     @property
@@ -77,6 +79,7 @@ class Recipient(models.Model):
 
     @property
     def needs_call(self) -> bool:
+        """Whether staff must phone them, because no message reached them or their answer is missing or unclear."""
         if self.has_responded or self.is_standing_by:
             return False
         is_email_fine = self.email is not None and self.email.delivery_state != DeliveryState.FAILED

@@ -14,6 +14,8 @@ USER = settings.AUTH_USER_MODEL
 
 
 class Scenario(models.Model):
+    """A set of the plan's measures for one kind of crisis. Activating it turns each measure into a task."""
+
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="scenarios")
     name = models.CharField(max_length=120)
     introduction = models.TextField(max_length=4000, blank=True)  # Markdown: what is supposed to happen
@@ -90,7 +92,7 @@ class Played(models.Model):
     inject = models.ForeignKey(Inject, models.PROTECT, related_name="played")
     at = models.DateTimeField()
     by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
-    seen = models.CharField(max_length=1000, blank=True)
+    seen = models.CharField(max_length=1000, blank=True)  # how the players reacted
 
     class Meta:
         ordering = ["at", "id"]

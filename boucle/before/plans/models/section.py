@@ -86,6 +86,8 @@ class Section(models.Model):
 
 
 class Point(models.Model):
+    """A section's claim to cover the requirement `code` of the legal checklist `regime`."""
+
     section = models.ForeignKey(Section, models.CASCADE, related_name="points")
     regime = models.CharField(max_length=12)
     code = models.CharField(max_length=30)

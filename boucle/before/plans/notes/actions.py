@@ -138,8 +138,10 @@ def accept_note(
 ) -> Note:
     """Accept a note: revise its section with `content`, and link the new revision to the note.
 
-    Pass `into` to revise another section of the same plan instead. Raises if the user cannot edit the section, or if
-    `into` belongs to another plan.
+    `why` is the revision's public reason, `answer` goes to the note's author, and `seen` is the section version that
+    the form showed. Pass `into` to revise another section of the same plan instead.
+
+    Raises if the user cannot edit the section, or if `into` belongs to another plan.
     """
     locked = _lock_note(note, user)
     if locked.fate == NoteFate.TAKEN:  # duplicate submission

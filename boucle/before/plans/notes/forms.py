@@ -1,4 +1,4 @@
-"""Forms to submit, revise and answer notes."""
+"""Forms to submit, revise and answer notes, the public's comments on a plan's section."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Query notes and prepare them for display, with diffs of their proposed changes."""
+"""Query notes (public comments on a plan's section) and prepare them for display, with their proposed changes."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -72,7 +72,7 @@ class Card(BaseBlock):
 @dataclass(frozen=True)
 class Message(BaseBlock):
     title: str
-    how: str
+    tags: str  # channel, hazard, language
     text: str
 
 
@@ -80,7 +80,7 @@ class Message(BaseBlock):
 class Person:
     rank: str
     function: str
-    beside: str  # organisation, discipline
+    affiliation: str  # organisation, discipline
     name: str
     phones: Sequence[str]
     mail: str = ""
@@ -97,6 +97,8 @@ class Directory(BaseBlock):
 
 @dataclass(frozen=True)
 class Lines(BaseBlock):
+    """Blank ruled lines, to write on by hand."""
+
     count: int
 
 

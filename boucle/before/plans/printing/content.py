@@ -16,13 +16,12 @@ from boucle.before.plans.entries import types
 from boucle.before.plans.entries.queries import EntryList
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Card, Entry, Measure, Person, Plan, Section, StaffText
+from boucle.before.plans.queries import REMOVED_STATES
 from boucle.before.plans.sections import engine as sections_engine
 from boucle.foundation.core import phones
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact
-
-REMOVED_STATES = (State.REJECTED, State.WITHDRAWN, State.ARCHIVED)
 
 
 @dataclass(frozen=True)
@@ -53,18 +52,18 @@ class PlanContent:
 
     @property
     def revised_at(self) -> datetime | None:
-        dates = [placed.section.contribution.verified_at for placed in self.sections]
-        approvals = filter(None, (placed.section.reviewed_on for placed in self.sections))
+        dates = [numbered.section.contribution.verified_at for numbered in self.sections]
+        approvals = filter(None, (numbered.section.reviewed_on for numbered in self.sections))
         dates += [timezone.make_aware(datetime.combine(day, time(12))) for day in approvals]
         return max((date for date in dates if date), default=None)
 
     @property
     def contacts(self) -> list[Contact]:
-        return [contact for placed in self.sections for contact in placed.contacts]
+        return [contact for numbered in self.sections for contact in numbered.contacts]
 
     @cached_property
     def roles(self) -> list[str]:
-        names = [measure.role for placed in self.sections for measure in placed.measures]
+        names = [measure.role for numbered in self.sections for measure in numbered.measures]
         names += [card.role for card in self.cards]
         return _deduplicate_roles(names)
 
@@ -78,11 +77,11 @@ class PlanContent:
 
     @property
     def directory_contacts(self) -> list[Contact]:
-        lists = (placed for placed in self.sections if placed.section.content == Content.DIRECTORY)
-        return [contact for placed in lists for contact in placed.contacts]
+        lists = (numbered for numbered in self.sections if numbered.section.content == Content.DIRECTORY)
+        return [contact for numbered in lists for contact in numbered.contacts]
 
     def iter_entries(self) -> Iterable[Entry]:
-        return (row.entry for placed in self.sections if placed.entry_list for row in placed.entry_list.rows)
+        return (row.entry for numbered in self.sections if numbered.entry_list for row in numbered.entry_list.rows)
 
 
 def load_plan_content(plan: Plan, *, is_staff: bool) -> PlanContent:
@@ -96,7 +95,7 @@ def load_plan_content(plan: Plan, *, is_staff: bool) -> PlanContent:
     places = sections_engine.number_sections(
         sections_engine.TreeRow(section.pk, section.parent_id, section.position) for section in sections
     )
-    placed_sections = [
+    numbered_sections = [
         NumberedSection(
             by_id[place.id],
             place.number,
@@ -108,7 +107,7 @@ def load_plan_content(plan: Plan, *, is_staff: bool) -> PlanContent:
         for place in places
         if place.id in by_id
     ]
-    return PlanContent(plan, is_staff, placed_sections)
+    return PlanContent(plan, is_staff, numbered_sections)
 
 
 def _list_sections(plan: Plan) -> list[Section]:
@@ -165,7 +164,7 @@ def _get_latest_staff_texts(sections: Sequence[Section]) -> dict[int, str]:
 
 
 def find_section(whole_plan: PlanContent, section: Section) -> NumberedSection | None:
-    return next((placed for placed in whole_plan.sections if placed.section.pk == section.pk), None)
+    return next((numbered for numbered in whole_plan.sections if numbered.section.pk == section.pk), None)
 
 
 def list_roles(plan: Plan, section: Section | None = None, *, is_staff: bool) -> list[str]:
@@ -191,16 +190,16 @@ def _deduplicate_roles(names: Iterable[str]) -> list[str]:
 
 
 def strip_personal_data(whole_plan: PlanContent) -> PlanContent:
-    return replace(whole_plan, sections=[_strip_section_contacts(placed) for placed in whole_plan.sections])
+    return replace(whole_plan, sections=[_strip_section_contacts(numbered) for numbered in whole_plan.sections])
 
 
-def _strip_section_contacts(placed: NumberedSection) -> NumberedSection:
+def _strip_section_contacts(numbered: NumberedSection) -> NumberedSection:
     # Imported documents leave phone numbers in staff text.
-    placed = replace(placed, staff_text=re.sub(CONTACT, "…", placed.staff_text))
-    if placed.entry_list is None:
-        return placed
-    if placed.entry_list.type.is_never_public:
-        return replace(placed, entry_list=None)
-    entries = (row.entry for row in placed.entry_list.rows)
-    shown = entries_queries.build_entry_list(placed.entry_list.type, entries, is_staff=False)
-    return replace(placed, entry_list=shown)
+    numbered = replace(numbered, staff_text=re.sub(CONTACT, "…", numbered.staff_text))
+    if numbered.entry_list is None:
+        return numbered
+    if numbered.entry_list.type.is_never_public:
+        return replace(numbered, entry_list=None)
+    entries = (row.entry for row in numbered.entry_list.rows)
+    shown = entries_queries.build_entry_list(numbered.entry_list.type, entries, is_staff=False)
+    return replace(numbered, entry_list=shown)

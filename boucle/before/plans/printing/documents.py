@@ -27,7 +27,7 @@ EMPTY_ROWS = 5
 
 def build_plan_document(whole_plan: PlanContent) -> Paper:
     introduction = Part(_("Purpose"), blocks=(blocks.Prose(Markdown(whole_plan.plan.introduction)),))
-    sections = [printing_parts.build_section_part(placed) for placed in whole_plan.sections]
+    sections = [printing_parts.build_section_part(numbered) for numbered in whole_plan.sections]
     if whole_plan.revised_at is None:  # the cover and every footer already say that the whole plan is a draft
         sections = [replace(part, is_draft=False) for part in sections]
     parts = (
@@ -52,16 +52,16 @@ def _get_plan_metadata(whole_plan: PlanContent, url: str = "") -> dict[str, Any]
     metadata = blocks.get_document_metadata(
         whole_plan.plan, is_staff=whole_plan.is_staff, at=whole_plan.revised_at, url=url
     )
-    if any(placed.section.is_unreviewed_model for placed in whole_plan.sections):
+    if any(numbered.section.is_unreviewed_model for numbered in whole_plan.sections):
         metadata["state"] = _("Draft plan with unreviewed model text")
-    elif any(placed.section.has_blanks for placed in whole_plan.sections):
+    elif any(numbered.section.has_blanks for numbered in whole_plan.sections):
         metadata["state"] = _("Draft plan with passages to complete")
     return metadata
 
 
-def build_section_document(whole_plan: PlanContent, placed: NumberedSection) -> Paper:
-    part = printing_parts.build_section_part(placed)
-    url = queries.build_section_url(placed.section.contribution.reference)
+def build_section_document(whole_plan: PlanContent, numbered: NumberedSection) -> Paper:
+    part = printing_parts.build_section_part(numbered)
+    url = queries.build_section_url(numbered.section.contribution.reference)
     return Paper(
         "pages",
         title=f"{part.number} {part.title}",
@@ -70,9 +70,9 @@ def build_section_document(whole_plan: PlanContent, placed: NumberedSection) -> 
     )
 
 
-def build_card_document(whole_plan: PlanContent, placed: NumberedSection, card: Card) -> Paper:
-    part = Part("", number=placed.number, blocks=(printing_parts.build_card_block(card),))
-    url = queries.build_section_url(placed.section.contribution.reference)
+def build_card_document(whole_plan: PlanContent, numbered: NumberedSection, card: Card) -> Paper:
+    part = Part("", number=numbered.number, blocks=(printing_parts.build_card_block(card),))
+    url = queries.build_section_url(numbered.section.contribution.reference)
     return Paper("card", title=card.title, parts=(part,), **_get_plan_metadata(whole_plan, url))
 
 
@@ -96,7 +96,7 @@ def _list_pack_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
     yield from _list_contact_parts(whole_plan, pack)
     if pack.lists:
         yield Part(_("Available resources"), blocks=tuple(printing_parts.list_all_entry_blocks(pack.lists)))
-    entries = [row.entry for placed in pack.lists if placed.entry_list for row in placed.entry_list.rows]
+    entries = [row.entry for numbered in pack.lists if numbered.entry_list for row in numbered.entry_list.rows]
     yield from _list_map_parts(whole_plan, entries)
     if pack.sections:
         yield Part(_("Location in the plan"), blocks=(_build_sources_table(pack),))
@@ -119,9 +119,9 @@ def _list_task_tables(pack: RolePack) -> Iterator[blocks.Prose | Table]:
     if not pack.tasks:
         yield blocks.Prose(Markdown(_("No measures are defined for this role: see its action cards.")))
     head = (_("When"), _("Measure"), _("Section"))
-    for hazard, grouped in groupby(pack.tasks, lambda task: task.placed.section.get_hazard_display()):
+    for hazard, grouped in groupby(pack.tasks, lambda task: task.numbered.section.get_hazard_display()):
         tasks = list(grouped)
-        titles = {task.placed.section.contribution.title for task in tasks}
+        titles = {task.numbered.section.contribution.title for task in tasks}
         caption = titles.pop() if len(titles) == 1 else capfirst(hazard) or _("Any event")
         yield Table(caption, head, tuple(map(_build_task_row, tasks)), is_ticked=True)
 
@@ -130,28 +130,32 @@ def _build_task_row(pack_task: PackTask) -> tuple[str, str, str]:
     return (
         printing_parts.format_timing(pack_task.measure),
         printing_parts.format_measure(pack_task.measure),
-        pack_task.placed.number,
+        pack_task.numbered.number,
     )
 
 
 def _build_sources_table(pack: RolePack) -> blocks.Table:
-    rows = tuple((placed.number, placed.section.contribution.title, placed.section.holder) for placed in pack.sections)
+    rows = tuple(
+        (numbered.number, numbered.section.contribution.title, numbered.section.holder) for numbered in pack.sections
+    )
     width = 3 if any(holder for _number, _title, holder in rows) else 2
     return blocks.Table("", (_("Number"), _("Section"), _("Held by"))[:width], [row[:width] for row in rows])
 
 
 def build_directory_document(whole_plan: PlanContent) -> Paper:
     lists = [
-        placed for placed in whole_plan.sections if placed.section.content == Content.DIRECTORY and placed.entry_list
+        numbered
+        for numbered in whole_plan.sections
+        if numbered.section.content == Content.DIRECTORY and numbered.entry_list
     ]
     parts = tuple(
         Part(
-            placed.section.contribution.title,
-            number=placed.number,
-            blocks=tuple(printing_parts.list_entry_blocks(placed.entry_list)),
+            numbered.section.contribution.title,
+            number=numbered.number,
+            blocks=tuple(printing_parts.list_entry_blocks(numbered.entry_list)),
         )
-        for placed in lists
-        if placed.entry_list
+        for numbered in lists
+        if numbered.entry_list
     )
     lede = _("Test the numbers twice a year: they change often.")
     return Paper("pages", title=_("Directory"), parts=parts, lede=lede, **_get_plan_metadata(whole_plan))
@@ -168,7 +172,7 @@ def build_blank_debrief(plan: Plan, activation: Activation, figures: ActivationS
 
 
 def _list_debrief_parts(figures: ActivationStats) -> Iterator[Part]:
-    yield Part(_("Agenda, speakers and timings"), blocks=(_build_agenda_table(),))
+    yield Part(_("Agenda, speakers and timings"), blocks=(build_debrief_agenda(),))
     yield Part(_("1. What was expected to happen?"), blocks=(*_build_role_tables(figures), Lines(6)), begins_page=True)
     yield Part(_("2. What happened?"), blocks=(Lines(11),))
     yield Part(_("3. Why was it different?"), blocks=(Lines(11),), begins_page=True)
@@ -176,7 +180,7 @@ def _list_debrief_parts(figures: ActivationStats) -> Iterator[Part]:
     yield Part(_("4. What next?"), blocks=(Table("", head, (("\n\n", "", ""),) * EMPTY_ROWS),))
 
 
-def _build_agenda_table() -> Table:
+def build_debrief_agenda() -> Table:
     rows = (
         (
             "15 min",

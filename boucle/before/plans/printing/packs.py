@@ -1,4 +1,4 @@
-"""Gather a role's pack: its tasks, cards, messages, contacts and resources from across the plan."""
+"""Gather a role's pack: a printable booklet of its tasks, action cards, messages, contacts and resources."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -24,7 +24,7 @@ STANDALONE_CONTENTS = (Content.CARDS, Content.MESSAGES, Content.DIRECTORY)  # ea
 @dataclass(frozen=True)
 class PackTask:
     measure: Measure
-    placed: NumberedSection
+    numbered: NumberedSection
 
 
 @dataclass(frozen=True)
@@ -43,7 +43,7 @@ class RolePack:
     def contacts(self) -> list[Contact]:
         rows = [*self.people, *self.other_people, *(row for link in self.chain for row in link.rows)]
         contacts = [row.contact for row in rows if row.contact]
-        contacts += [contact for placed in self.lists for contact in placed.contacts]
+        contacts += [contact for numbered in self.lists for contact in numbered.contacts]
         return list({contact.pk: contact for contact in contacts}.values())
 
 
@@ -55,23 +55,23 @@ def build_pack(whole_plan: PlanContent, role: str) -> RolePack | None:
     if not name and not discipline:
         return None
     tasks = [
-        PackTask(measure, placed)
-        for placed in whole_plan.sections
-        for measure in placed.measures
+        PackTask(measure, numbered)
+        for numbered in whole_plan.sections
+        for measure in numbered.measures
         if _is_for_role(measure, wanted)
     ]
     cards = [card for card in whole_plan.cards if _is_for_role(card, wanted)]
-    section_ids = {task.placed.section.pk for task in tasks} | {card.section_id for card in cards}
+    section_ids = {task.numbered.section.pk for task in tasks} | {card.section_id for card in cards}
     sections = [
-        placed_section
-        for placed_section in whole_plan.sections
-        if placed_section.section.pk in section_ids or placed_section.section.discipline == wanted
+        numbered
+        for numbered in whole_plan.sections
+        if numbered.section.pk in section_ids or numbered.section.discipline == wanted
     ]
     disciplines = {task.measure.discipline for task in tasks} | {card.discipline for card in cards}
     disciplines = (disciplines | {discipline}) - {""} or _infer_disciplines(name)
     text = _build_instruction_text(tasks, cards)
     people = _list_people_to_call(whole_plan, wanted, disciplines, text)
-    chain = [link for placed in whole_plan.sections if placed.entry_list for link in placed.entry_list.chain]
+    chain = [link for numbered in whole_plan.sections if numbered.entry_list for link in numbered.entry_list.chain]
     return RolePack(
         role=name or str(Discipline(discipline).label),
         tasks=sorted(tasks, key=_get_task_order),
@@ -87,7 +87,7 @@ def build_pack(whole_plan: PlanContent, role: str) -> RolePack | None:
 
 def _get_task_order(task: PackTask) -> tuple[str, bool, int]:
     """Sort by hazard, starting with the tasks common to every crisis, then by deadline."""
-    return task.placed.section.hazard, task.measure.minutes is None, task.measure.minutes or 0
+    return task.numbered.section.hazard, task.measure.minutes is None, task.measure.minutes or 0
 
 
 def _is_for_role(row: Measure | Card, wanted: str) -> bool:
@@ -104,8 +104,8 @@ def _list_messages(
     whole_plan: PlanContent, sections: Sequence[NumberedSection], disciplines: set[str]
 ) -> list[entries_queries.EntryRow]:
     """Return the preset messages of the role's sections. The information discipline (D5) gets every message."""
-    placed_sections = whole_plan.sections if Discipline.D5 in disciplines else sections
-    return _list_rows(placed_sections, "message")
+    numbered_sections = whole_plan.sections if Discipline.D5 in disciplines else sections
+    return _list_rows(numbered_sections, "message")
 
 
 def _build_instruction_text(tasks: Iterable[PackTask], cards: Iterable[Card]) -> str:
@@ -117,10 +117,10 @@ def _build_instruction_text(tasks: Iterable[PackTask], cards: Iterable[Card]) ->
 def _list_people_to_call(
     whole_plan: PlanContent, wanted: str, disciplines: set[str], text: str
 ) -> list[entries_queries.EntryRow]:
-    """Return the directory rows of the people whom a role may need to call.
+    """Return the directory rows of the people whom the role `wanted` may need to call.
 
-    These are the people named in the role's instructions, the role's holders, their deputies, and the members of the
-    role's disciplines. The command discipline is left out, since the call chain already lists its members.
+    These are the people named in its instructions (`text`), its holders, their deputies, and the members of its
+    `disciplines`. The command discipline is left out, since the call chain already lists its members.
     """
     rows = [(row, row.entry) for row in _list_rows(whole_plan.sections, "person")]
     people = [(row, entry) for row, entry in rows if isinstance(entry, Person)]
@@ -150,7 +150,7 @@ def _list_other_people(
 
 
 def _is_person_named(entry: Person, text: str) -> bool:
-    """True if the text mentions the person's organisation or job title, in full or by its first word.
+    """Return whether the text mentions the person's organisation or job title, in full or by its first word.
 
     For example, “call the firefighters” matches “Firefighters of the Rhône”.
     """
@@ -170,22 +170,23 @@ def _list_resource_sections(
 ) -> list[NumberedSection]:
     """Return the sections whose lists belong in a role's pack.
 
-    Every pack gets the shelters, the lists in the role's own `sections` and those of its `disciplines`. It also gets
-    any list with a piece of equipment that `text` names. A role with no discipline gets every equipment list.
+    Every pack gets the shelters, the lists in the role's own `sections`, and those that its `disciplines` need. It also
+    gets any list with a piece of equipment that `text`, the role's instructions, names. A role with no discipline gets
+    every equipment list.
     """
     own = {content for discipline in disciplines for content in CONTENTS_BY_DISCIPLINE.get(discipline, ())}
     own |= {Content.REFUGES} if disciplines else {Content.REFUGES, Content.MEANS}
-    section_ids = {placed.section.pk for placed in sections}
+    section_ids = {numbered.section.pk for numbered in sections}
     return [
-        placed
-        for placed in whole_plan.sections
-        if placed.entry_list
-        and placed.entry_list.rows
-        and placed.section.content not in STANDALONE_CONTENTS
+        numbered
+        for numbered in whole_plan.sections
+        if numbered.entry_list
+        and numbered.entry_list.rows
+        and numbered.section.content not in STANDALONE_CONTENTS
         and (
-            placed.section.pk in section_ids
-            or placed.section.content in own
-            or any(_is_means_named(row.entry, text) for row in placed.entry_list.rows)
+            numbered.section.pk in section_ids
+            or numbered.section.content in own
+            or any(_is_means_named(row.entry, text) for row in numbered.entry_list.rows)
         )
     ]
 
@@ -195,5 +196,5 @@ def _is_means_named(entry: Entry, text: str) -> bool:
 
 
 def _list_rows(sections: Sequence[NumberedSection], model: str) -> list[entries_queries.EntryRow]:
-    rows = (row for placed in sections if placed.entry_list for row in placed.entry_list.rows)
+    rows = (row for numbered in sections if numbered.entry_list for row in numbered.entry_list.rows)
     return [row for row in rows if row.entry._meta.model_name == model]

@@ -1,4 +1,4 @@
-"""Convert sections into document parts: tags, text, measures and entries."""
+"""Convert a plan's sections, entries and legal coverage into the parts and blocks of a printable document."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -11,28 +11,28 @@ from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.entries.queries import CallChainLink, EntryList, EntryRow
 from boucle.before.plans.law.coverage import ChecklistCoverage
 from boucle.before.plans.models import Card, Entry, Measure, Message
-from boucle.before.plans.models import Person as Line
+from boucle.before.plans.models import Person as DirectoryEntry
 from boucle.before.plans.printing import blocks
 from boucle.before.plans.printing.blocks import Block, Markdown, Part
 from boucle.before.plans.printing.content import NumberedSection
 from boucle.before.plans.templatetags.plans_active import after_start
 
 
-def build_section_part(placed: NumberedSection) -> Part:
-    contribution = placed.section.contribution
+def build_section_part(numbered: NumberedSection) -> Part:
+    contribution = numbered.section.contribution
     return Part(
         title=contribution.title,
-        number=placed.number,
-        depth=placed.depth,
-        marks=" · ".join(_list_tags(placed)),
-        facts=" · ".join(_list_metadata(placed)),
-        blocks=tuple(_list_blocks(placed)),
-        is_draft=placed.is_draft,
+        number=numbered.number,
+        depth=numbered.depth,
+        marks=" · ".join(_list_tags(numbered)),
+        facts=" · ".join(_list_metadata(numbered)),
+        blocks=tuple(_list_blocks(numbered)),
+        is_draft=numbered.is_draft,
     )
 
 
-def _list_tags(placed: NumberedSection) -> Iterator[str]:
-    section = placed.section
+def _list_tags(numbered: NumberedSection) -> Iterator[str]:
+    section = numbered.section
     if section.is_unreviewed_model:
         yield _("Model text, not reviewed.").rstrip(".")
     phase = _("Phase: %(phase)s") % {"phase": section.get_phase_display().lower()} if section.phase else ""
@@ -40,27 +40,27 @@ def _list_tags(placed: NumberedSection) -> Iterator[str]:
     yield from (capfirst(each) for each in shown if each)
 
 
-def _list_metadata(placed: NumberedSection) -> Iterator[str]:
-    contribution = placed.section.contribution
-    if placed.section.holder:
-        yield _("Owner: %(name)s") % {"name": placed.section.holder}
-    if contribution.review_on and not placed.is_draft:
+def _list_metadata(numbered: NumberedSection) -> Iterator[str]:
+    contribution = numbered.section.contribution
+    if numbered.section.holder:
+        yield _("Owner: %(name)s") % {"name": numbered.section.holder}
+    if contribution.review_on and not numbered.is_draft:
         yield _("To review before %(day)s") % {"day": blocks.format_date(contribution.review_on)}
-    if contribution.number > 1 or not placed.is_draft:
+    if contribution.number > 1 or not numbered.is_draft:
         yield _("Revision %(number)s") % {"number": contribution.number}
 
 
-def _list_blocks(placed: NumberedSection) -> Iterator[Block]:
-    if text := placed.section.contribution.text:
+def _list_blocks(numbered: NumberedSection) -> Iterator[Block]:
+    if text := numbered.section.contribution.text:
         yield blocks.Prose(Markdown(text))
-    if evidence := placed.section.evidence:
+    if evidence := numbered.section.evidence:
         yield blocks.Prose(Markdown(_("Based on: %(evidence)s") % {"evidence": evidence}))
-    if placed.measures:
-        yield _build_measures_table(placed.measures)
-    if placed.entry_list:
-        yield from list_entry_blocks(placed.entry_list)
-    if placed.staff_text:
-        yield blocks.Prose(Markdown(placed.staff_text), is_staff=True)
+    if numbered.measures:
+        yield _build_measures_table(numbered.measures)
+    if numbered.entry_list:
+        yield from list_entry_blocks(numbered.entry_list)
+    if numbered.staff_text:
+        yield blocks.Prose(Markdown(numbered.staff_text), is_staff=True)
 
 
 def _build_measures_table(measures: Iterable[Measure]) -> blocks.Table:
@@ -86,7 +86,7 @@ def list_entry_blocks(entry_list: EntryList) -> Iterator[Block]:
         yield from (build_card_block(row.entry) for row in entry_list.rows if isinstance(row.entry, Card))
     elif entry_list.type.model is Message:
         yield from list_message_blocks(entry_list.rows)
-    elif entry_list.type.model is Line:
+    elif entry_list.type.model is DirectoryEntry:
         yield _build_directory_block(entry_list)
     elif entry_list.groups:
         yield from (_build_entries_table(entry_list, group.rows, str(group.label)) for group in entry_list.groups)
@@ -139,9 +139,9 @@ def _list_message_tags(message: Message) -> Iterator[str]:
 
 
 def list_all_entry_blocks(sections: Iterable[NumberedSection]) -> Iterator[Block]:
-    for placed in sections:
-        if placed.entry_list:
-            yield from list_entry_blocks(placed.entry_list)
+    for numbered in sections:
+        if numbered.entry_list:
+            yield from list_entry_blocks(numbered.entry_list)
 
 
 def _build_directory_block(entry_list: EntryList) -> blocks.Directory:
@@ -169,13 +169,13 @@ def build_people_block(rows: Iterable[EntryRow]) -> blocks.Directory:
 
 def _build_person(row: EntryRow) -> blocks.Person:
     entry: Entry = row.entry
-    assert isinstance(entry, Line)
+    assert isinstance(entry, DirectoryEntry)
     contact = row.contact
     phones = filter(None, (entry.public_phone, contact.phone if contact else ""))
     return blocks.Person(
         rank=str(entry.rank or ""),
         function=entry.function,
-        beside=" · ".join(filter(None, (entry.organisation, entries_queries.format_value(entry, "discipline")))),
+        affiliation=" · ".join(filter(None, (entry.organisation, entries_queries.format_value(entry, "discipline")))),
         name=contact.name if contact else "",
         phones=tuple(phones) or (_("No phone number"),),
         mail=contact.email if contact else "",

@@ -24,6 +24,7 @@ MEASURE_MAX_LENGTHS = {"title": 160, "role": 60, "moment": 60}
 
 
 def save_section_content(contribution: Contribution, content: dict[str, Any]) -> None:
+    """Copy a revision's content to the Section row, creating the row if needed."""
     section = Section.objects.filter(pk=contribution.pk).first() or Section(contribution=contribution)
     if section._state.adding:
         section.plan = Plan.objects.get(slug=content["plan"])
@@ -164,16 +165,16 @@ def move_section(
     parent: Section | None,
     position: int,
     keeper: User | None = None,
-    is_entrusted: bool = False,
+    changes_owner: bool = False,
 ) -> Section:
     """Move a section and renumber its siblings.
 
-    If `is_entrusted` is true, also set the section's owner to `keeper`, which may be None. Raises if the new parent is
-    the section itself, one of its descendants, or in another plan.
+    With `changes_owner`, also set the section's owner to `keeper`, which may be None. Raises if the new parent is the
+    section itself, one of its descendants, or in another plan.
     """
     rules.check_manage(section.plan, user)
     _validate_parent(section, parent)
-    if is_entrusted:
+    if changes_owner:
         Section.objects.filter(pk=section.pk).update(keeper=keeper)
     siblings = list(section.plan.sections.filter(parent=parent).exclude(pk=section.pk))
     section.parent = parent
@@ -197,7 +198,7 @@ def _validate_parent(section: Section, parent: Section | None) -> None:
 
 @transaction.atomic
 def set_points(*, section: Section, user: User, regime: str, codes: dict[str, bool]) -> None:
-    """Replace the checklist points that the section covers in a regime.
+    """Replace the points (legal requirements) that the section covers in the checklist `regime`.
 
     `codes` maps each point's code to True if the section covers it only in part. The caller validates the codes.
     """

@@ -84,6 +84,7 @@ class SectionChanges:
 
 
 def compare_revisions(before: Mapping[str, int], now: Mapping[str, int]) -> SectionChanges:
+    """Compare two snapshots of a plan. Each maps a section's reference to its revision number."""
     return SectionChanges(
         revised=tuple(key for key in now if key in before and before[key] != now[key]),
         new=tuple(key for key in now if key not in before),

@@ -128,7 +128,8 @@ def list_recently_changed_sections(plan: Plan, tree: PlanTree) -> list[ChangedSe
     return [ChangedSection(nodes[pk], transition) for pk, transition in list(transitions.items())[:MAX_RECENT_CHANGES]]
 
 
-def list_linked_contributions(section: Section, besides: Collection[str] = ()) -> list[LinkedContribution]:
+def list_linked_contributions(section: Section, excluded_urls: Collection[str] = ()) -> list[LinkedContribution]:
+    """Return the published contributions that change the section, except those whose URL is in `excluded_urls`."""
     contributions = Contribution.objects.filter(
         links_out__target=section.pk,
         links_out__type=LinkType.CHANGES,
@@ -145,7 +146,9 @@ def list_linked_contributions(section: Section, besides: Collection[str] = ()) -
         if kind.url_name
     ]
     return [
-        linked_contribution for linked_contribution in linked_contributions if linked_contribution.url not in besides
+        linked_contribution
+        for linked_contribution in linked_contributions
+        if linked_contribution.url not in excluded_urls
     ]
 
 

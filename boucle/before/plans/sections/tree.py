@@ -23,7 +23,6 @@ STYLES = {
     Mark.MODEL: "stale",
     Mark.GONE: "archived",
 }
-REMOVED_STATES = (State.REJECTED, State.WITHDRAWN, State.ARCHIVED)
 
 
 @dataclass(eq=False)
@@ -87,7 +86,7 @@ class PlanTree:
 
 
 def get_review_status(section: Section, today: date | None = None) -> Mark:
-    if section.contribution.state in REMOVED_STATES:
+    if section.contribution.state in queries.REMOVED_STATES:
         return Mark.GONE if section.contribution.state == State.ARCHIVED else Mark.DRAFT
     due_on = section.review_due_on
     if due_on is None:
@@ -101,10 +100,10 @@ def get_review_status(section: Section, today: date | None = None) -> Mark:
 def build_tree(plan: Plan, *, is_staff: bool) -> PlanTree:
     """Build the tree of sections in one query.
 
-    Drafts are numbered too, so that numbers are the same for staff and the public. The public does not see drafts, and
-    sees their children under the nearest visible ancestor.
+    Drafts are numbered too, so that numbers are the same for staff and the public. The public does not see a draft. Its
+    subsections appear under the nearest visible ancestor.
     """
-    sections = queries.list_sections().filter(plan=plan).exclude(contribution__state__in=REMOVED_STATES)
+    sections = queries.list_sections().filter(plan=plan).exclude(contribution__state__in=queries.REMOVED_STATES)
     by_id = {row.pk: row for row in sections}
     outline = engine.number_sections(engine.TreeRow(row.pk, row.parent_id, row.position) for row in by_id.values())
     today = clock.today()

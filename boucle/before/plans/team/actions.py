@@ -39,11 +39,11 @@ def list_candidates(territory: Territory, reader: User | None) -> list[Candidate
     ]
     answers = interview_queries.get_answers(territory)
     team = interview_queries.list_team(territory, answers).values() if "team" in answers else ()
-    typed = [Identity(**each, country=country) for each in team if each["name"] != each["email"]]
-    pairs = identity.pair(typed, [each.identity for each in found])
+    entered = [Identity(**each, country=country) for each in team if each["name"] != each["email"]]
+    pairs = identity.pair(entered, [each.identity for each in found])
     for index, other in pairs.items():
-        found[other] = replace(found[other], identity=typed[index])
-    found += [Candidate(each) for index, each in enumerate(typed) if index not in pairs]
+        found[other] = replace(found[other], identity=entered[index])
+    found += [Candidate(each) for index, each in enumerate(entered) if index not in pairs]
     return [replace(each, identity=replace(each.identity, phone=_pick_phone(each.identity))) for each in found]
 
 
@@ -60,7 +60,7 @@ def link_new_member(*, scope: Scope, **kwargs: Any) -> None:
     """Copy missing contact details between a new member's account and the plan's directory, in both directions."""
     if (plan := recipients.find_own_plan(scope.territory)) is None:
         return
-    link_accounts(plan)
+    copy_phones_to_accounts(plan)
     people, staff = _list_named_people(plan), recipients.list_crisis_staff(plan, scope.territory)
     for index, user in recipients.match_accounts(people, staff, scope.territory.country).items():
         if user == scope.user:
@@ -68,7 +68,7 @@ def link_new_member(*, scope: Scope, **kwargs: Any) -> None:
             _fill_phone(people[index], user.phone)
 
 
-def link_accounts(plan: Plan, *, replaced_phone: str = "") -> None:
+def copy_phones_to_accounts(plan: Plan, *, replaced_phone: str = "") -> None:
     """Copy phone numbers from the directory to the crisis staff's accounts.
 
     An account is updated only if it has no number, or if its number is `replaced_phone`.

@@ -44,8 +44,8 @@ def _list_short_documents(plan: Plan, section: Section | None, *, is_staff: bool
 
 
 @register.simple_tag
-def all_documents(seen: PlanContent) -> list[DocumentLink]:
-    return list(_list_plan_documents(seen))
+def list_all_documents(whole_plan: PlanContent) -> list[DocumentLink]:
+    return list(_list_plan_documents(whole_plan))
 
 
 def _list_plan_documents(whole_plan: PlanContent) -> Iterator[DocumentLink]:
@@ -71,10 +71,14 @@ def _list_plan_documents(whole_plan: PlanContent) -> Iterator[DocumentLink]:
 
 
 @register.simple_tag
-def list_section_pdfs(seen: PlanContent) -> list[DocumentLink]:
-    titled = [(f"{placed.number} {placed.section.contribution.title}", placed.section) for placed in seen.sections]
+def list_section_pdfs(whole_plan: PlanContent) -> list[DocumentLink]:
+    titled = [
+        (f"{numbered.number} {numbered.section.contribution.title}", numbered.section)
+        for numbered in whole_plan.sections
+    ]
     return [
-        DocumentLink(title, _get_section_pdf_url(section, is_staff=seen.is_staff), "PDF") for title, section in titled
+        DocumentLink(title, _get_section_pdf_url(section, is_staff=whole_plan.is_staff), "PDF")
+        for title, section in titled
     ]
 
 

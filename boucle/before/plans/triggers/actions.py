@@ -1,4 +1,4 @@
-"""Add and remove a scenario's triggers."""
+"""Add and remove triggers, the weather warnings and river heights at which a scenario is suggested."""
 
 from django.db import transaction
 
@@ -25,6 +25,7 @@ def add_gauge_trigger(*, scenario: Scenario, user: User, station: str, station_n
 
 
 def name_station(*, station: str, name: str) -> None:
+    """Give a river gauge's name to the triggers that so far show only its code."""
     Trigger.objects.filter(station=station, station_name=station).update(station_name=name)
 
 

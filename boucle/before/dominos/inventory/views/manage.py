@@ -70,8 +70,8 @@ def inventory_dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
         "form": form,
         "town": town,
         "kinds": queries.count_services_by_kind(town),
-        "closed": sum(not service.is_open for service in town.services),
-        "alone": [
+        "private_count": sum(not service.is_open for service in town.services),
+        "without_supplier": [
             service
             for service in town.services
             if service.kind not in (Kind.FEEDER, Kind.SUBSTATION) and service.pk not in supplied
@@ -94,7 +94,7 @@ def open_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
         shown = inventory.services.filter(is_open=True).order_by("name", "code")
         closed = inventory.services.filter(is_open=False).count()
         return access.render_manage_page(
-            request, inventory, "open", {"shown": shown, "count": len(shown), "closed": closed}
+            request, inventory, "open", {"shown": shown, "count": len(shown), "private_count": closed}
         )
     form_actions.run_with_message(
         request,

@@ -14,7 +14,7 @@ from boucle.before.dominos.inventory import access, queries
 from boucle.before.dominos.models import Dependency, Inventory, Service
 from boucle.before.dominos.queries import figures
 from boucle.before.dominos.queries.figures import SourcedFigure
-from boucle.before.dominos.runs import losses, simulation
+from boucle.before.dominos.runs import losses
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.shortcuts import or_404
@@ -51,12 +51,12 @@ def inventory_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
         "confidence_counts": queries.count_figures_by_confidence(inventory),
         "loops": list_black_start_deadlocks(town),
         "challenges": queries.list_challenges(inventory),
-        "window": simulation.TAIL_MINUTES // 60,
     }
     return access.render_reader_page(request, inventory, TEMPLATE, context, is_whole=False)
 
 
 def list_black_start_deadlocks(town: queries.Town) -> list[tuple[list[str], int]]:
+    """Return the cycles that could not restart after a total blackout, as (service names, services held down)."""
     return [
         ([town.services[row].name for row in deadlock.loop], deadlock.held)
         for deadlock in deadlocks.black_start(town.model)[:10]

@@ -137,7 +137,7 @@ def _parse_file(path: Path, parse: Callable[[BinaryIO], Parsed]) -> Parsed:
         raise CommandError(message % {"path": error.filename or path, "reason": error.strerror}) from None
     except errors.TranslatableError as parse_error:
         reason = _(parse_error.message) % parse_error.values
-        raise CommandError(_("“%(path)s”: %(said)s") % {"path": path, "said": reason}) from None
+        raise CommandError(_("“%(path)s”: %(reason)s") % {"path": path, "reason": reason}) from None
 
 
 def _compute_default_horizon(plan: reading_plan.Plan) -> int:

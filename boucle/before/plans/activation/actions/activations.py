@@ -1,4 +1,4 @@
-"""Start, end and resume an activation, and record who has been reached."""
+"""Start, end and resume an activation (the use of a plan in a crisis or exercise), and record who was reached."""
 
 from collections.abc import Collection
 from datetime import date, datetime, timedelta
@@ -56,9 +56,11 @@ def activate_scenario(
 ) -> Activation:
     """Open a situation, create one task per measure of the scenario, and alert the plan's contacts.
 
-    Task deadlines count from `starts_at`, which defaults to now. With `plays_alone`, an exercise's injects play
-    automatically. Idempotent on `form_key`. Raises NotAllowedError if an exercise's scenario has no measures, or if
-    `nature` or `starts_at` is invalid.
+    Task deadlines count from `starts_at`, which defaults to now. With `plays_alone`, an exercise's injects (fictional
+    events) play automatically. Idempotent on `form_key`.
+
+    Raises NotAllowedError if `nature` or `starts_at` is invalid, or if the scenario has no measures and the crisis is
+    not real.
     """
     plan = scenario.plan
     rules.check_manage(plan, user)
@@ -89,7 +91,7 @@ def activate_cell(
     """Create a new situation's activation and tasks, and alert the crisis cell (the team that runs the crisis).
 
     Without a scenario, no task is created. The people to alert are then the contacts of the territory's plan, or the
-    territory's members.
+    territory's members. With `plays_alone`, an exercise's injects (fictional events) play automatically.
     """
     measures = list(queries.list_active_measures(scenario)) if scenario else []
     drafts = [_build_task_draft(measure, start) for measure in measures]
@@ -178,7 +180,7 @@ def mark_present(*, situation_id: int, user: User) -> None:
 def end_activation(
     *, activation: Activation, user: User, dropped: Collection[int] = (), reason: str = ""
 ) -> Activation:
-    """End an activation, unless it has already ended.
+    """End an activation, unless it has already ended, and tell the crisis team to stand down.
 
     The open tasks whose ids are in `dropped` are dropped, and the others stay open. Raises NotAllowedError if tasks are
     dropped without a reason. Ending an exercise or a real activation adds a milestone to the plan.

@@ -100,6 +100,7 @@ def _create_recipients(
 def _assign_and_alert(
     recipient: Recipient, email_context: dict[str, Any], own_tasks: list[Task]
 ) -> OutgoingEmail | None:
+    """Give `own_tasks` to the recipient's directory contact, and email that contact. Return the email, if any."""
     contact, plan = recipient.contact, recipient.activation.plan
     if contact is None:
         return None

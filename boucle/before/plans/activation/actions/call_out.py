@@ -47,9 +47,10 @@ def list_mobiles(recipient: Recipient, country: str) -> list[str]:
 
 
 def arrange_deputies(listed: Sequence[tuple[ListedPerson, Recipient]], *, at: datetime) -> None:
-    """Set `stands_in_for` and `call_at` on the recipients, from the plan's deputies and on-call periods.
+    """Decide who is called at once, and who is called only as a deputy, from the plan's on-call periods at `at`.
 
-    A person who is off duty is still called if nobody can replace them. The caller saves the recipients.
+    This sets `stands_in_for`, `call_at` and the "off duty" answer on the recipients, which the caller saves. A person
+    who is off duty is still called if nobody can replace them.
     """
     by_entry = {pk: recipient for person, recipient in listed for pk in person.entry_ids}
     for person, recipient in listed:
@@ -78,6 +79,7 @@ def select_running() -> QuerySet[Activation]:
 
 
 def advance_call_outs() -> int:
+    """Send the calls that are now due in every running activation, and return how many people were called."""
     recent = select_running().filter(recipients__call_at__range=(clock.now() - CALL_OUT_PERIOD, clock.now())).distinct()
     return sum(
         advance_call_out(activation) for activation in recent if any(_iter_due_calls(_load_recipients(activation)))
@@ -256,8 +258,10 @@ def record_sms_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
     """Record a "yes" or "no" SMS as the answer to its sender's latest call-out. Return True if the SMS is handled.
 
     A real call-out takes precedence over that of an exercise. A courtesy such as "thanks" is handled and changes
-    nothing. Any other text clears the earlier answer, so that staff phone the sender. The function then returns False,
-    so that the crisis room also gets the SMS: it may be a call for help.
+    nothing.
+
+    Any other text clears the earlier answer, so that staff phone the sender. The result is then False, so that the
+    crisis room also gets the SMS, which may be a call for help.
     """
     called = _select_called([message.number])
     newest_first = called.order_by("-sms__sent_at")

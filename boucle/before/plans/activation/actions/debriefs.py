@@ -28,8 +28,8 @@ def get_or_create_activation(*, situation: Situation) -> Activation:
 def save_debrief(*, activation: Activation, user: User, seen: str | None = None, **fields: Any) -> Debrief:
     """Create or update the activation's debrief from `fields`, which are `Debrief` field values.
 
-    `seen` is the `get_debrief_version` token that the form carried. Raises NotAllowedError if it is stale, if the date
-    is invalid, or if `expected` or `happened` is empty.
+    `seen` is the `get_debrief_version` token that the form carried. Raises NotAllowedError if the debrief has changed
+    since, if the date is invalid, or if `expected` or `happened` is empty.
     """
     activation_rules.check_run(activation, user)
     locked = lock_activation(activation)

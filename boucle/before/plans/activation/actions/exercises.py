@@ -1,4 +1,4 @@
-"""Schedule and cancel exercises, and build one from open lessons."""
+"""Schedule and cancel exercises, and build one that tests the lessons of past crises."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -28,6 +28,7 @@ MAX_LESSONS = 12  # four hours of play
 
 
 def _list_affected_measures(plan: Plan, lessons: Collection[int]) -> QuerySet[Measure]:
+    """Return the measures of the sections that the lessons are linked to, or else all of the plan's measures."""
     types = [LinkType.CHANGES, LinkType.SUPPORTS]
     touched = Link.objects.filter(source__in=lessons, type__in=types, target__kind="section").values("target")
     measures = Measure.objects.filter(ACTIVE_MEASURES, section__plan=plan)
@@ -109,7 +110,7 @@ def create_exercise_from_lessons(
     is_open: bool = False,
     form_key: UUID | None = None,
 ) -> Exercise:
-    """Schedule an exercise whose scenario has one inject per lesson. Idempotent on `form_key`.
+    """Schedule an exercise whose scenario has one inject (fictional event) per lesson. Idempotent on `form_key`.
 
     Raises if the user does not manage the plan, if the date is invalid, or if the exercise or a scenario with this
     title already exists. There must be one to twelve lessons, all from `queries.list_offered_lessons`.

@@ -87,7 +87,8 @@ def _save_inject(inject: Inject, fields: dict[str, Any]) -> Inject:
 def play_inject(*, activation: Activation, inject: Inject, user: User, seen: str = "") -> Played:
     """Reveal an inject to the players and send it to the crisis room. Idempotent.
 
-    Raises outside an exercise, after it has ended, or for an inject of another scenario.
+    `seen` is the controller's note on how the players reacted. Raises outside a running exercise, or for an inject of
+    another scenario.
     """
     rules.check_run(activation, user)
     locked = lock_activation(activation)
@@ -107,24 +108,25 @@ def _deliver_inject(activation: Activation, inject: Inject, by: User | None, see
 
 
 @transaction.atomic
-def save_observation(*, played: Played, user: User, seen: str) -> Played:
+def save_observation(*, played: Played, user: User, observation: str) -> Played:
     rules.check_run(played.activation, user)
-    played.seen = text.clean_line(seen)[:MAX_OBSERVATION_LENGTH]
+    played.seen = text.clean_line(observation)[:MAX_OBSERVATION_LENGTH]
     played.save(update_fields=["seen"])
     return played
 
 
 @transaction.atomic
-def set_autoplay(*, activation: Activation, user: User, alone: bool) -> Activation:
+def set_autoplay(*, activation: Activation, user: User, is_on: bool) -> Activation:
     rules.check_run(activation, user)
     locked = lock_activation(activation)
     rules.check_playable(locked)
-    locked.plays_alone = alone
+    locked.plays_alone = is_on
     locked.save(update_fields=["plays_alone"])
     return locked
 
 
 def play_due_injects() -> int:
+    """Play the injects whose minute has come in exercises set to autoplay, and return how many were played."""
     running = Activation.objects.filter(
         plays_alone=True, ended_at=None, situation__closed_at=None, situation__nature=Nature.EXERCISE
     )
@@ -145,20 +147,20 @@ def _play_activation_injects(activation: Activation) -> int:
 
 
 @transaction.atomic
-def create_injects(*, scenario: Scenario, user: User, timed: list[tuple[int, engine.Event]]) -> int:
-    """Add one inject to the scenario for each (minute, event) pair in `timed`, and return how many were created.
+def create_injects(*, scenario: Scenario, user: User, timed_events: list[tuple[int, engine.Event]]) -> int:
+    """Add one inject to the scenario for each (minute, event) pair in `timed_events`, and return how many were created.
 
     An event is skipped if an inject with the same minute and title exists.
     """
     plans_rules.check_manage(scenario.plan, user)
-    if not timed:
+    if not timed_events:
         raise NotAllowedError(_("No events in this period: select another."))
-    if len(timed) > MAX_INJECTS:
-        raise NotAllowedError(_("More than %(most)d events: select a shorter period.") % {"most": MAX_INJECTS})
+    if len(timed_events) > MAX_INJECTS:
+        raise NotAllowedError(_("More than %(limit)d events: select a shorter period.") % {"limit": MAX_INJECTS})
     activations.lock_scenario(scenario)
     existing = set(queries.list_injects(scenario).values_list("minutes", "title"))
     new = []
-    for minute, event in timed:
+    for minute, event in timed_events:
         title, rest = _split_title(event.title)
         if (minute, title) not in existing:
             text = "\n\n".join(filter(None, (rest, event.text)))

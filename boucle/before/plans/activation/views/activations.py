@@ -15,6 +15,7 @@ from boucle.before.plans.activation import rules as activation_rules
 from boucle.before.plans.activation.actions import activations, call_out
 from boucle.before.plans.activation.forms import EndActivationForm
 from boucle.before.plans.models import Activation, Plan, Scenario
+from boucle.before.plans.printing.documents import build_debrief_agenda
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views import current_user
@@ -52,9 +53,11 @@ def render_board(
         return render_activation_page(request, "board_live", context)
     scenario = activation.scenario if activation else None
     context |= {
-        "runs": accounts_rules.can_coordinate(request.user, situation.territory_id),
-        "conducts": scenario is not None and activation is not None and activation_rules.is_playable(activation),
-        "left": queries.get_scenario_history(scenario, activation) if scenario and is_staff else None,
+        "can_run": accounts_rules.can_coordinate(request.user, situation.territory_id),
+        "can_play_injects": scenario is not None
+        and activation is not None
+        and activation_rules.is_playable(activation),
+        "history": queries.get_scenario_history(scenario, activation) if scenario and is_staff else None,
         "task_form": task_form,
     }
     return render_activation_page(
@@ -170,8 +173,8 @@ def blank_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show a printable blank debrief form, with roles and timings for a half-day meeting."""
     activation = _get_activation_or_404(request, number)
     activation_rules.check_follow(activation, request.user)
-    activation_figures = board.compute_stats(activation)
-    context = {"activation": activation, "plan": activation.plan, "counted": activation_figures}
+    stats = board.compute_stats(activation)
+    context = {"activation": activation, "plan": activation.plan, "counted": stats, "agenda": build_debrief_agenda()}
     return render_activation_page(request, "debrief_empty", context)
 
 

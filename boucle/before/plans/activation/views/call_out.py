@@ -1,4 +1,4 @@
-"""The page on which somebody answers a call-out, without signing in."""
+"""The page on which somebody summoned to the crisis team says whether they are coming, without signing in."""
 
 from django import forms
 from django.http import HttpRequest, HttpResponseBase

@@ -1,4 +1,4 @@
-"""Import the chronology of a past crisis as an exercise's injects."""
+"""Import the chronology of a past crisis as injects, the fictional events of an exercise."""
 
 import re
 from typing import Any, BinaryIO
@@ -98,7 +98,7 @@ def _import_chronology(scenario: Scenario, user: User, cleaned: dict[str, Any], 
     notes += _format_lines(_("Lines not imported, because they have no valid date: %(lines)s."), undated)
     notes += _format_lines(_("Lines not imported, because they are outside the period played: %(lines)s."), outside)
     return create_injects(
-        scenario=scenario, user=user, timed=engine.rescale_times(events, start, end, cleaned["minutes"])
+        scenario=scenario, user=user, timed_events=engine.rescale_times(events, start, end, cleaned["minutes"])
     )
 
 

@@ -1,4 +1,4 @@
-"""Exercise control views: play injects and record the players' reactions."""
+"""Views for an exercise's controller: play injects (fictional events) and record the players' reactions."""
 
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
@@ -56,7 +56,7 @@ def record_reaction(request: HttpRequest, number: int, inject: int) -> HttpRespo
     form_actions.run_with_message(
         request,
         _("Your changes are saved."),
-        lambda: injects.save_observation(played=played_inject, user=user, seen=text),
+        lambda: injects.save_observation(played=played_inject, user=user, observation=text),
     )
     return redirect(reverse("plans:conduct", args=[activation.pk]) + f"#inject-{inject}")
 
@@ -66,9 +66,9 @@ def record_reaction(request: HttpRequest, number: int, inject: int) -> HttpRespo
 def toggle_autoplay(request: HttpRequest, number: int) -> HttpResponseBase:
     """Switch automatic playing of injects on or off."""
     activation, user = activations.get_managed_activation(request, number), current_user.get_member(request)
-    alone = request.POST.get("alone") == "1"
-    message = _("Injects are played automatically.") if alone else _("Injects are played manually again.")
+    is_on = request.POST.get("alone") == "1"
+    message = _("Injects are played automatically.") if is_on else _("Injects are played manually again.")
     form_actions.run_with_message(
-        request, message, lambda: injects.set_autoplay(activation=activation, user=user, alone=alone)
+        request, message, lambda: injects.set_autoplay(activation=activation, user=user, is_on=is_on)
     )
     return redirect("plans:conduct", activation.pk)

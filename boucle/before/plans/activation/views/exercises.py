@@ -150,7 +150,12 @@ def create_lesson_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
             % {"day": date_format(created[0].on, "j F Y")},
         )
         return redirect(queries.get_exercise_url(created[0]) + "#injects")
-    context = {"plan": plan, "form": form, "offered": offered, "is_cut": len(newest) == queries.MAX_OFFERED_LESSONS}
+    context = {
+        "plan": plan,
+        "form": form,
+        "offered": offered,
+        "is_truncated": len(newest) == queries.MAX_OFFERED_LESSONS,
+    }
     return activations.render_activation_page(request, "rehearse", context, status=form_actions.get_form_status(form))
 
 

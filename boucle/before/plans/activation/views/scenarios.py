@@ -1,4 +1,4 @@
-"""Views to edit scenarios and their injects, and to activate a scenario."""
+"""Views to edit scenarios and their injects (the fictional events of an exercise), and to activate a scenario."""
 
 from uuid import uuid4
 
@@ -61,7 +61,7 @@ def scenario_detail(request: HttpRequest, slug: str, number: int) -> HttpRespons
         "can_manage": can_manage,
         "sections": queries.group_by_section(queries.list_active_measures(scenario)),
         "injects": list(queries.list_injects(scenario)) if can_manage else [],
-        "left": past_uses,
+        "history": past_uses,
         "to_play": [past_lesson for past_lesson in past_uses.learnt if past_lesson.is_open] if can_manage else [],
     }
     return activations.render_activation_page(request, "scenario", context)
@@ -125,7 +125,7 @@ def confirm_activation(request: HttpRequest, slug: str, number: int) -> HttpResp
         "form": form,
         "measures": list(queries.list_active_measures(scenario)),
         "has_injects": queries.list_injects(scenario).exists(),
-        "left": queries.get_scenario_history(scenario),
+        "history": queries.get_scenario_history(scenario),
         "has_sms_gateway": sms_queries.has_gateway(),
         "email_count": recipients.count_emails(plan, user),
     }

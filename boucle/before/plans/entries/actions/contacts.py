@@ -1,4 +1,4 @@
-"""Save the contacts of entries, index their phone numbers, and link them to deputies and accounts."""
+"""Save the contacts of entries, index their phone numbers, link deputies, and copy numbers to user accounts."""
 
 from collections.abc import Mapping, Sequence
 
@@ -38,10 +38,10 @@ def index_phones(entries: Sequence[Entry]) -> None:
     )
 
 
-def link_accounts(entries: Sequence[Entry], replaced_phone: str = "") -> None:
-    """Link the plan's directory to user accounts again, if one of these entries has a private phone number."""
+def copy_phones_to_accounts(entries: Sequence[Entry], replaced_phone: str = "") -> None:
+    """Copy the directory's phone numbers to staff accounts, if one of these entries has a private number."""
     if any(isinstance(each, Person) and each.contact and each.contact.phone for each in entries):
-        team_actions.link_accounts(entries[0].section.plan, replaced_phone=replaced_phone)
+        team_actions.copy_phones_to_accounts(entries[0].section.plan, replaced_phone=replaced_phone)
 
 
 def update_contact(entry: Entry, details: ContactDetails) -> bool:

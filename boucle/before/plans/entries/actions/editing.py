@@ -53,7 +53,7 @@ def add_entry(
         entry.contact = contacts.save_unlinked_contact(contact, None)  # type: ignore[attr-defined]  # types with a contact have the column
     _save_entry(entry)
     contacts.index_phones([entry])
-    contacts.link_accounts([entry])
+    contacts.copy_phones_to_accounts([entry])
     cards_actions.create_measures([entry])
     ordering.renumber_ranks(entry)
     history.log_change(entry, user, EntryVerb.ADDED, {})
@@ -79,7 +79,7 @@ def add_entries(
             entry.contact = contacts.save_unlinked_contact(draft.contact, None)  # type: ignore[attr-defined]  # its type has a contact
     model._default_manager.bulk_create(created)
     contacts.index_phones(created)
-    contacts.link_accounts(created)
+    contacts.copy_phones_to_accounts(created)
     cards_actions.create_measures(created)
     history.log_changes(created, user, EntryVerb.ADDED)
     if created:
@@ -119,7 +119,7 @@ def update_entry(
     if isinstance(entry, Person) and {"contact", "public_phone"} & set(changed):
         entry.phone_keys.all().delete()
         contacts.index_phones([entry])
-        contacts.link_accounts([entry], old_phone)
+        contacts.copy_phones_to_accounts([entry], old_phone)
     if isinstance(entry, Card):
         cards_actions.update_measures(entry)
     if "rank" in changed:

@@ -29,7 +29,7 @@ def entry_list(request: HttpRequest, reference: str) -> HttpResponse:
         "entries": visible,
         "is_staff": visible is not None and visible.is_staff,
         "has_points": visible is not None and any(getattr(row.entry, "lat", None) is not None for row in visible.rows),
-        "edits": can_write,
+        "can_edit": can_write,
         "can_export": can_write and access.can_export(section.plan, request.user),
         "can_import": section.content == Content.RISKS or section.content in engine.HEADERS,
         "verify_on": _find_pending_verification(request, section),

@@ -105,7 +105,7 @@ def _render_entry_form(
         "form": form,
         "entry": entry,
         "type": form.type,
-        "theirs": _list_conflicting_values(form),
+        "conflicting_values": _list_conflicting_values(form),
         "size": _measure_message_text(form),
     }
     views.hide_discipline_outside_belgium(form, section.plan)

@@ -1,4 +1,4 @@
-"""Recognise the chapters that are a role's action card."""
+"""Recognise the chapters of an imported plan that are action cards (one role's list of steps)."""
 
 import re
 from collections.abc import Sequence

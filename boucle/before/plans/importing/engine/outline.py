@@ -64,6 +64,7 @@ def _rank_headings(blocks: Sequence[Block]) -> dict[int, Rank]:
 
 
 def _guess_rank(paragraph: Paragraph, body_size: float, is_in_list: bool) -> Rank | None:
+    """Return the heading rank that a paragraph's size, case and numbering suggest, or None for body text."""
     text, depth = paragraph.text, _get_depth(paragraph)
     is_bullet = paragraph.list_depth and not paragraph.is_numbered
     if paragraph.is_aside or is_bullet or not 3 < len(text) <= MAX_TITLE_LENGTH or text[-1] in ".,;!":
@@ -76,8 +77,8 @@ def _guess_rank(paragraph: Paragraph, body_size: float, is_in_list: bool) -> Ran
     ):
         return None
     is_large = paragraph.size > body_size + 1
-    is_typed_number = depth and not paragraph.is_numbered and not is_in_list and text[-1] != ":"
-    if not (paragraph.is_bold or text.isupper() or is_large or is_typed_number):
+    is_numbered_by_hand = depth and not paragraph.is_numbered and not is_in_list and text[-1] != ":"
+    if not (paragraph.is_bold or text.isupper() or is_large or is_numbered_by_hand):
         return None
     return (1, -paragraph.size if is_large else 0, depth or (1 if text.isupper() else UNNUMBERED_DEPTH))
 

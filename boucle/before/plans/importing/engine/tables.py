@@ -44,10 +44,10 @@ def guess_content(table: Table, heading: str) -> str:
 
 
 def map_columns(columns: list[str], content: str) -> dict[str, str]:
-    """Map columns to entry fields.
+    """Map each column to an entry field, or to "".
 
-    If no header matches the required field, it gets the first column that is unmapped or holds an organisation or a
-    place, or else the first column.
+    Each entry type has one required field (`KEY_FIELDS`). If no header matches it, it takes the first column that is
+    unmapped or holds an organisation or a place, or else the first column.
     """
     mapping = entries_engine.guess_column_mapping(columns, content)
     for field, pattern in (("contact_phone", PHONE_HEADER), ("contact_name", NAME_HEADER)):
@@ -61,6 +61,7 @@ def map_columns(columns: list[str], content: str) -> dict[str, str]:
 
 
 def list_name_words(table: Table) -> set[str]:
+    """Return the words of a table's columns of people's names, to recognise those people elsewhere in the text."""
     header = list(table.rows[0])
     mapping = map_columns(header, guess_content(table, "") or "stakes")
     columns = [index for index, column in enumerate(header) if mapping[column].endswith("_name")]

@@ -48,7 +48,7 @@ def drop_checklist(*, plan: Plan, user: User, code: str) -> None:
 
 @transaction.atomic
 def set_section_points(*, section: Section, user: User, code: str, points: Mapping[str, bool]) -> None:
-    """Set the checklist points that a section covers.
+    """Set the points (legal requirements) of the checklist `code` that a section covers.
 
     `points` maps each point's code to True if the section covers it only in part. Points of other checklist versions
     are kept. Raises NotAllowedError for an unknown checklist or point.

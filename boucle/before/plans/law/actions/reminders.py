@@ -63,7 +63,7 @@ def get_reminder_stage(days: int) -> Stage | None:
 def _list_due_clocks() -> Iterator[DueItem]:
     for plan in Plan.objects.filter(regimes__isnull=False).distinct().prefetch_related("regimes", "milestones"):
         for deadline in deadlines.compute_deadlines(plan.regimes.all(), plan.milestones.all()):
-            if deadline.due_on is None or deadline.is_stay:
+            if deadline.due_on is None or deadline.is_waiting_period:
                 continue
             if stage := get_reminder_stage(deadline.reading.days):
                 yield DueItem(plan, deadline.due_on, stage, deadline.title, deadline.regime, deadline.code)

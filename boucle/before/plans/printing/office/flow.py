@@ -90,7 +90,7 @@ def _convert_block(block: blocks.Block) -> Iterator[Item]:
         for number, step in enumerate(block.steps, start=1):
             yield from _convert_nodes(documents_engine.parse_tree(step.source), f"{number}. ")
     elif isinstance(block, blocks.Message):
-        yield from (*_build_caption(f"{block.title} · {block.how}"), Text([Span(block.text)], "Item"))
+        yield from (*_build_caption(f"{block.title} · {block.tags}"), Text([Span(block.text)], "Item"))
     elif isinstance(block, blocks.Directory):
         head = (_("Call order"), _("Function"), pgettext("entry", "Name"), _("Phone and email"))
         yield Grid([head, *(row for each in (*block.chain, *block.others) for row in _list_rows(each, each.rank))])
@@ -103,7 +103,7 @@ def _build_caption(caption: str) -> list[Text]:
 
 
 def _list_rows(person: blocks.Person, rank: str) -> Iterator[Sequence[str]]:
-    function = f"{person.function}\n{person.beside}".strip()
+    function = f"{person.function}\n{person.affiliation}".strip()
     yield rank, function, person.name, "\n".join([*person.phones, person.mail]).strip()
     for deputy in person.deputies:
         yield from _list_rows(deputy, _("If nobody answers:"))

@@ -42,8 +42,8 @@ def document_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "plan": plan,
         "plan_url": queries.build_plan_url(plan),
         "is_staff": is_staff,
-        "seen": content.load_plan_content(plan, is_staff=True) if is_staff else None,
-        "opened": content.load_plan_content(plan, is_staff=False),
+        "staff_version": content.load_plan_content(plan, is_staff=True) if is_staff else None,
+        "public_version": content.load_plan_content(plan, is_staff=False),
     }
     response = render(request, "plans/paper/papers.html", context)
     return page_cache.mark_public_if_anonymous(request, response, plan.territory)
@@ -69,17 +69,17 @@ def download_pack(request: HttpRequest, slug: str, is_staff: bool = False) -> Ht
 @require_safe
 def download_section(request: HttpRequest, reference: str, is_staff: bool = False) -> HttpResponseBase:
     """Download a section as a PDF, in its public or its staff version."""
-    whole_plan, placed = _load_readable_section(request, reference, is_staff=is_staff)
-    document = documents.build_section_document(whole_plan, placed)
-    return _send_document(request, whole_plan, document, reference, placed.contacts)
+    whole_plan, numbered = _load_readable_section(request, reference, is_staff=is_staff)
+    document = documents.build_section_document(whole_plan, numbered)
+    return _send_document(request, whole_plan, document, reference, numbered.contacts)
 
 
 @require_safe
 def download_card(request: HttpRequest, reference: str, number: int, is_staff: bool = False) -> HttpResponseBase:
     """Download an action card as a PDF. A private card is available only at the staff URL."""
-    whole_plan, placed = _load_readable_section(request, reference, is_staff=is_staff)
-    card = or_404(next((c for c in whole_plan.cards if (c.pk, c.section_id) == (number, placed.section.pk)), None))
-    document = documents.build_card_document(whole_plan, placed, card)
+    whole_plan, numbered = _load_readable_section(request, reference, is_staff=is_staff)
+    card = or_404(next((c for c in whole_plan.cards if (c.pk, c.section_id) == (number, numbered.section.pk)), None))
+    document = documents.build_card_document(whole_plan, numbered, card)
     return _send_document(request, whole_plan, document, f"{reference}-{number}", ())
 
 

@@ -79,7 +79,6 @@ def edit_section(request: HttpRequest, reference: str) -> HttpResponseBase:
     context: dict[str, Any] = {"plan": section.plan, "section": section}
     if getattr(form, "status", 0) == form_actions.STATUS_CONFLICT:
         form.set_seen_version(last)
-        context["present"] = section.contribution.text
         context["pieces"] = moderation_engine.diff_texts(section.contribution.text, form.cleaned_data.get("text", ""))
     return views.render_form(request, form, _build_edit_page(section, user), context, "section")
 
@@ -146,7 +145,7 @@ def _save_arrangement(section: Section, user: User, form: MoveSectionForm) -> Se
         parent=form.get_parent_section(),
         position=data["position"],
         keeper=data["keeper"],
-        is_entrusted=True,
+        changes_owner=True,
     )
 
 

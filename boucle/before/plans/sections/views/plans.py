@@ -15,7 +15,7 @@ from boucle.before.plans.interview import model_text
 from boucle.before.plans.interview import queries as interview_queries
 from boucle.before.plans.models import Plan
 from boucle.before.plans.sections import actions as sections_actions
-from boucle.before.plans.sections import summary, tree
+from boucle.before.plans.sections import summary
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
@@ -91,7 +91,7 @@ def open_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     reviewed = queries.list_sections().filter(plan=plan, contribution__state=State.PROPOSED).exclude(reviewed_on=None)
     if request.method != "POST":
         published = queries.list_sections().published().filter(plan=plan).order_by("contribution__title")
-        context = {"plan": plan, "again": published, "reviewed": reviewed.order_by("pk")}
+        context = {"plan": plan, "published": published, "reviewed": reviewed.order_by("pk")}
         return views.render_plan_page(request, "plans/work/open.html", context)
     ticked = set(request.POST.getlist("section"))
     chosen = [section for section in reviewed.order_by("pk") if section.contribution.reference in ticked]
@@ -116,6 +116,8 @@ def removed_section_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List archived, withdrawn and rejected sections, which can be restored."""
     plan, _user = views.get_managed_plan(request, slug)
     removed = (
-        queries.list_sections().filter(plan=plan, contribution__state__in=tree.REMOVED_STATES).order_by("-contribution")
+        queries.list_sections()
+        .filter(plan=plan, contribution__state__in=queries.REMOVED_STATES)
+        .order_by("-contribution")
     )
-    return views.render_plan_page(request, "plans/work/removed_sections.html", {"plan": plan, "gone": list(removed)})
+    return views.render_plan_page(request, "plans/work/removed_sections.html", {"plan": plan, "removed": list(removed)})

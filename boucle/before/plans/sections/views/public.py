@@ -6,7 +6,7 @@ from django.http import HttpRequest, HttpResponseBase
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
-from boucle.before.plans import registry, rules, views
+from boucle.before.plans import queries, registry, rules, views
 from boucle.before.plans.entries import access
 from boucle.before.plans.enums import Mark
 from boucle.before.plans.interview import imported
@@ -28,7 +28,7 @@ def plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     place = layout.get_open_territory_or_404(slug)
     layout.set_nearest_page_context(request, place)
     plans = [plan for plan in summary.list_plans_with_counts(place) if rules.can_read(plan, request.user)]
-    context = {"place": place, "plans": plans, "may_begin": accounts_rules.can_coordinate(request.user, place.pk)}
+    context = {"place": place, "plans": plans, "can_create": accounts_rules.can_coordinate(request.user, place.pk)}
     return page_cache.mark_public_if_anonymous(
         request, views.render_plan_page(request, "plans/list.html", context), place
     )
@@ -89,7 +89,9 @@ def _build_section_context(request: HttpRequest, section: Section, *, is_staff: 
         "notes": (notes := notes_queries.list_public_notes(section)),
         "taken": (taken := notes_queries.list_notes_accepted_into(section)),
         "learnt": (learnt := registry.list_past_lessons(registry.LessonQuery([section.pk]))),
-        "linked": summary.list_linked_contributions(section, besides={past_lesson.address for past_lesson in learnt}),
+        "linked": summary.list_linked_contributions(
+            section, excluded_urls={past_lesson.address for past_lesson in learnt}
+        ),
         "is_public": section.plan.is_public and section.contribution.is_public,
         "entries": access.access_entries(section=section, reader=request.user),
         "panels": registry.list_panels(section, [*notes, *taken]),
@@ -112,7 +114,7 @@ def _build_staff_context(request: HttpRequest, section: Section) -> dict[str, An
         "question": lifecycle_queries.get_open_question(section.contribution) if can_write else "",
         "seen": lifecycle_queries.get_version(section.contribution),
         "is_draft": section.contribution.state in (State.PROPOSED, State.RETURNED),
-        "is_out": section.contribution.state in tree.REMOVED_STATES,
+        "is_removed": section.contribution.state in queries.REMOVED_STATES,
         "is_late": tree.get_review_status(section) in (Mark.LATE, Mark.SOON),
         "ask_url": f"{consult_url}?about={section.contribution.reference}",
     }

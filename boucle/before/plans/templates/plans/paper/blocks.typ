@@ -4,21 +4,21 @@
 #let label(it) = text(size: 0.82em, fill: grey, it)
 
 
-#let prose(shown, words) = if shown.is_staff {
+#let prose(item, words) = if item.is_staff {
   block(width: 100%, inset: (left: 10pt, y: 6pt), stroke: (left: 2.5pt))[
     #block(sticky: true, strong(label(words.staff_text)))
-    #markdown(shown.text)
+    #markdown(item.text)
   ]
-} else { markdown(shown.text) }
+} else { markdown(item.text) }
 
 // Tables. Text columns share the width by length; number columns fit their content and header.
 #let characters(value) = value.clusters().len()
-#let longest(shown, at) = calc.max(0, ..shown.rows.map(row => row.at(at).split("\n").map(characters)).flatten())
-#let width(shown, at) = {
-  let length = longest(shown, at)
+#let longest(item, at) = calc.max(0, ..item.rows.map(row => row.at(at).split("\n").map(characters)).flatten())
+#let width(item, at) = {
+  let length = longest(item, at)
   if at > 0 and length == 0 { 12fr } // an empty column, to fill in by hand
-  else if shown.numbers.at(at, default: false) {
-    calc.max(length, ..shown.head.at(at).split(regex("[\\s\u{a0}]")).map(characters)) * 0.58em + 9pt
+  else if item.numbers.at(at, default: false) {
+    calc.max(length, ..item.head.at(at).split(regex("[\\s\u{a0}]")).map(characters)) * 0.58em + 9pt
   }
   else if at > 0 and length <= 9 { auto } else { calc.clamp(length, if at == 0 { 24 } else { 14 }, 60) * 1fr }
 }
@@ -29,10 +29,10 @@
   strong(first)
   for line in rest [#linebreak()#line]
 }
-#let grid(shown, words) = {
-  if shown.caption != "" { block(above: 1.4em, below: 0.6em, sticky: true, strong(shown.caption)) }
-  let ticked = shown.is_ticked
-  let columns = range(shown.head.len()).map(at => width(shown, at))
+#let grid(item, words) = {
+  if item.caption != "" { block(above: 1.4em, below: 0.6em, sticky: true, strong(item.caption)) }
+  let ticked = item.is_ticked
+  let columns = range(item.head.len()).map(at => width(item, at))
   set text(size: if ticked { 1em } else { 0.9em }, hyphenate: false)
   // Only a long word can overflow a narrow column.
   show regex("\\p{L}{12,}"): set text(hyphenate: true)
@@ -40,20 +40,20 @@
   set par(justify: false)
   table(
     columns: if ticked { (1.6em,) + columns } else { columns },
-    align: (x, y) => if shown.numbers.at(x - int(ticked), default: false) and x >= int(ticked) { right } else { left },
+    align: (x, y) => if item.numbers.at(x - int(ticked), default: false) and x >= int(ticked) { right } else { left },
     stroke: (x, y) => (bottom: if y == 0 { 0.9pt } else { hair }),
     inset: (x: 4pt, y: 5pt),
-    table.header(..(if ticked { ([],) } else { () }), ..shown.head.map(name => text(weight: "bold", size: 0.9em, hyphenate: false, name))),
-    ..shown.rows.map(row => {
+    table.header(..(if ticked { ([],) } else { () }), ..item.head.map(name => text(weight: "bold", size: 0.9em, hyphenate: false, name))),
+    ..item.rows.map(row => {
       let cells = row.enumerate().map(((at, value)) => if at == 0 { named(value) } else { cell(value) })
       if ticked { (square,) + cells } else { cells }
     }).flatten(),
   )
 }
 
-#let steps(shown) = {
+#let steps(item) = {
   set par(justify: false)
-  for (at, step) in shown.steps.enumerate() {
+  for (at, step) in item.steps.enumerate() {
     keep-together(above: 0.9em, std.grid(
       columns: (1.5em, 1.5em, 1fr), column-gutter: 0.3em,
       square, strong(str(at + 1) + "."), markdown(step),
@@ -61,53 +61,53 @@
   }
 }
 
-#let begins(shown, words) = if shown.trigger != "" [#strong(words.begins) #shown.trigger]
+#let begins(item, words) = if item.trigger != "" [#strong(words.begins) #item.trigger]
 
-#let card(shown, words) = keep-together(above: 1.4em, inset: 10pt, stroke: 0.9pt)[
-  #block(sticky: true)[#text(size: 1.15em, strong(shown.title)) #h(1fr) #label(shown.role)]
-  #begins(shown, words)
-  #steps(shown)
+#let card(item, words) = keep-together(above: 1.4em, inset: 10pt, stroke: 0.9pt)[
+  #block(sticky: true)[#text(size: 1.15em, strong(item.title)) #h(1fr) #label(item.role)]
+  #begins(item, words)
+  #steps(item)
 ]
 
-#let message(shown, words) = keep-together(above: 1.4em)[
-  #block(below: 0.5em, sticky: true)[#strong(shown.title) #h(1fr) #label(shown.how)]
-  #block(width: 100%, inset: 9pt, stroke: 0.6pt, cell(shown.text))
+#let message(item, words) = keep-together(above: 1.4em)[
+  #block(below: 0.5em, sticky: true)[#strong(item.title) #h(1fr) #label(item.tags)]
+  #block(width: 100%, inset: 9pt, stroke: 0.6pt, cell(item.text))
 ]
 
-#let person(shown) = std.grid(columns: (3fr, 2fr), column-gutter: 1em)[
-  #strong(shown.function) #if shown.beside != "" [#linebreak() #label(shown.beside)]
-  #if shown.name != "" [#linebreak() #shown.name]
-  #if shown.mail != "" [#linebreak() #label(shown.mail)]
+#let person(item) = std.grid(columns: (3fr, 2fr), column-gutter: 1em)[
+  #strong(item.function) #if item.affiliation != "" [#linebreak() #label(item.affiliation)]
+  #if item.name != "" [#linebreak() #item.name]
+  #if item.mail != "" [#linebreak() #label(item.mail)]
 ][
-  #align(right, text(size: 1.1em, weight: "bold", shown.phones.join(linebreak())))
+  #align(right, text(size: 1.1em, weight: "bold", item.phones.join(linebreak())))
 ]
 
-#let line-of(shown, words, lead) = keep-together(inset: (y: 6pt), stroke: (bottom: hair), std.grid(
+#let line-of(item, words, lead) = keep-together(inset: (y: 6pt), stroke: (bottom: hair), std.grid(
   columns: (2em, 1fr), lead, {
-    person(shown)
-    if shown.deputies.len() > 0 {
+    person(item)
+    if item.deputies.len() > 0 {
       block(above: 0.6em, below: 0.4em, label(words.unanswered))
-      for deputy in shown.deputies { block(inset: (left: 0.8em), above: 0.5em, stroke: (left: 1.2pt + luma(150)), person(deputy)) }
+      for deputy in item.deputies { block(inset: (left: 0.8em), above: 0.5em, stroke: (left: 1.2pt + luma(150)), person(deputy)) }
     }
   },
 ))
 
-#let directory(shown, words) = {
-  if shown.chain.len() > 0 {
+#let directory(item, words) = {
+  if item.chain.len() > 0 {
     block(above: 1.2em, below: 0.4em, sticky: true, strong(words.first))
-    for each in shown.chain { line-of(each, words, text(size: 1.3em, weight: "bold", each.rank)) }
+    for each in item.chain { line-of(each, words, text(size: 1.3em, weight: "bold", each.rank)) }
   }
-  if shown.others.len() > 0 {
-    if shown.chain.len() > 0 { block(above: 1.4em, below: 0.4em, sticky: true, strong(words.others)) }
-    for each in shown.others { line-of(each, words, square) }
+  if item.others.len() > 0 {
+    if item.chain.len() > 0 { block(above: 1.4em, below: 0.4em, sticky: true, strong(words.others)) }
+    for each in item.others { line-of(each, words, square) }
   }
 }
 
-#let lines(shown, words) = for _ in range(shown.count) { block(above: 0.95cm, below: 0pt, line(length: 100%, stroke: hair)) }
+#let lines(item, words) = for _ in range(item.count) { block(above: 0.95cm, below: 0pt, line(length: 100%, stroke: hair)) }
 
-#let map(shown, words) = block(stroke: hair, image(bytes(shown.svg), format: "svg", width: 100%, alt: shown.description))
+#let map(item, words) = block(stroke: hair, image(bytes(item.svg), format: "svg", width: 100%, alt: item.description))
 
-#let any(shown, words) = {
+#let any(item, words) = {
   let known = (prose: prose, table: grid, card: card, message: message, directory: directory, lines: lines, map: map)
-  (known.at(shown.kind))(shown, words)
+  (known.at(item.kind))(item, words)
 }

@@ -41,17 +41,17 @@
 }
 #let part-body(part) = {
   titled(part)
-  let told = dotted(part.marks, part.facts)
+  let details = dotted(part.marks, part.facts)
   if part.is_draft { block(below: 0.7em, sticky: true, box(inset: 4pt, stroke: 1.2pt, strong(words.draft))) }
-  if told != "" { block(below: 1em, sticky: true, par(justify: false, blocks.label(told))) }
-  for shown in part.blocks { blocks.any(shown, words) }
+  if details != "" { block(below: 1em, sticky: true, par(justify: false, blocks.label(details))) }
+  for item in part.blocks { blocks.any(item, words) }
 }
 // A short section of tasks stays on one page with its heading, and so does an order, which is signed.
 #let set-part(part) = {
   if part.begins_page { pagebreak(weak: true) }
   let body = part-body(part)
   let is-order = lower(part.title).contains(regex("arrêté|ordonnance"))
-  if is-order or (part.title != "" and part.blocks.any(shown => shown.at("is_ticked", default: false))) {
+  if is-order or (part.title != "" and part.blocks.any(item => item.at("is_ticked", default: false))) {
     context block(above: 2.4em, breakable: measure(body, width: 16.5cm).height > 14cm, body)
   } else { body }
 }
@@ -99,15 +99,15 @@
 
 // Each action card fills one page, in the largest font size that fits.
 #let one-page(part) = {
-  let shown = part.blocks.first()
+  let item = part.blocks.first()
   let drawn(size) = {
     set text(size: size)
     set par(justify: false)
-    block(text(size: 1.5em, weight: "bold", hyphenate: false, shown.title))
-    block(below: 1em, strong(dotted(shown.role, part.number)))
-    if shown.trigger != "" { block(width: 100%, inset: 0.6em, stroke: 1.5pt, blocks.begins(shown, words)) }
+    block(text(size: 1.5em, weight: "bold", hyphenate: false, item.title))
+    block(below: 1em, strong(dotted(item.role, part.number)))
+    if item.trigger != "" { block(width: 100%, inset: 0.6em, stroke: 1.5pt, blocks.begins(item, words)) }
     v(0.4em)
-    blocks.steps(shown)
+    blocks.steps(item)
   }
   layout(room => {
     let fits(size) = measure(drawn(size), width: room.width).height < room.height - 3.2cm
