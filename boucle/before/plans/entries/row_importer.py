@@ -94,14 +94,10 @@ class RowImporter:
         return _fold_values([first.partition(REMARK_SEPARATOR)[0] if self.type.model is Means else first, *others])
 
     def build_draft(self, row: files.Row, report: ImportReport) -> editing.EntryDraft | None:
-        """Report the row's outcome, and return its new entry. Return None if it is rejected or already known.
-
-        A row that changes an existing entry is queued in `self.corrections`.
-        """
+        """Report the row's outcome. Return its new entry, or None if it is rejected or matches an existing one."""
         if row.problem:
-            report.rows.append(
-                ImportedRow(row.line, "", Outcome.SKIPPED, opendata_rows.format_parse_error(row.problem))
-            )
+            sentence = opendata_rows.format_parse_error(row.problem)
+            report.rows.append(ImportedRow(row.line, "", Outcome.SKIPPED, sentence))
             return None
         parsed = self.parser.parse(row)
         if (suffix := self.suffixes.get(row.line)) and parsed.data.get("name"):
@@ -125,9 +121,8 @@ class RowImporter:
             report.rows.append(ImportedRow(row.line, title, Outcome.KNOWN, sentence, has_altered_cell=True))
             return None
         if key in self.existing:
-            report.rows.append(
-                ImportedRow(row.line, title, *self.queue_correction(self.existing[key], form, row, parsed))
-            )
+            outcome, sentence = self.queue_correction(self.existing[key], form, row, parsed)
+            report.rows.append(ImportedRow(row.line, title, outcome, sentence))
             return None
         is_altered = len(parsed.notes) > parsed.has_inferred_type
         is_open = self.type.is_public_by_default and self.offer_publication(form, row, parsed)
