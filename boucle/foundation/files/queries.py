@@ -20,3 +20,8 @@ def format_cell_note(cell: ParsedCell[Any]) -> str:
 def collect_samples(rows: Sequence[Mapping[str, str]], columns: Iterable[str]) -> dict[str, list[str]]:
     """Return the first few values of each column, to show beside its mapping."""
     return {name: [cells[name][:60] for cells in rows if cells.get(name)][:3] for name in columns}
+
+
+def quote_unmapped_cells(cells: Mapping[str, str], mapping: Mapping[str, str]) -> str:
+    """Quote a row's text in the columns that are not imported, since it may say that the row is void."""
+    return " · ".join(f"{column} : {cell[:120]}" for column, cell in cells.items() if cell and not mapping.get(column))

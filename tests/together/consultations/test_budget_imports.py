@@ -8,7 +8,7 @@ from PIL import Image
 
 from boucle.together.consultations.budget import results, spreadsheets
 from boucle.together.consultations.enums import Method
-from boucle.together.consultations.models import Ballot
+from boucle.together.consultations.models import Ballot, PaperImport
 from tests import scenes
 from tests.factories import consultations
 from tests.together.consultations.test_facilitate import client_for, consultation_url
@@ -88,7 +88,7 @@ def test_a_cost_that_is_unclear_imports_nothing(row):
 
 def test_a_row_per_ballot_is_counted_once_and_whole(opened):
     ballots = "Bulletin;Verger;2;Projet 3\n1;x;X;\n2;;oui;1\n3;0;;x\n"
-    assert "Line 5: Your basket is 5000 over budget" in upload(opened, "paper_import", ballots + "4;x;x;x\n").text
+    assert "Line 5: This ballot breaks the voting rule" in upload(opened, "paper_import", ballots + "4;x;x;x\n").text
     assert not Ballot.objects.exists()
     upload(opened, "paper_import", ballots)
     assert "already counted" in upload(opened, "paper_import", ballots).text
@@ -134,9 +134,59 @@ def test_an_untidy_count_is_previewed_and_a_misspelt_project_must_be_chosen(open
         ("Verger;Fontaine;Abri à vélos\nX;;\n;x;x", None, "2 paper ballots are counted"),
         ("N°;Verger;Fontaine\n1;oui ?;\n2;;3 ou 4", None, "“oui ?” is not a number. Line 3: “3 ou 4”"),
         ("N°;Verger;Fontaine\n1;x;\n2;;x", 3, "Valid ballots in this file: 2."),
+        ("Bulletin;Choix 1;Choix 2\n1;Verger;2", None, "Make one column per project"),
         ("Projet;Voix\nVerger;environ 3", 3, "“environ 3” is not a number"),
         ("Projet;Voix\nVerger;3\nBlancs et nuls;2", 3, "not counted: it says “Blancs et nuls : 2”"),
     ],
 )
 def test_no_mark_on_a_ballot_is_misread(opened, content, total, words):
     assert words in upload(opened, "paper_import", content, count=total or "").text
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "total"),
+    [
+        ("N°;Verger;Fontaine\n1;x;\n2;x;", "N°;Verger;Fontaine\n1;x;\n2;;x", ""),
+        ("Projet;Voix\nVerger;2\nFontaine;0", "Projet;Voix\nVerger;1\nFontaine;1", 2),
+    ],
+)
+def test_a_corrected_file_is_added_or_replaces_only_by_choice(opened, first, second, total):
+    upload(opened, "paper_import", first, count=total)
+    page = upload(opened, "paper_import", second, count=total)
+    assert "may count ballots twice" in page.text and "Replace the import liste.csv" in page.text
+    assert "Nothing was counted" in page.text and count(opened)["Verger"] == 2
+    upload(opened, "paper_import", second, count=total, mode=page.context["earlier"][0][0].pk)
+    assert count(opened) == {"Verger": 1, "Fontaine": 1, "Abri à vélos": 0}
+    upload(opened, "paper_import", first, count=total, mode="add")
+    assert count(opened)["Verger"] == 3
+
+
+def test_an_import_is_withdrawn_only_in_an_open_round_and_if_its_ballots_are_known(opened):
+    for content in ("N°;Verger\n1;x", "N°;Fontaine\n1;x", "N°;Fontaine\n1;x\n2;x"):
+        upload(opened, "paper_import", content, mode="add")
+    first, unlinked, last = PaperImport.objects.all()
+    PaperImport.objects.filter(pk=unlinked.pk).update(name="", imported_at=None, participant_ids=[])
+    client, url = client_for(opened.facilitator), consultation_url(opened, "paper_import")
+    assert client.get(url).text.count("Withdraw this import") == 2
+    client.post(url, {"withdraw": last.pk})
+    for record in (first, unlinked):
+        client.post(url, {"withdraw": record.pk, "is_sure": "on"})
+    consultations.close(opened)
+    client.post(url, {"withdraw": last.pk, "is_sure": "on"})
+    assert count(opened) == {"Verger": 0, "Fontaine": 3, "Abri à vélos": 0} and opened.voices.count() == 3
+
+
+def test_a_ballot_with_a_remark_is_void_or_quoted(opened):
+    remarks = ("", "bulletin déchiré, annulé", "à ne pas compter", "taché de café", "Louis Blanc", "non annulé")
+    content = "Verger;Observation\n" + "\n".join(f"x;{remark}" for remark in remarks)
+    page = upload(opened, "paper_import", content, column_1="").text
+    assert count(opened)["Verger"] == 4 and all(remark in page for remark in remarks)
+    assert "Line 5 is counted, and says “Observation : taché de café”" in page
+
+
+def test_a_panel_list_rejects_refusals_and_quotes_other_remarks(row):
+    content = "Nom;Réponse\nAa Un;a décliné\nBb Deux;indisponible\nCc Trois;on verra"
+    file = SimpleUploadedFile("panel.csv", content.encode())
+    page = client_for(row.facilitator).post(consultation_url(row, "panel_list"), {"file": file})
+    assert [each.is_new for each in page.context["rows"]] == [False, False, True]
+    assert "Réponse : on verra" in page.text

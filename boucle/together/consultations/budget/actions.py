@@ -11,7 +11,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import text
+from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.addresses import geocoder
@@ -31,6 +31,7 @@ from boucle.together.consultations.models import (
     Consultation,
     Item,
     ItemImage,
+    PaperImport,
     Participant,
     Round,
 )
@@ -123,13 +124,15 @@ def split_totals(consultation: Consultation, totals: Mapping[Item, int], count: 
 
 def _find_error(consultation: Consultation, ballot: PaperBallot) -> str:
     if not ballot.votes:
-        return _("This ballot is empty: enter at least one answer.")
+        return _("This row has no vote. Remove it if the ballot is blank.")
+    message = _("This ballot breaks the voting rule (%(votes)s). Correct the row, or remove it if the ballot is void.")
+    error = message % {"votes": ", ".join(f"{item.text[:40]} : {votes}" for item, votes in ballot.votes.items())}
     if consultation.rule.get("ballot") in (BallotType.APPROVAL, BallotType.KNAPSACK) and max(ballot.votes.values()) > 1:
-        return _("Place %(most)s at most on one line.") % {"most": 1}
+        return error
     try:
         validators.check_option_totals(consultation, [Answer(item=item, value=n) for item, n in ballot.votes.items()])
-    except NotAllowedError as error:
-        return str(error)
+    except NotAllowedError:  # its message is addressed to a voter
+        return error
     return ""
 
 
@@ -139,16 +142,23 @@ def import_ballots(
     round_: Round,
     user: User,
     ballots: Sequence[PaperBallot],
+    name: str = "",
+    replaces: int | None = None,
     is_totals: bool = False,
     is_repeat: bool = False,
     is_dry_run: bool = False,
 ) -> None:
-    """Save all the ballots or none. A repeat of an earlier import is refused, unless `is_repeat` is true."""
+    """Save all the ballots or none. A repeat of an earlier import is refused, unless `is_repeat` is true.
+
+    `replaces` is the id of an earlier import, which is withdrawn in the same transaction.
+    """
     consultation = setup_consultation.lock_consultation(round_.consultation)
     rules.check_facilitate(consultation, user)
     validators.require_open_round(Round.objects.get(pk=round_.pk))
     if consultation.access == Access.PANEL and not all(ballot.code for ballot in ballots):
         raise NotAllowedError(_("Only invited people vote here: import a row per ballot, with a column “Code”."))
+    if replaces is not None:
+        withdraw_import(round_=round_, user=user, import_id=replaces)
     content = sorted((each.code, sorted((item.number, n) for item, n in each.votes.items())) for each in ballots)
     digest = hashlib.sha256(repr(content).encode()).hexdigest()
     if not is_repeat and round_.paper_imports.filter(digest=digest).exists():
@@ -161,8 +171,26 @@ def import_ballots(
     if is_dry_run:
         transaction.set_rollback(True)
         return
-    _create_walk_in_ballots(round_, user, [ballot for ballot in ballots if not ballot.code])
-    round_.paper_imports.create(digest=digest, ballots=len(ballots), is_totals=is_totals)
+    ids = _create_walk_in_ballots(round_, user, [ballot for ballot in ballots if not ballot.code])
+    record = PaperImport(round=round_, digest=digest, ballots=len(ballots), is_totals=is_totals, name=name)
+    record.imported_at, record.ballot_numbers = clock.now(), sorted({ballot.number for ballot in ballots} - {""})
+    # A code belongs to a person, so tying its ballot to a named and dated file could reveal their vote.
+    record.participant_ids = ids if len(ids) == len(ballots) else []
+    record.save()
+    territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
+
+
+@transaction.atomic
+def withdraw_import(*, round_: Round, user: User, import_id: int) -> None:
+    """Delete an import and its ballots. Raise NotAllowedError if the round is closed or the ballots are not known."""
+    consultation = setup_consultation.lock_consultation(round_.consultation)
+    rules.check_facilitate(consultation, user)
+    validators.require_open_round(Round.objects.select_for_update(no_key=True).get(pk=round_.pk))
+    record = round_.paper_imports.filter(pk=import_id).first()
+    if record is None or not record.participant_ids:
+        raise NotAllowedError(_("This import cannot be withdrawn."))
+    Participant.objects.filter(consultation=consultation, pk__in=record.participant_ids).delete()
+    record.delete()
     territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
 
 
@@ -176,7 +204,7 @@ def _record_if_has_code(round_: Round, user: User, ballot: PaperBallot) -> str:
     return ""
 
 
-def _create_walk_in_ballots(round_: Round, user: User, ballots: Sequence[PaperBallot]) -> None:
+def _create_walk_in_ballots(round_: Round, user: User, ballots: Sequence[PaperBallot]) -> list[str]:
     participants, rows, answers = [], [], []
     for ballot in ballots:
         code_hash, salt = codes.hash_for_participant(codes.generate_code()), secrets.token_hex(16)
@@ -189,3 +217,4 @@ def _create_walk_in_ballots(round_: Round, user: User, ballots: Sequence[PaperBa
     Participant.objects.bulk_create(participants)
     Ballot.objects.bulk_create(rows)
     Answer.objects.bulk_create(answers, batch_size=2000)
+    return sorted(str(participant.pk) for participant in participants)

@@ -7,9 +7,11 @@ from typing import BinaryIO
 
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from boucle.foundation import files
 from boucle.foundation.core import text
+from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.cells import numbers, scalars, units
 from boucle.together.consultations.budget import spreadsheets
 from boucle.together.consultations.budget.spreadsheets import NUMBER_WORDS, TITLE_WORDS, format_error, raise_errors
@@ -27,6 +29,13 @@ NOT_COUNTED = re.compile(
     r"((bulletin|vote)s? )?(nuls?|blancs?|annulee?s?|invalides?|non valables?|doublon|spoil[te]d?|blank|void)\b"
     r"|(sous[ -]?)?tota(l|ux)\b"
 )
+# Unlike NOT_COUNTED, these may follow other words. “Blanc” is absent because it is also a surname.
+VOID_REMARK = re.compile(
+    r"([,;:.(]| -| et| donc| declare) ?(bulletin |vote )?(nul|annule|invalide|non valable|void|cancell?ed)\b(?! part)"
+    r"|\bne pas (le )?(compter|comptabiliser|prendre en compte)|\bnon (compte|comptabilise)\b|\bdo not count"
+    r"|^a (annuler|ecarter|exclure|ignorer)\b"
+)
+CHOICE_COLUMN = re.compile(r"(choix|voeu|choice) (n )?\d+|\d+ ?\w{0,4} (choix|voeu|choice)")
 VALIDITY_COLUMN = re.compile(r"(bulletin )?(valide?|valable|validite)")
 
 
@@ -35,6 +44,7 @@ class PaperBallot:
     line: int
     code: str
     votes: dict[Item, int]
+    number: str = ""
 
 
 def read_rows(file: BinaryIO, items: Sequence[Item], notes: list[str]) -> tuple[list[str], list[files.Row]]:
@@ -76,7 +86,7 @@ def parse_ballots(
     used = _check_mapping(mapping, notes)
     columns = {item: used[str(item.number)] for item in items if str(item.number) in used}
     notes += _list_absent_notes([item for item in items if item not in columns])
-    ballots, errors = [], []
+    ballots, errors, counted = [], [], []
     first_lines: dict[str, int] = {}
     for row in rows:
         if reason := _find_exclusion(row, mapping):
@@ -90,8 +100,10 @@ def parse_ballots(
         votes = {item: _parse_mark(cell) for item, cell in cells.items()}
         errors += [_format_not_a_number(row.line, cells[item]) for item, value in votes.items() if value is None]
         code = row.cells.get(used.get("code", ""), "")
-        ballots.append(PaperBallot(row.line, code, {item: value for item, value in votes.items() if value}))
+        ballots.append(PaperBallot(row.line, code, {item: n for item, n in votes.items() if n}, number[:40]))
+        counted.append(row)
     raise_errors(errors)
+    notes += _list_remark_notes(counted, mapping)
     return ballots
 
 
@@ -102,7 +114,7 @@ def parse_totals(
     used = _check_mapping(mapping, notes)
     if used.keys() != {"title", "votes"}:
         raise ValidationError(_("Totals need two columns, named “Project” and “Votes”."))
-    totals, errors = {}, []
+    totals, errors, counted = {}, [], []
     for row in rows:
         label = row.cells.get(used["title"], "")
         item, cell = find_item(items, label), units.add_unit(row.cells.get(used["votes"], ""), used["votes"])
@@ -117,21 +129,43 @@ def parse_totals(
             errors.append(_format_not_a_number(row.line, cell))
         else:
             totals[item] = votes
+            counted.append(row)
     raise_errors(errors)
+    notes += _list_remark_notes(counted, mapping)
     notes += _list_absent_notes([item for item in items if item not in totals])
     return totals
 
 
 def _check_mapping(mapping: Mapping[str, str], notes: list[str]) -> dict[str, str]:
     """Return each field's column, and note the columns left out. Raise ValidationError if a choice is still needed."""
+    unknown = [column for column, name in mapping.items() if name == UNKNOWN]
+    if choice := next((each for each in unknown if CHOICE_COLUMN.fullmatch(files.normalize_header(each))), ""):
+        message = _(
+            "Columns such as “%(name)s” cannot be read. Make one column per project, with its votes or crosses."
+        )
+        raise ValidationError(message % {"name": choice})
     message = _("The column “%(name)s” is not the title or number of a project.")
-    raise_errors([message % {"name": column} for column, name in mapping.items() if name == UNKNOWN])
+    raise_errors([message % {"name": column} for column in unknown])
     used = {name: column for column, name in mapping.items() if name}
     if len(used) < len(list(filter(None, mapping.values()))):
         raise ValidationError(_("Choose one column for each field."))
     if unused := [column for column, name in mapping.items() if not name]:
         notes.append(_("Columns not imported: %(names)s.") % {"names": ", ".join(unused)})
     return used
+
+
+def _list_remark_notes(rows: Sequence[files.Row], mapping: Mapping[str, str]) -> Iterator[str]:
+    lines: dict[str, list[str]] = {}
+    for row in rows:
+        if words := files_queries.quote_unmapped_cells(row.cells, mapping):
+            lines.setdefault(words, []).append(str(row.line))
+    for words, listed in lines.items():
+        message = ngettext(
+            "Line %(lines)s is counted, and says “%(words)s”. Remove it from the file if it is void.",
+            "Lines %(lines)s are counted, and say “%(words)s”. Remove them from the file if they are void.",
+            len(listed),
+        )
+        yield message % {"lines": ", ".join(listed), "words": words}
 
 
 def _list_absent_notes(items: Sequence[Item]) -> Iterator[str]:
@@ -146,7 +180,8 @@ def _find_exclusion(row: files.Row, mapping: Mapping[str, str]) -> str:
         header, answer = files.normalize_header(column), scalars.parse_boolean(cell)
         is_ticked = answer and NOT_COUNTED.match(header) and "tota" not in header
         is_invalid = answer is False and VALIDITY_COLUMN.fullmatch(header)
-        if not mapping.get(column, "").isdigit() and (is_ticked or is_invalid or NOT_COUNTED.match(text.fold(cell))):
+        is_void = NOT_COUNTED.match(text.fold(cell)) or VOID_REMARK.search(text.fold(cell))
+        if not mapping.get(column, "").isdigit() and (is_ticked or is_invalid or is_void):
             return f"{column} : {cell}"
     return ""
 

@@ -105,6 +105,11 @@ class PaperImport(models.Model):
     digest = models.CharField(max_length=64)
     ballots = models.PositiveIntegerField()
     is_totals = models.BooleanField()  # True if the file gave only totals, from which ballots were reconstructed
+    name = models.CharField(max_length=120, blank=True)
+    imported_at = models.DateTimeField(null=True, blank=True)
+    # Both lists are sorted, so that a ballot's number does not lead to its votes.
+    ballot_numbers = models.JSONField(default=list)
+    participant_ids = models.JSONField(default=list)  # empty if the import cannot be withdrawn
 
     class Meta:
         ordering = ["id"]

@@ -15,6 +15,7 @@ from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.files.cells import scalars, statuses
+from boucle.foundation.files.queries import quote_unmapped_cells
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
@@ -26,7 +27,8 @@ from boucle.together.consultations.setup.actions import consultation as setup_co
 
 MAX_ROWS, MAX_NAME_LENGTH, MAX_GROUP_LENGTH = 2000, 80, 80
 CONSENT_COLUMN = re.compile(r"\b(particip|accord|accept|consent|reponse|statut|status|inviter)")
-REFUSAL = re.compile(r"(non?|a refuse|refus\w*|declin\w*)\b(?! (recu|repondu|renseigne))")
+REFUSAL = re.compile(r"(non?|(a )?refus\w*|(a )?declin\w*)\b(?! (recu|repondu|renseigne))")
+UNAVAILABLE = re.compile(r"(indisponible|(pas|plus) (disponible|interessee?)|unavailable)\W*$")
 WITHDRAWAL = re.compile(
     r"\bne (veut|souhaite|peut) (plus|pas) (participer|etre)|\bne (plus|pas) (inviter|contacter|solliciter)"
     r"|\b(desiste|demissionn)|^(a )?refuse?$|\bne participera (plus|pas)( au panel| a la consultation)?\W*$"
@@ -70,6 +72,7 @@ class ListedPerson:
     group: str = ""
     problem: str = ""
     refuses: bool = False  # a clear refusal, not a blank or a doubtful answer
+    remarks: str = ""  # the text in the columns that are not imported
 
 
 def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedPerson]:
@@ -120,7 +123,10 @@ def parse_rows(rows: Sequence[files.Row], mapping: Mapping[str, str], notes: lis
     note = _("Line %(line)d has several email addresses: only the first is used.")
     several = (row for row in rows if scalars.find_first_email(row.cells.get(columns.get("email", ""), "")))
     notes += [note % {"line": row.line} for row in several]
-    return [_parse_person(row, columns, answers, spares) for row in rows]
+    return [
+        replace(_parse_person(row, columns, answers, spares), remarks=quote_unmapped_cells(row.cells, mapping))
+        for row in rows
+    ]
 
 
 def _list_yes_no_columns(columns: Sequence[str], rows: Sequence[files.Row]) -> list[str]:
@@ -202,7 +208,8 @@ def _list_row_errors(row: files.Row, person: ListedPerson) -> Iterator[str]:
     if row.is_withdrawn:  # skip a hidden or struck-through row, because an invitation cannot be taken back
         yield _("This row is hidden or struck through in the workbook.")
     for column, cell in row.cells.items():
-        is_refusal = CONSENT_COLUMN.search(files.normalize_header(column)) and REFUSAL.match(text.fold(cell))
+        is_no = REFUSAL.match(text.fold(cell)) or UNAVAILABLE.match(text.fold(cell))
+        is_refusal = is_no and CONSENT_COLUMN.search(files.normalize_header(column))
         if is_refusal or WITHDRAWAL.search(text.fold(cell)) or statuses.mentions_death(cell):
             yield _("The column “%(column)s” indicates a refusal.") % {"column": column[:60]}
     if not (person.name or person.email):

@@ -1,11 +1,12 @@
 """Import a participatory budget's paper ballots from a spreadsheet."""
 
 from functools import cached_property
-from typing import Any, BinaryIO
+from typing import Any, BinaryIO, cast
 
 from django import forms
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
+from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods
@@ -17,11 +18,12 @@ from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.budget import actions, ballot_files, spreadsheets
 from boucle.together.consultations.budget.ballot_files import PaperBallot
 from boucle.together.consultations.enums import Method
-from boucle.together.consultations.models import Item, Round
+from boucle.together.consultations.models import Item, PaperImport, Round
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views.facilitate import layout
 from boucle.together.consultations.views.facilitate.imports import ConsultationImport
 
+ADD = "add"
 TARGETS = {
     "": gettext_lazy("left out"),
     ballot_files.UNKNOWN: gettext_lazy("not recognised: choose"),
@@ -57,12 +59,39 @@ class UploadForm(OptionsForm):
 
 
 class ReviewForm(ColumnMappingForm, OptionsForm):
-    pass
+    name = forms.CharField(label=gettext_lazy("Name of this import"), max_length=120, required=False)
+
+    def add_mode_field(self, earlier: list[PaperImport]) -> None:
+        """Ask whether to add or to replace. There is no default, because a corrected file may have any name."""
+        replace = _("Replace the import %(import)s")
+        choices = [(str(each.pk), replace % {"import": _describe(each)}) for each in earlier if each.participant_ids]
+        self.fields["mode"] = forms.ChoiceField(
+            label=_("This round already has imported ballots"),
+            choices=[(ADD, _("Add these ballots to those already counted")), *choices],
+            widget=forms.RadioSelect,
+            required=False,
+        )
+
+    def get_replaced_id(self) -> int | None:
+        mode = self.cleaned_data.get("mode", "")
+        return int(mode) if mode.isdecimal() else None
+
+
+class WithdrawalForm(forms.Form):
+    withdraw = forms.IntegerField(min_value=1, max_value=2**31 - 1)
+    is_sure = forms.BooleanField()
+
+
+def _describe(record: PaperImport) -> str:
+    time = record.imported_at and formats.date_format(timezone.localtime(record.imported_at), "SHORT_DATETIME_FORMAT")
+    count = ngettext("%(count)d paper ballot", "%(count)d paper ballots", record.ballots) % {"count": record.ballots}
+    return " · ".join(filter(None, (record.name, time, count)))
 
 
 class BallotImport(ConsultationImport):
     title = gettext_lazy("Import paper ballots")
     review_form = ReviewForm
+    upload_template = "facilitate/import_ballots_upload"
     preview_template = "facilitate/import_ballots"
 
     @cached_property
@@ -72,6 +101,52 @@ class BallotImport(ConsultationImport):
     @cached_property
     def items(self) -> list[Item]:
         return lookups.list_round_items(self.open_round) if self.open_round else []
+
+    @cached_property
+    def earlier(self) -> list[PaperImport]:
+        return list(self.open_round.paper_imports.all()) if self.open_round else []
+
+    def handle(self) -> HttpResponse:
+        return self.withdraw() if "withdraw" in self.request.POST else super().handle()
+
+    def withdraw(self) -> HttpResponse:
+        form = WithdrawalForm(self.request.POST)
+        try:
+            if not form.is_valid():
+                raise NotAllowedError(_("Nothing was withdrawn: tick the box to confirm."))
+            round_ = validators.require_open_round(self.open_round)
+            actions.withdraw_import(round_=round_, user=self.user, import_id=form.cleaned_data["withdraw"])
+            messages.success(self.request, _("The import is withdrawn: its ballots are no longer counted."))
+        except NotAllowedError as error:
+            messages.error(self.request, str(error))
+        return layout.redirect_to_route("paper_import", self.consultation)
+
+    def render_page(self, template: str, context: dict[str, Any], status: int) -> HttpResponse:
+        earlier = [(each, _describe(each)) for each in self.earlier]
+        return super().render_page(template, {**context, "earlier": earlier}, status)
+
+    def build_mapping_form(self, upload: bytes, data: QueryDict | None) -> ReviewForm:
+        form = cast("ReviewForm", super().build_mapping_form(upload, data))
+        if data is None and (file := self.request.FILES.get("file")):
+            form.data = {**form.data, "name": (file.name or "")[:120]}
+        if self.earlier:
+            form.add_mode_field(self.earlier)
+        return form
+
+    def is_confirmed(self, upload: bytes) -> bool:
+        if super().is_confirmed(upload) and self.earlier and not self.request.POST.get("mode"):
+            messages.error(self.request, _("Nothing was counted: choose whether to add these ballots or to replace."))
+            return False
+        return super().is_confirmed(upload)
+
+    def list_match_warnings(self, name: str, ballots: list[PaperBallot]) -> list[str]:
+        numbers = {ballot.number for ballot in ballots}
+        message = _("The import %(import)s has the same name or ballot numbers. Adding may count ballots twice.")
+        return [
+            message % {"import": _describe(each)}
+            for each in self.earlier
+            if (name and each.name == name) or numbers.intersection(each.ballot_numbers)
+        ]
 
     def build_upload_form(self, data: QueryDict | None, uploads: Any) -> UploadForm:
         return UploadForm(data, uploads)
@@ -92,12 +167,16 @@ class BallotImport(ConsultationImport):
     def try_import(self, form: ReviewForm) -> dict[str, Any]:
         ballots, warnings = self.run_import(form, is_dry_run=True)
         totals = [(item, sum(ballot.votes.get(item, 0) for ballot in ballots)) for item in self.items]
+        if form.get_replaced_id() is None:
+            warnings = self.list_match_warnings(form.cleaned_data["name"], ballots) + warnings
         return {"rows": totals, "ballot_count": len(ballots), "warnings": warnings}
 
     def save(self, upload: bytes, form: ReviewForm) -> HttpResponse:
         ballots, warnings = self.run_import(form, is_dry_run=False)
         message = ngettext("%(count)d paper ballot is counted.", "%(count)d paper ballots are counted.", len(ballots))
         messages.success(self.request, message % {"count": len(ballots)})
+        if form.get_replaced_id() is not None:
+            messages.success(self.request, _("The ballots of the replaced import are no longer counted."))
         for warning in warnings[: spreadsheets.MAX_ERRORS]:
             messages.warning(self.request, warning)
         return layout.redirect_to_route("paper", self.consultation)
@@ -111,6 +190,8 @@ class BallotImport(ConsultationImport):
                 round_=round_,
                 user=self.user,
                 ballots=ballots,
+                name=form.cleaned_data["name"],
+                replaces=form.get_replaced_id(),
                 is_totals=is_totals,
                 is_repeat=form.cleaned_data["is_repeat"],
                 is_dry_run=is_dry_run,
