@@ -6,6 +6,7 @@ from functools import partial
 
 import pytest
 from django.db import transaction
+from django.utils.translation import gettext
 
 from boucle.before.dominos.files import actions as dominos_actions
 from boucle.before.dominos.files import parser as dominos_parser
@@ -101,7 +102,8 @@ def services():
     def run(file):
         parsed = dominos_parser.parse_files(inventory, file, None, "liste")
         dominos_actions.import_files(inventory=inventory, user=user, parsed=parsed)
-        return inventory.services.values("people", "is_open"), [str(each) for _file, each in parsed.problems]
+        said = [gettext(each.sentence) % each.values for _file, each in parsed.problems]
+        return inventory.services.values("people", "is_open"), said
 
     return run
 

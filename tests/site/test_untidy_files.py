@@ -81,5 +81,5 @@ def test_dominoes_report_what_they_cannot_read(db):
         "9: This dependency",
         "Total 9",
     ]
-    expected += ["2: “8.30” is read as 8 h 18", "3: “environ 8h”", "“8h ou 9h”", "5: The cut has no end"]
+    expected += ["2: “8.30” is read as 8:30", "3: “environ 8h”", "“8h ou 9h”", "5: The cut has no end"]
     assert [words for words in expected if words not in report] == []

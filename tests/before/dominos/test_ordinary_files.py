@@ -197,3 +197,19 @@ def test_decimal_hours_that_look_like_minutes_are_reported(made: Inventory) -> N
     contents = read(made, "identifiant;redémarrage\na;2.30\nb;2.5\n")
     [(line, message, is_kept)] = list_problems(contents)
     assert (line, "2 h 18" in message, is_kept) == (2, True, True)
+
+
+def test_an_empty_cell_keeps_the_stored_value(made: Inventory) -> None:
+    header = "Nom;Type;Personnes;Tranche\n"
+    files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read(made, f"{header}Sud;EHPAD;82;B"))
+    contents = read(made, f"{header}Sud;;;C")
+    assert [(one.kind, one.people, one.tranche) for one in contents.services] == [(Kind.CARE_HOME, 82, "C")]
+    assert any("nombre de personnes" in str(problem) for _file, problem in contents.problems)
+
+
+def test_an_empty_autonomy_keeps_the_stored_one(made: Inventory) -> None:
+    needs = "Service;Fournisseur;Autonomie\ne1;p1;"
+    files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read(made, FRENCH, f"{needs}3 h"))
+    contents = read(made, "", needs)
+    assert contents.needs[0].fields["likely"] == 180 and "keeps its stored figures" in str(contents.problems)
+    assert read(made, "", f"{needs}0").needs[0].fields["likely"] == 0

@@ -163,3 +163,12 @@ def test_a_long_file_is_validated_in_few_queries(
     rows = "".join(f"Jour {day},2026-12-{day:02},,4,,17:00,20:00\n" for day in range(1, 31))
     with django_assert_max_num_queries(4):
         read(made, WINTER + rows)
+
+
+def test_dotted_times_are_clock_times_and_a_remark_cancels_the_cut_or_is_quoted(made: Inventory) -> None:
+    header = "Horaire;Jour;Tranche;Début;Fin;Remarque\n"
+    parsed = read(made, f"{header}Soir;2026-12-07;4;22.30;2.00;si gel\nSoir;2026-12-07;5;8h;9h;annulée\n")
+    assert [(cut.start, cut.end) for cut in parsed.schedules[0].cuts] == [(1350, 1560)]
+    report = " ".join(str(problem) for _file, problem in parsed.problems)
+    assert "Remarque : si gel”: check" in report and "annulée”, so its cut is not imported" in report
+    assert read(made, f"{header}Soir;2026-12-07;4;18.5;20.25;\n").schedules[0].cuts[0].end == 1215

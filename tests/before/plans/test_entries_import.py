@@ -369,3 +369,17 @@ def test_a_secret_address_is_refused_publication_but_a_confidential_service_is_n
     check = publication.PublicationCheck({"Lieu": "address"}, [], "FR")
     assert "adresse secrète" in check.find_file_refusal(Row(2, {"Lieu": "3 rue Haute (adresse secrète)"}))
     assert not check.find_file_refusal(Row(2, {"Lieu": "Salle d’écoute confidentielle"}))
+
+
+def test_a_dated_quantity_pairs_an_immediate_delay_and_a_sold_vehicle_are_read(db: None) -> None:
+    text = "Matériel;Quantité 2026;Quantité 2024;Délai;État\nTalkies;4 paires;1;immédiat;\nMinibus;1;2;;vendu\n"
+    report = run_import(plan_entries.section(Content.MEANS), text)
+    assert Means.objects.get(name="Talkies · 4 paires").minutes == 0
+    assert Means.objects.get(name__startswith="Minibus").quantity == 1
+    assert "sa place dans le plan" in report.rows[1].sentence
+
+
+def test_a_home_number_with_a_remark_is_read_and_two_people_in_a_cell_are_reported(db: None) -> None:
+    text = "Fonction;Nom;Domicile\nAccueil;Gus Hay / Ina Joz;04 65 71 00 01 (liste rouge)\n"
+    report = run_import(plan_entries.section(Content.DIRECTORY), text)
+    assert not report.unused_columns and "plusieurs personnes" in report.rows[0].sentence

@@ -55,3 +55,14 @@ def test_a_hidden_column_stays_out_of_the_remarks_and_a_hidden_sheet_is_reported
     parsed = parser.parse_register(file, "registre.xlsx")
     assert [person.remarks for person in parsed.people] == ["", ""]
     assert any("Sud" in each and "feuille" in each and "masquée" in each for each in parsed.warnings)
+
+
+def test_bare_ditto_marks_a_care_home_and_a_neighbours_number_are_read():
+    content = (
+        'Nom;Adresse;Téléphone;Remarque\nAnna;8 rue Neuve;04 65 71 00 01;seule\nMarc;";";"\n'
+        "Jean;9 rue Neuve;04 65 71 00 02 (voisine);parti en EHPAD\n"
+    )
+    parsed = parser.parse_register(io.BytesIO(content.encode()), "list.csv")
+    anna, marc, jean = parsed.people
+    assert (marc.address, marc.phones) == (anna.address, anna.phones) and "04 65 71 00 02" in jean.remarks
+    assert any(each.startswith("Jean") for each in parsed.warnings) and "(voisine)" in parsed.call_warnings[0]

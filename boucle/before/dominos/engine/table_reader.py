@@ -34,6 +34,7 @@ MINIMUM = re.compile(r"(?<![a-z])(?<!en )min(?![a-z])", re.IGNORECASE)
 NO_AUTONOMY = ("aucune", "aucun", "nulle", "sans", "néant", "neant", "none")
 LIKE_MINUTES = re.compile(r"\d+[.,][1-4]0")  # “2.30” may have been meant as 2 h 30
 LIKE_CLOCK_TIME = re.compile(r"\d\d?[.,](?:[1-4]0|15|45)")
+DOTTED_TIME = re.compile(r"(\d\d?)[.,]([0-5]\d)")
 PLAIN_DURATION = re.compile(rf"(?!{LIKE_MINUTES.pattern}$)[\d.,:]*")
 BLANKS = frozenset({"", "-", "--", "–", "—", "/"})
 UNKNOWN_FIGURE = _("“%(cell)s” is read as an empty cell.")
@@ -69,12 +70,19 @@ class Block:
 
 
 def iter_blocks(
-    file: BinaryIO, names: Mapping[str, str], needed: Sequence[str], problems: list[Problem], fallback: str = ""
+    file: BinaryIO,
+    names: Mapping[str, str],
+    needed: Sequence[str],
+    problems: list[Problem],
+    fallback: str = "",
+    *,
+    has_clock_times: bool = False,
 ) -> Iterator[Block]:
     """Yield a file's rows in blocks. Unreadable rows and parser notes are appended to `problems`.
 
     `names` maps header aliases to column names. If the first `needed` column is missing, the column `fallback` replaces
-    it. Raises TranslatableError if the file is not a table or lacks a needed column.
+    it. Raises TranslatableError if the file is not a table or lacks a needed column. With `has_clock_times`, `18.30`
+    is 18:30 rather than 18.3 hours.
     """
     used = {*names.values(), *needed}
     aliases = {**{column: column for column in used}, **names}
@@ -94,8 +102,10 @@ def iter_blocks(
         resolved = {name: _add_unit(block.get(name), written[name]) for name in NUMBER_COLUMNS & written.keys()}
         for name in sorted(DURATION_COLUMNS & written.keys()):
             resolved[name] = _resolve_durations(block, name, written[name], problems)
-        problems += [note for name in ("from", "to") if name in written for note in _list_time_notes(block, name)]
-        yield replace(block, columns=block.columns | resolved, headers=written)
+        resolved |= _resolve_clock_times(block, problems) if has_clock_times else {}
+        ready = replace(block, columns=block.columns | resolved, headers=written)
+        problems += [note for name in ("from", "to") if name in written for note in _list_time_notes(ready, name)]
+        yield ready
     if ignored := ", ".join(column for name, column in written.items() if name in filled):
         problems.append(Problem(1, IGNORED_COLUMNS, {"names": ignored}, is_kept=True))
     problems += [Problem(note.values.get("line", 1), note.message, note.values, is_kept=True) for note in table.notes]
@@ -148,6 +158,22 @@ def _resolve_durations(block: Block, column: str, header: str, problems: list[Pr
 
 def _format_decimal_hours(cell: str) -> str:
     return "{} h {:02}".format(*divmod(round(60 * float(cell.replace(",", "."))), 60))
+
+
+def _resolve_clock_times(block: Block, problems: list[Problem]) -> dict[str, Sequence[str]]:
+    """Return the time columns with `18.30` as `18:30`. A file with only `18.5` or `18.25` keeps its decimal hours."""
+    columns = {name: block.columns[name] for name in ("from", "to") if name in block.columns}
+    distinct = {cell for column in columns.values() for cell in column}
+    if not any(map(LIKE_CLOCK_TIME.fullmatch, distinct)):
+        return {}
+    times = {cell: ":".join(found.groups()) for cell in distinct if (found := DOTTED_TIME.fullmatch(cell))}
+    problems += [
+        Problem(line, numbers.APPROXIMATION_NOTE, {"cell": cell, "value": times[cell]}, is_kept=True)
+        for column in columns.values()
+        for line, cell in zip(block.lines.tolist(), column, strict=True)
+        if cell in times
+    ]
+    return {name: [times.get(cell, cell) for cell in column] for name, column in columns.items()}
 
 
 def _list_time_notes(block: Block, column: str) -> Iterator[Problem]:

@@ -25,6 +25,15 @@ INVALID_CONFIDENCE = errors.gettext_noop(
     "“%(value)s” is not a confidence level: measured, declared, estimated or assumed."
 )
 INVALID_DATE = errors.gettext_noop("“%(value)s” is not a date such as 2026-11-18.")
+AUTONOMY_COLUMNS = ("autonomy", "autonomy_min", "autonomy_max")
+FIGURE_COLUMNS = {
+    **dict.fromkeys(("low", "likely", "high"), AUTONOMY_COLUMNS),
+    "failure": ("failure",),
+    "refill": ("refill",),
+}
+KEPT_FIGURES = errors.gettext_noop(
+    "The dependency of “%(id)s” on “%(value)s” keeps its stored figures where the row gives none."
+)
 FORMER_SUPPLIER = errors.gettext_noop(
     "“%(id)s” already depends on “%(value)s”, which this file does not list. That dependency is kept: if this row "
     "corrects it, delete it from the service’s page."
@@ -122,10 +131,30 @@ def parse_dependencies_file(
         except errors.TranslatableError as error:
             line = extra[_get_dependency_key(services, arrays, row, groups)][0]
             problems.append(Problem(line, error.message, error.values))
+    problems += _keep_stored_figures(inventory, file_contents.needs, extra)
     problems += _warn_about_unlisted_suppliers(inventory, file_contents.needs, extra)
     file_contents.problems += [
         ("dependencies", problem) for problem in sorted(problems, key=lambda problem: problem.line)
     ]
+
+
+def _keep_stored_figures(inventory: Inventory, needs: list[NewDependency], extra: ExtraCells) -> list[Problem]:
+    """Give each row the stored figures that it leaves empty, and return a note for each row changed in this way."""
+    dependencies = Dependency.objects.filter(service__inventory=inventory)
+    stored = {
+        (each["service__code"], each["supplier__code"], each["group"]): each
+        for each in dependencies.values("service__code", "supplier__code", "group", *FIGURE_COLUMNS)
+    }
+    problems = []
+    for need in needs:
+        key = need.service, need.supplier, need.fields["group"]
+        if key in stored and key in extra:
+            line, cell = extra[key]
+            empty = [name for name, columns in FIGURE_COLUMNS.items() if not any(map(cell.get, columns))]
+            if kept := {name: stored[key][name] for name in empty if stored[key][name] != need.fields[name]}:
+                need.fields.update(kept)
+                problems.append(Problem(line, KEPT_FIGURES, {"id": need.service, "value": need.supplier}, True))
+    return problems
 
 
 def _warn_about_unlisted_suppliers(
@@ -152,7 +181,8 @@ def _read_dependency_extras(file: BinaryIO) -> tuple[list[str], ExtraCells]:
     for block in table_reader.iter_blocks(file, DEPENDENCY_ALIASES, ("service",), []):
         names.codes(block.get("group"))
         columns = {
-            name: block.get(name) for name in ("service", "supplier", "group", *DEPENDENCY_FIGURES, *SOURCE_COLUMNS)
+            name: block.get(name)
+            for name in ("service", "supplier", "group", *AUTONOMY_COLUMNS, *DEPENDENCY_FIGURES, *SOURCE_COLUMNS)
         }
         for index, line in enumerate(block.lines.tolist()):
             cell = {name: column[index] for name, column in columns.items()}

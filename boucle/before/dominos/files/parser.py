@@ -19,8 +19,8 @@ from boucle.before.dominos.files.parsed_rows import (
 from boucle.before.dominos.models import Inventory, Service
 from boucle.before.dominos.models.provenance import SERVICE_FIGURES
 from boucle.before.dominos.queries import figures
-from boucle.foundation.core import errors, tiles
-from boucle.foundation.files.cells import scalars
+from boucle.foundation.core import errors, text, tiles
+from boucle.foundation.files.cells import numbers, scalars
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
@@ -58,6 +58,7 @@ NO_ADDRESS_BASE = errors.gettext_noop(
 POINT_KEPT = errors.gettext_noop("The address “%(value)s” is not used: the service keeps its point on the map.")
 EMPTY_POINT = errors.gettext_noop("“%(id)s” has no latitude and longitude in the file: it keeps its point on the map.")
 EMPTY_OPEN = errors.gettext_noop("The file does not say whether “%(id)s” may be published: it stays public.")
+EMPTY_CELLS = errors.gettext_noop("“%(id)s” keeps the stored values whose cell is empty: %(names)s.")
 TRUNCATED = errors.gettext_noop("“%(value)s” is too long: only its first %(limit)s characters are kept.")
 MAX_LENGTHS = {"id": 40, "name": 120, "network": 40, "tranche": 40}
 FORCED_PRIVATE = errors.gettext_noop(
@@ -160,8 +161,7 @@ def _parse_service_row(
         services_by_code[code] = service
     else:
         file_contents.problems += [("services", problem) for problem in _list_kept(service, fields, cell, line)]
-        for name, value in fields.items():
-            setattr(service, name, value)
+        file_contents.problems += [("services", problem) for problem in _update_service(service, fields, cell, line)]
     if cell.get("address") and not cell.get("lat") and (warning := _locate_service(service, inventory.territory, cell)):
         file_contents.problems.append(("services", Problem(line, warning, {"value": cell["address"]}, is_kept=True)))
     file_contents.problems += [("services", problem) for problem in _list_truncations(cell, line)]
@@ -183,6 +183,22 @@ def _list_kept(service: Service, fields: dict[str, Any], cell: dict[str, str], l
         EMPTY_OPEN: "open" in cell and "is_open" not in fields and service.is_open,
     }
     return [Problem(line, message, {"id": service.code}, is_kept=True) for message in is_kept if is_kept[message]]
+
+
+def _update_service(service: Service, fields: dict[str, Any], cell: dict[str, str], line: int) -> list[Problem]:
+    """Apply a row to a stored service, except its empty cells. Return a note on the values that are kept."""
+    labels = {
+        "name": _("the name"), "kind": _("the type"), "network": _("the network"), "place": _("the commune"),
+        "people": _("the number of people"), "vulnerability": _("the vulnerability"), "tranche": _("the tranche"),
+        "restart": _("the restart time"), "is_vital": _("whether it is vital"),
+    }  # fmt: skip
+    written = cell | {"is_vital": cell.get("vital", cell.get("kind", ""))}
+    empty = {name for name in labels if not written.get(name)}
+    empty |= {name for name in ("people", "restart") if text.fold(cell.get(name, "")) in numbers.EMPTY_VALUES}
+    kept = [labels[name] for name, value in fields.items() if name in empty and value != getattr(service, name)]
+    for name in fields.keys() - empty:
+        setattr(service, name, fields[name])
+    return [Problem(line, EMPTY_CELLS, {"id": service.code, "names": ", ".join(kept)}, is_kept=True)] if kept else []
 
 
 def _make_private_if_required(service: Service, line: int, file_contents: ParsedFiles) -> None:

@@ -1,6 +1,7 @@
 """Parse a file of outage schedules, separating new cuts from those that the inventory already has."""
 
 import math
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import date
@@ -11,7 +12,8 @@ from boucle.before.dominos.engine.table_reader import Problem
 from boucle.before.dominos.files.parsed_rows import INVALID_DATE, NewCut, NewOutageSchedule, ParsedFiles
 from boucle.before.dominos.models import Inventory, Schedule, Service
 from boucle.foundation.core import errors, text
-from boucle.foundation.files.cells import dates, weekly_hours
+from boucle.foundation.files import queries as files_queries
+from boucle.foundation.files.cells import dates, statuses, weekly_hours
 
 HEADER_ALIASES = {
     **reading_plan.SCHEDULE_HEADERS,
@@ -22,6 +24,12 @@ HEADER_ALIASES = {
 }
 COLUMNS = ("event", "day", "season", "tranche", "service", "from", "to")
 
+CANCELLED = re.compile(r"annul|supprim")
+
+CANCELLED_CUT = errors.gettext_noop(
+    "The row says “%(value)s”, so its cut is not imported. If it was imported earlier, delete it from the schedule."
+)
+REMARKED_CUT = errors.gettext_noop("The row says “%(value)s”: check that this cut takes place.")
 MISSING_NAME = errors.gettext_noop("The row names no schedule: enter its name in the “event” column.")
 MISSING_DAY = errors.gettext_noop(
     "Schedule “%(value)s” does not exist yet: a new one needs a date, such as 2026-11-18."
@@ -60,14 +68,17 @@ def parse_cuts(
         _build_known_schedule(schedule) for schedule in inventory.schedules.prefetch_related("cuts__service")
     ]
     lines = 0
-    for block in table_reader.iter_blocks(file, HEADER_ALIASES, ("from",), problems):
+    for block in table_reader.iter_blocks(file, HEADER_ALIASES, ("from",), problems, has_clock_times=True):
         lines += len(block.lines)
         problems += reading_plan.list_overnight_notes(block)
         columns = {name: block.get(name) for name in COLUMNS}
+        ignored = [name[1:] for name in block.columns if name.startswith("#")]
         for index, line in enumerate(block.lines.tolist()):
             cell = {name: column[index] for name, column in columns.items()}
             try:
+                warnings = _check_remarks({name: block.columns[f"#{name}"][index] for name in ignored}, line)
                 _add_cut(known_schedules, cell, line, _parse_target(cell, tranches, services_by_code), file_contents)
+                problems += warnings
             except errors.TranslatableError as error:
                 problems.append(Problem(line, error.message, error.values))
     if not lines and not problems:
@@ -77,6 +88,14 @@ def parse_cuts(
         known_schedule.imported for known_schedule in known_schedules if known_schedule.imported.cuts
     ]
     file_contents.problems += [("schedules", problem) for problem in sorted(problems, key=lambda problem: problem.line)]
+
+
+def _check_remarks(remarks: dict[str, str], line: int) -> list[Problem]:
+    """Return a warning that quotes a row's ignored cells. Raise TranslatableError if they cancel the cut."""
+    words = files_queries.quote_unmapped_cells(remarks, {})
+    if any(CANCELLED.match(text.fold(statuses.find_closure(cell))) for cell in remarks.values()):
+        raise errors.TranslatableError(CANCELLED_CUT, value=words)
+    return [Problem(line, REMARKED_CUT, {"value": words}, is_kept=True)] if words else []
 
 
 def _warn_about_unlisted_cuts(schedule: KnownSchedule) -> Iterator[Problem]:

@@ -24,6 +24,7 @@ OTHER_PHONE_WORDS = frozenset("suppleant suppleante remplacant conjoint fax".spl
 DEPUTY_WORDS = frozenset("suppleant suppleante suppleants remplacant remplacante adjoint adjointe deputy".split())
 DEPUTY_FIELDS = {"deputy_name": "deputy_phone", "second_deputy_name": "second_deputy_phone"}
 FULL_PHONE_NUMBER = re.compile(r"(\+3[23]\s?|0)?[1-9]([\s./-]?\d){8}|0[1-9]([\s./-]?\d){7}")
+DATED_QUANTITY = re.compile(r"(?:quantite|qte|nombre|nb|stock|quantity) (?:en )?(20\d\d)")
 POSITION_WORDS = (frozenset({"lat", "latitude", "y"}), frozenset({"lon", "long", "lng", "longitude", "x"}))
 SYSTEM_WORDS = frozenset("coord coordonnee coordonnees gps wgs wgs84 84 lambert lambert93 l93 93 72 2008".split())
 ADDRESS_FIELDS = ("address", "place")
@@ -133,9 +134,17 @@ def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]
         fields_by_column |= dict.fromkeys(counts[:1], "people")
     if content == "refuges" and "name" not in fields:
         fields_by_column |= {each: "name" for each in columns if folded[each] == {"lieu"}}
-    if "quantity" in fields:
+    if "quantity" in HEADERS[content].keys() - fields:
+        fields_by_column |= dict.fromkeys(_find_latest_quantity(columns), "quantity")
+    if "quantity" in fields_by_column.values():
         fields_by_column |= {each: "quantity" for each in columns if folded[each] == {"unite"}}
     return {column: fields_by_column.get(column, "") for column in columns}
+
+
+def _find_latest_quantity(columns: Sequence[str]) -> list[str]:
+    """Return the last year's column among those like “Quantité 2026”, or an empty list."""
+    years = {found[1]: each for each in columns if (found := DATED_QUANTITY.fullmatch(normalize_header(each)))}
+    return [years[max(years)]] if years else []
 
 
 def _names_axis(column: str, axis_words: frozenset[str]) -> bool:
@@ -179,7 +188,7 @@ def _holds_phones(column: str, cells: Sequence[str]) -> bool:
     Nine digits could also be a company number, so a leading 0 or +, or a “domicile” header, is required.
     """
     has_clue = any(cell.startswith(("0", "+")) or "domicile" in _list_words(column) for cell in cells)
-    return has_clue and all(map(FULL_PHONE_NUMBER.fullmatch, cells))
+    return has_clue and all(FULL_PHONE_NUMBER.fullmatch(cell.partition("(")[0].strip()) for cell in cells)
 
 
 def _list_words(header: str) -> frozenset[str]:

@@ -26,7 +26,7 @@ ALWAYS_ON_CALL = re.compile(
 )
 AMOUNT_WITH_UNIT = re.compile(
     r"\d+[.,]\d+ ?[^\W\d_][\w³² .]{0,20}|\d[\d ]{0,8}(t|tonnes?|kg|km|ha|l|litres?|m[23²³]?|ml|m[èe]tres?|st[èe]res?)"
-    r"|\d[\d ]{0,8}(palette|carton|lot|rouleau|caisse|bo[iî]te|pack|paquet|colis|big.?bag|bidon|f[uû]t)[sx]?",
+    r"|\d[\d ]{0,8}(palette|carton|lot|rouleau|caisse|bo[iî]te|pack|paquet|colis|big.?bag|bidon|f[uû]t|paire)[sx]?",
     re.IGNORECASE,
 )
 COUNT_UNITS = frozenset("u unite unites piece pieces pce pces pc pcs nb nombre ex".split())
@@ -38,6 +38,9 @@ LIVESTOCK = re.compile(
     r"\d (poul\w+|volailles|canards|dindes|vaches|bovins|veaux|porcs|truies|ovins|brebis|moutons|chevres|chevaux"
     r"|animaux|betes|tetes)\b"
 )
+GONE = re.compile(r"vendu|reforme|supprime|n.existe plus")
+IMMEDIATE = re.compile(r"immediat(e|ement|ely)?|(tout )?de suite|sans delai")
+SEVERAL_NAMES = re.compile(r"\w{2} \w+ *(\n|/|;|&| et | ou ) *\w+ \w{2}")
 DURATION_UNITS = {"minutes": "min", "hours_without_power": "h"}
 WRITTEN_UNIT = re.compile(r"\d ?[hjm:]", re.IGNORECASE)
 SEPARATORS = {"on_call": "; ", "remark": "; ", "point": " ; ", "contact_phone": ", ", "public_phone": ", "}
@@ -124,6 +127,8 @@ class RowParser:
         parsed.closure = parsed.closure or (_("hidden or struck through") if row.is_withdrawn else "")
         if any(map(statuses.mentions_death, row.cells.values())):
             parsed.notes.append(_("The row mentions a death: check it."))
+        if any(SEVERAL_NAMES.search(row.cells.get(each, "")) for each in self.columns_by_field.get("contact_name", ())):
+            parsed.notes.append(_("The row seems to name several people, who are saved as one. Give each a row."))
         parsed.deputy_of = parsed.data.pop("stands_in_for", "")
         parsed.deputies = [_pop_deputy(parsed, *names) for names in engine.DEPUTY_FIELDS.items()]
         _normalize_contact(parsed.data)
@@ -255,6 +260,8 @@ def _parse_duration(column: str, name: str, cell: str, notes: list[str]) -> str:
 
     A bare number is read in the unit of its header, as in “Délai (heures)”, or else in the field's unit.
     """
+    if name == "minutes" and IMMEDIATE.fullmatch(text.fold(cell)):
+        return "0"
     unit = units.find_unit(column, is_duration=True) or DURATION_UNITS[name]
     parsed = numbers.parse_hours(f"{cell} {unit}")
     parsed = numbers.parse_hours(cell) if parsed.is_unclear else parsed
@@ -287,7 +294,7 @@ def _append_to_name(parsed: ParsedRow) -> None:
         parsed.notes.append(_("“%(words)s” is added to the name.") % {"words": added})
     if remark != state:
         parsed.notes.append(_("Remark not imported: “%(remark)s”.") % {"remark": remark[:300]})
-    if parsed.closure and not state:
+    if parsed.closure and (not state or GONE.match(text.fold(state))):
         parsed.notes.append(
             _("The row says “%(words)s”: check that it belongs in the plan.") % {"words": parsed.closure}
         )

@@ -22,7 +22,7 @@ COLUMN_ROLES = {
     r"|\bfils\b|enfant|conjoint|(?<!nom de )famille|(nom|tel|telephone|prenom|adresse) (du )?contact"
     r"|contact (name|phone|nom|prenom)|\b(aides?|soins?|repas|visites?) a domicile"
     r"|emergency|\bkin\b|mail|courriel|naissance|dossier|secu|acces|digicode|mobilite|service|organisme"
-    r"|electronique|\bmel\b|^ancien(ne)?s? |\bancien(ne)?$|curat(eur|rice)|pharmaci|\bkine|docteur",
+    r"|electronique|\bmel\b|^ancien(ne)?s? |\bancien(ne)?$|curat(eur|rice)|pharmaci|\bkine|docteur|employeur",
     "phone": r"\b(tel\d?|telephones?|telephonique|phone|portable|port|mobile|gsm|fixe|telefoon|telefon)\b",
     "number": r"^(n|no|num|numero|nr)( de| dans la)?( maison| rue| voie| voirie)?$|^(huis|haus)(nummer|nr)$",
     "flat": r"^(n |no |numero )?(de |d )?(bte|boite|bus|app?t|appart|appartement|etage|bat|batiment|esc|escalier|porte"

@@ -47,7 +47,7 @@ FORMER_HEADING = re.compile(
 )
 CONTACT_CONSENT = re.compile(rf"{columns.CONSENT.pattern}|^(sms|textos?|appels?|inscri\w+|a (appeler|contacter))\b")
 DECEASED = re.compile(r"\b(dcd|decedee?|deces)\b|†|✝")
-MOVED = re.compile(r"\bdemenag(ement|ee?s?)\b")
+MOVED = re.compile(rf"\b(demenag(ement|ee?s?)\b|{MOVED_OUT})")
 EXIT_DATE_COLUMN = re.compile(r"(date (de )?)?(sortie|radiation)( du registre)?|(sortie?|radiee?)( e)? le")
 PRIVATE_COLUMN = re.compile(
     r"\b(niss|nir|iban|(registre|numero|n|no)\W+national|securite sociale|secu)\b"
@@ -150,7 +150,11 @@ def _list_call_warnings(person: ListedPerson) -> list[str]:
     """Return warnings about unreadable phone numbers, and about refusals to be registered or contacted."""
     warning = _("%(name)s (%(source)s): check the phone number “%(cell)s”, which was not read in full.")
     who = {"name": person.name, "source": person.source}
-    warnings = [warning % {**who, "cell": cell[:80]} for cell in person.unread_phones]
+    not_theirs = _("%(name)s (%(source)s): “%(cell)s” has an old number or somebody else’s. It is kept as a remark.")
+    warnings = [
+        (warning if labels.remove_not_theirs(cell, PHONE) == cell else not_theirs) % {**who, "cell": cell[:80]}
+        for cell in person.unread_phones
+    ]
     warning = _("%(name)s (%(source)s): the column “%(column)s” says no. Check their consent before contacting them.")
     refused = [column for column, cell in person.cells.items() if text.fold(cell).startswith(("non", "refus", "no "))]
     return warnings + [warning % {**who, "column": each} for each in refused if CONTACT_CONSENT.search(text.fold(each))]

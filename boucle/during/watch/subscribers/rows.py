@@ -113,7 +113,8 @@ def _apply_consent(row: Row, answers: dict[str, str]) -> None:
             _("%(who)s: %(words)s") % {"who": column, "words": cell[:120] or _("blank")},
         )
         is_email, is_sms = columns.EMAIL_COLUMN.search(header), columns.SMS_COLUMN.search(header)
-        if is_email and not is_sms and has_yes:
+        has_only_landlines = landlines and row.destinations == landlines
+        if is_email and not is_sms and (has_yes or (has_only_landlines and not cell and "alert" not in header)):
             if not row.emails:
                 continue
             row.emails = []

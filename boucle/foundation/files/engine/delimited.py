@@ -52,6 +52,10 @@ def read_lines(file: BinaryIO, encoding: str, delimiter: str, notes: list[Note])
         number, text = source.number, "".join(lines)
         if '"' in text:
             width = max(widths, key=lambda count: (count > 1, widths[count], count), default=0)
+            if _has_bare_ditto_marks(lines, delimiter, width):
+                source.put_back(lines[1:])
+                yield Line(number, [_unescape_formula(cell.strip()) for cell in lines[0].split(delimiter)])
+                continue
             text, used = _resolve_quotes(lines, delimiter, width, number, notes)
             source.put_back(lines[used:])
             if not text:
@@ -60,6 +64,13 @@ def read_lines(file: BinaryIO, encoding: str, delimiter: str, notes: list[Note])
             cells = _split_record(text, delimiter)
             widths[len(cells)] += 1
             yield Line(number, [_unescape_formula(cell.strip()) for cell in cells])
+
+
+def _has_bare_ditto_marks(lines: list[str], delimiter: str, width: int) -> bool:
+    """Return whether the first line is a whole row whose only quotes are ditto marks, each alone in its cell."""
+    cells = [cell.strip() for cell in lines[0].split(delimiter)]
+    is_whole = width > 1 and all(line.count(delimiter) == width - 1 for line in lines[:2])
+    return is_whole and cells.count('"') == lines[0].count('"')
 
 
 def _resolve_quotes(lines: list[str], delimiter: str, width: int, number: int, notes: list[Note]) -> tuple[str, int]:

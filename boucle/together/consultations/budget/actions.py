@@ -136,6 +136,11 @@ def _find_error(consultation: Consultation, ballot: PaperBallot) -> str:
     return ""
 
 
+def _compute_digest(ballots: Sequence[PaperBallot]) -> str:
+    content = sorted((each.code, sorted((item.number, n) for item, n in each.votes.items())) for each in ballots)
+    return hashlib.sha256(repr(content).encode()).hexdigest()
+
+
 @transaction.atomic
 def import_ballots(
     *,
@@ -159,8 +164,7 @@ def import_ballots(
         raise NotAllowedError(_("Only invited people vote here: import a row per ballot, with a column “Code”."))
     if replaces is not None:
         withdraw_import(round_=round_, user=user, import_id=replaces)
-    content = sorted((each.code, sorted((item.number, n) for item, n in each.votes.items())) for each in ballots)
-    digest = hashlib.sha256(repr(content).encode()).hexdigest()
+    digest = _compute_digest(ballots)
     if not is_repeat and round_.paper_imports.filter(digest=digest).exists():
         raise NotAllowedError(_("These ballots are already counted."))
     errors = {

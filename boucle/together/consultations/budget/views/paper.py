@@ -83,7 +83,8 @@ class WithdrawalForm(forms.Form):
 
 
 def _describe(record: PaperImport) -> str:
-    time = record.imported_at and formats.date_format(timezone.localtime(record.imported_at), "SHORT_DATETIME_FORMAT")
+    at = record.imported_at
+    time = formats.date_format(timezone.localtime(at), "SHORT_DATETIME_FORMAT") if at else ""
     count = ngettext("%(count)d paper ballot", "%(count)d paper ballots", record.ballots) % {"count": record.ballots}
     return " · ".join(filter(None, (record.name, time, count)))
 
