@@ -1,5 +1,6 @@
 """A member's tasks, a task page, the one-tap tick; emails about overdue tasks."""
 
+import re
 from datetime import datetime, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -64,6 +65,16 @@ def test_a_stranger_has_an_empty_page_and_a_visitor_signs_in() -> None:
     tasks_factories.task()
     assert "No pending tasks." in client_for(accounts.stranger()).get(reverse("tasks:mine")).content.decode()
     assert client_for().get(reverse("tasks:mine")).status_code == 302
+
+
+def test_the_history_tells_a_note_from_a_reassignment_with_a_note(place: Territory) -> None:
+    user, task = accounts.referent(place), tasks_factories.task(place)
+    actions.start_task(task=task, by=user)
+    actions.start_task(task=task, by=user, note="La clé manque.")
+    actions.assign_task(task=task, by=user, to=user, note="Je prends.")
+    html = client_for(user).get(task_url(task)).content.decode()
+    labels = re.findall(r"<strong>(Assigned|Started|Note added)", html)
+    assert labels == ["Assigned", "Started", "Note added", "Assigned"]
 
 
 def test_a_task_shows_its_history_to_those_involved_only() -> None:

@@ -50,13 +50,14 @@ def status_badge(task: Task, now: datetime | None = None) -> Badge:
 
 
 @register.simple_tag
-def step_label(step: Step) -> str:
+def step_label(step: Step, history: list[Step]) -> str:
+    """Return the label of one step in a task's history. `history` holds all the task's steps, in order."""
     if step.target == TaskStatus.TO_DO and step.note and step.by_id is None:
         return _("Returned by its team")
     if step.number == 1 or step.source == step.target:
         if step.number > 1 and step.target == TaskStatus.DONE:
             return _("Evidence added")
-        if step.number > 1 and step.target == TaskStatus.DROPPED:
+        if step.number > 1 and (step.target == TaskStatus.DROPPED or _is_progress_note(step, history)):
             return _("Note added")
         assignee = " · ".join(filter(None, (step.role, str(step.owner or ""))))
         return _("Assigned: %(who)s") % {"who": assignee}
@@ -66,6 +67,13 @@ def step_label(step: Step) -> str:
         TaskStatus.DONE: _("Ticked as done"),
         TaskStatus.DROPPED: _("Dropped"),
     }[TaskStatus(step.target)]
+
+
+def _is_progress_note(step: Step, history: list[Step]) -> bool:
+    # A reassignment may carry a note too, so compare the assignee with that of the previous step.
+    previous = history[history.index(step) - 1]
+    has_same_assignee = (step.role, step.owner_id) == (previous.role, previous.owner_id)
+    return step.target == TaskStatus.UNDER_WAY and bool(step.note) and has_same_assignee
 
 
 @register.filter
