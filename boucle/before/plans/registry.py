@@ -22,8 +22,8 @@ class PastLesson:
     """A lesson from an earlier event, shown on the contributions that it concerns."""
 
     title: str
-    address: str  # URL of the lesson
-    words: str  # the practice to follow from now on
+    url: str
+    recommendation: str  # the practice to follow from now on
     event: str  # name of the situation; may be empty
     on: date  # when it was observed
     stage: Any  # lazy label
@@ -41,7 +41,7 @@ class LessonQuery:
     places: Collection[int] = ()
     among: Collection[int] | None = None  # restrict to these lessons, by contribution id
     only_open: bool = False  # exclude lessons closed with evidence
-    most: int | None = None  # maximum number of results
+    limit: int | None = None
 
 
 LESSON_PROVIDERS: list[Callable[[LessonQuery], list[PastLesson]]] = []
@@ -51,4 +51,4 @@ def list_past_lessons(query: LessonQuery) -> list[PastLesson]:
     past_lessons = [past_lesson for provider in LESSON_PROVIDERS for past_lesson in provider(query)]
     return sorted(
         past_lessons, key=lambda past_lesson: (not past_lesson.is_open, -past_lesson.on.toordinal(), past_lesson.title)
-    )[: query.most]
+    )[: query.limit]

@@ -105,9 +105,9 @@ def _start_task(context: SeedContext, title: str, started: list[Activation]) -> 
     tasks_actions.start_task(task=_find_task(started, title), by=context.section_owner)
 
 
-def _play_inject(context: SeedContext, number: int, seen: str, started: list[Activation]) -> None:
+def _play_inject(context: SeedContext, number: int, observation: str, started: list[Activation]) -> None:
     inject = Inject.objects.filter(scenario=started[0].scenario_id).all()[number]
-    injects.play_inject(activation=started[0], inject=inject, user=context.coordinator, seen=seen)
+    injects.play_inject(activation=started[0], inject=inject, user=context.coordinator, observation=observation)
 
 
 def _end_activation(context: SeedContext, reason: str, started: list[Activation]) -> None:

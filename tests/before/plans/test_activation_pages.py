@@ -411,7 +411,7 @@ def test_the_public_debrief_reveals_no_names_or_injects(activation: Activation) 
     row = activation
     keeper = plans.manager(row.scenario.plan)
     one = plan_active_factories.inject(row.scenario, title="La sirène ne marche plus")
-    injects.play_inject(activation=row, inject=one, user=keeper, seen="Personne n’a bougé.")
+    injects.play_inject(activation=row, inject=one, user=keeper, observation="Personne n’a bougé.")
     tasks_actions.finish_task(task=plan_active_factories.tasks(row)[0], by=keeper, evidence="Vu par Léa.")
     plan_active_factories.ended(row)
     post_debrief(manager_client(row), row)
@@ -464,3 +464,10 @@ def test_the_measures_of_a_section_leave_out_those_that_were_retired() -> None:
     first.save()
     html = render_to_string("plans/active/measures.html", {"section": first.section})
     assert [one.title in html for one in (first, *others)] == [False, True, True, True]
+
+
+def test_a_scenario_without_measures_can_be_activated_from_its_page() -> None:
+    empty = plan_active_factories.scenario(measures=[])
+    client, activate = manager_client(empty), scenario_url("activate", empty)
+    assert f'href="{activate}"' in client.get(scenario_url("scenario", empty)).content.decode()
+    assert client.get(activate).status_code == 200

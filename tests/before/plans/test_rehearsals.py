@@ -286,7 +286,7 @@ def test_the_lesson_list_is_truncated_with_open_lessons_first(place: Territory) 
             one.contribution
             for one in plans_registry.list_past_lessons(plans_registry.LessonQuery(places=here, **wanted))
         ]
-        for wanted in ({}, {"most": 1}, {"only_open": True})
+        for wanted in ({}, {"limit": 1}, {"only_open": True})
     )
     assert (every, first, still) == ([opened.pk, closed.pk], [opened.pk], [opened.pk])
     assert plans_registry.list_past_lessons(plans_registry.LessonQuery(places=here, among=[])) == []

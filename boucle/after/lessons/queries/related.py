@@ -30,14 +30,14 @@ def _filter_lessons(lessons: QuerySet[Lesson], query: LessonQuery) -> QuerySet[L
         lessons = lessons.exclude(stage=Stage.VERIFIED)
     is_closed = ExpressionWrapper(Q(stage=Stage.VERIFIED), BooleanField())
     ordered = lessons.order_by(is_closed, "-observed_on", "contribution__title", "pk")
-    return ordered.select_related("contribution", "event").defer(*DEFERRED_FIELDS)[: query.most]
+    return ordered.select_related("contribution", "event").defer(*DEFERRED_FIELDS)[: query.limit]
 
 
 def _build_lesson_summary(lesson: Lesson) -> PastLesson:
     return PastLesson(
         title=lesson.contribution.title,
-        address=reverse("lessons:lesson", args=[lesson.contribution.reference]),
-        words=documents_engine.summarize(
+        url=reverse("lessons:lesson", args=[lesson.contribution.reference]),
+        recommendation=documents_engine.summarize(
             lesson.next or lesson.happened or lesson.contribution.text, MAX_SUMMARY_LENGTH
         ),
         event=lesson.event.name if lesson.event else "",

@@ -190,7 +190,7 @@ def list_offered_lessons(plan: Plan, among: Collection[int] | None = None) -> li
         places=territories_queries.list_descendant_ids(plan.territory),
         among=among,
         only_open=True,
-        most=MAX_OFFERED_LESSONS,
+        limit=MAX_OFFERED_LESSONS,
     )
     return registry.list_past_lessons(question)
 

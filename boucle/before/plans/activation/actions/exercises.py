@@ -158,7 +158,7 @@ def _create_lesson_scenario(plan: Plan, user: User, title: str, lessons: Sequenc
             user=user,
             minutes=FIRST_INJECT_MINUTE + number * INJECT_INTERVAL_MINUTES,
             title=past_lesson.title,
-            text=past_lesson.happened or past_lesson.words,
-            expected=past_lesson.words,
+            text=past_lesson.happened or past_lesson.recommendation,
+            expected=past_lesson.recommendation,
         )
     return created

@@ -84,23 +84,23 @@ def _save_inject(inject: Inject, fields: dict[str, Any]) -> Inject:
 
 
 @transaction.atomic
-def play_inject(*, activation: Activation, inject: Inject, user: User, seen: str = "") -> Played:
+def play_inject(*, activation: Activation, inject: Inject, user: User, observation: str = "") -> Played:
     """Reveal an inject to the players and send it to the crisis room. Idempotent.
 
-    `seen` is the controller's note on how the players reacted. Raises outside a running exercise, or for an inject of
-    another scenario.
+    `observation` is the controller's note on how the players reacted. Raises outside a running exercise, or for an
+    inject of another scenario.
     """
     rules.check_run(activation, user)
     locked = lock_activation(activation)
     rules.check_playable(locked)
     if inject.scenario_id != locked.scenario_id or inject.is_retired:
         raise NotAllowedError(_("This inject is no longer in this scenario."))
-    return _deliver_inject(locked, inject, user, seen)
+    return _deliver_inject(locked, inject, user, observation)
 
 
-def _deliver_inject(activation: Activation, inject: Inject, by: User | None, seen: str = "") -> Played:
+def _deliver_inject(activation: Activation, inject: Inject, by: User | None, observation: str = "") -> Played:
     """Record and broadcast an inject, once. The caller must hold the lock on the activation."""
-    defaults = {"at": clock.now(), "by": by, "seen": text.clean_line(seen)[:MAX_OBSERVATION_LENGTH]}
+    defaults = {"at": clock.now(), "by": by, "seen": text.clean_line(observation)[:MAX_OBSERVATION_LENGTH]}
     played, is_new = Played.objects.get_or_create(activation=activation, inject=inject, defaults=defaults)
     if is_new:
         events.inject_played.send(Played, played=played)

@@ -153,7 +153,7 @@ def build_debrief_context(activation: Activation, *, is_staff: bool) -> dict[str
         "activation": activation,
         "plan": activation.plan,
         "debrief": getattr(activation, "debrief", None),
-        "counted": stats,
+        "stats": stats,
         "figure": charts.build_outcome_chart(stats) if stats.tally.total else None,
         "is_staff": is_staff,
         "played_injects": list(reversed(board.list_played(activation.situation))) if is_staff else [],
@@ -174,7 +174,7 @@ def blank_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
     activation = _get_activation_or_404(request, number)
     activation_rules.check_follow(activation, request.user)
     stats = board.compute_stats(activation)
-    context = {"activation": activation, "plan": activation.plan, "counted": stats, "agenda": build_debrief_agenda()}
+    context = {"activation": activation, "plan": activation.plan, "stats": stats, "agenda": build_debrief_agenda()}
     return render_activation_page(request, "debrief_empty", context)
 
 

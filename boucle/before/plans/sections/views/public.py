@@ -89,9 +89,7 @@ def _build_section_context(request: HttpRequest, section: Section, *, is_staff: 
         "notes": (notes := notes_queries.list_public_notes(section)),
         "taken": (taken := notes_queries.list_notes_accepted_into(section)),
         "learnt": (learnt := registry.list_past_lessons(registry.LessonQuery([section.pk]))),
-        "linked": summary.list_linked_contributions(
-            section, excluded_urls={past_lesson.address for past_lesson in learnt}
-        ),
+        "linked": summary.list_linked_contributions(section, excluded_urls={past_lesson.url for past_lesson in learnt}),
         "is_public": section.plan.is_public and section.contribution.is_public,
         "entries": access.access_entries(section=section, reader=request.user),
         "panels": registry.list_panels(section, [*notes, *taken]),
