@@ -23,5 +23,8 @@ def collect_samples(rows: Sequence[Mapping[str, str]], columns: Iterable[str]) -
 
 
 def quote_unmapped_cells(cells: Mapping[str, str], mapping: Mapping[str, str]) -> str:
-    """Quote a row's text in the columns that are not imported, since it may say that the row is void."""
+    """Join the cells of the columns that are not imported, as “column : text”.
+
+    The user needs to see them, because such a cell may say that the row is cancelled.
+    """
     return " · ".join(f"{column} : {cell[:120]}" for column, cell in cells.items() if cell and not mapping.get(column))

@@ -31,7 +31,8 @@ class Resolution:
 class CommuneResolver:
     """Finds the commune that a postal code and a name refer to, within one territory.
 
-    `corrections` holds the user's corrections. `unknown` collects the places that were not found.
+    `corrections` maps a place as written in the file to the commune name that the user entered for it. `unknown`
+    collects the places that were not found, in the same form.
     """
 
     def __init__(self, territory: Territory, corrections: Mapping[str, str]) -> None:
@@ -87,8 +88,8 @@ class CommuneResolver:
         inside = {each.territory.code: each for each in candidates if each.is_inside}
         if len(inside) == 1:
             [(code, commune)] = inside.items()
-            guess = _("Commune: “%(said)s” is read as %(name)s.") % {
-                "said": guessed_from,
+            guess = _("Commune: “%(cell)s” is read as %(name)s.") % {
+                "cell": guessed_from,
                 "name": commune.territory.name,
             }
             return Resolution(code, guess if guessed_from else note)

@@ -1,4 +1,4 @@
-"""Build the private contact of an imported fiche, and keep it in line with later versions of the list."""
+"""Build and update the private contact of an imported fiche (a published listing), from its row in the file."""
 
 import re
 from collections.abc import Mapping
@@ -17,12 +17,12 @@ from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.messages import actions as messages_actions
 
 
-def build_details(given: Mapping[str, str]) -> lifecycle_actions.ContactDetails:
+def build_details(cells: Mapping[str, str]) -> lifecycle_actions.ContactDetails:
     return lifecycle_actions.ContactDetails(
-        name=given.get("name", "")[:80],
-        email=next(filter(_is_email, re.findall(r"[^\s,;/<>]+", given.get("email", ""))), ""),
-        phone=given.get("phone", "")[:100],
-        street=given.get("street", "")[:200],
+        name=cells.get("name", "")[:80],
+        email=next(filter(_is_email, re.findall(r"[^\s,;/<>]+", cells.get("email", ""))), ""),
+        phone=cells.get("phone", "")[:100],
+        street=cells.get("street", "")[:200],
     )
 
 
@@ -35,18 +35,19 @@ def _is_email(value: str) -> bool:
 
 
 def update_contact(
-    *, run: ImportRun, row: ImportRow, fiche: Contribution, given: Mapping[str, str]
+    *, run: ImportRun, row: ImportRow, fiche: Contribution, cells: Mapping[str, str]
 ) -> tuple[bool, str]:
     """Update a fiche's private contact from its imported row. Return (whether it changed, note for the report).
 
-    The note quotes no contact details, because the report is stored. A dry run saves nothing.
+    `cells` holds the row's filled contact cells, under the keys "name", "email", "phone" and "street". The note quotes
+    no contact details, because the report is stored. A dry run saves nothing.
     """
     contact = next((each for each in fiche.contacts.all() if each.purpose == Purpose.AUTHOR), None)
-    new = asdict(build_details(given)) | {"email": text.clean_email(build_details(given).email)}
+    new = asdict(build_details(cells)) | {"email": text.clean_email(build_details(cells).email)}
     old = {part: getattr(contact, part, "") for part in new}
     # An empty cell clears its field. A missing column or an invalid email address does not.
-    stated = [part for part in new if f"contact_{part}" in run.mapping.values() and (new[part] or part not in given)]
-    changes = {part: new[part] for part in stated if new[part] != old[part]}
+    provided = [part for part in new if f"contact_{part}" in run.mapping.values() and (new[part] or part not in cells)]
+    changes = {part: new[part] for part in provided if new[part] != old[part]}
     details = lifecycle_actions.ContactDetails(**(old | changes))
     if not changes or not (contact or details):
         return False, ""
@@ -62,7 +63,7 @@ def update_contact(
     message = _("Private contact changed: %(fields)s.") % {"fields": ", ".join(labels[part] for part in changes)}
     if old["email"] and "email" in changes:
         message += " " + _("Private links sent to the former address stop working.")
-    if old["name"] and "name" in changes and (kept := [part for part in old if old[part] and part not in stated]):
+    if old["name"] and "name" in changes and (kept := [part for part in old if old[part] and part not in provided]):
         fields = ", ".join(labels[part] for part in kept)
         message += " " + _("Kept, though it may belong to the former contact: %(fields)s.") % {"fields": fields}
     return True, message

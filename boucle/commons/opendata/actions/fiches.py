@@ -1,4 +1,4 @@
-"""Create or revise the fiches of an import's valid rows."""
+"""Create, revise or archive the fiches (published listings) that an import's rows describe."""
 
 import hashlib
 from collections.abc import Collection
@@ -65,7 +65,7 @@ class FicheWriter:
         self.pending = []
 
     def withdraw(self, fiche: Contribution | None) -> str:
-        """Archive the fiche of a confidential row and hide its page. Return a sentence for the report, or ""."""
+        """Archive the fiche of a row that the file marks as confidential. Return a sentence for the report, or ""."""
         if fiche is None or fiche.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED):
             return ""
         if self.is_dry_run:
@@ -101,7 +101,7 @@ class FicheWriter:
         if fiche.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED) or fiche.merged_into_id:
             message = _("Already imported; status: %(state)s.") % {"state": fiche.get_state_display().lower()}
             return RowResult(Outcome.KNOWN, message, content["title"], fiche)
-        is_changed, note = contacts.update_contact(run=self.run, row=row, fiche=fiche, given=draft.contact)
+        is_changed, note = contacts.update_contact(run=self.run, row=row, fiche=fiche, cells=draft.contact)
         result = self._revise(fiche, content, draft, digest, publishes=publishes)
         outcome = Outcome.REVISED if is_changed else result.outcome
         return replace(result, outcome=outcome, message=f"{result.message} {note}".strip())
@@ -139,7 +139,8 @@ class FicheWriter:
 def _is_unchanged(fiche: Contribution, content: Content, digest: str) -> bool:
     """Return whether the row is unchanged since its last import, or already matches the fiche.
 
-    The caller skips such a row, so that importing it again does not undo edits made on the site.
+    `digest` is the hash of `content`. The caller skips an unchanged row, so that importing it again does not undo edits
+    made on the site.
     """
     revisions = sorted(fiche.revisions.all(), key=lambda revision: revision.number)
     matches = [all(each.content.get(name) == value for name, value in content.items()) for each in revisions]

@@ -126,7 +126,7 @@ def _refresh(followed: FollowedFile) -> None:
 def finish_followed_import(*, run: ImportRun) -> None:
     """Make this run the followed file's last run, and delete the earlier runs.
 
-    Fiches whose row is no longer in the file are added to `vanished` and become due for review today.
+    Fiches whose row is no longer in the file are recorded in `FollowedFile.vanished`, and become due for review today.
     """
     if run.followed is None:
         return
@@ -141,4 +141,5 @@ def finish_followed_import(*, run: ImportRun) -> None:
 
 
 def purge_unused() -> int:
+    """Delete the followed files that have no import run left. Return how many."""
     return FollowedFile.objects.filter(runs=None).delete()[0]

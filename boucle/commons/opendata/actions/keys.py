@@ -51,8 +51,8 @@ def record_call(*, key: ApiKey) -> None:
     hour = now.replace(minute=0, second=0, microsecond=0)
     with connection.cursor() as cursor:
         cursor.execute(INCREMENT_CALLS_SQL, [key.pk, connection.ops.adapt_datetimefield_value(hour)])
-        [counted] = cursor.fetchone()
-    if counted > key.per_hour:
+        [call_count] = cursor.fetchone()
+    if call_count > key.per_hour:
         raise rules.RateLimitError(max(1, round(((hour + HOUR) - now).total_seconds())))
 
 

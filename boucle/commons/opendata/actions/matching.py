@@ -1,6 +1,7 @@
-"""Match import rows to the fiches of earlier imports.
+"""Match import rows to the fiches (published listings) that earlier imports created.
 
-An uncertain row is treated as new, because a wrong match would overwrite another fiche.
+An uncertain row is treated as new, because a wrong match would overwrite another fiche. A row's *key* is its identifier
+in the file, or else a hash of its title and place. `run.namesakes` lists the titles that several rows share.
 """
 
 import re
@@ -34,7 +35,7 @@ class FicheMatcher:
 
     def __init__(self, run: ImportRun, drafts: Collection[Draft]) -> None:
         self.run = run
-        self.claimed: set[int] = set()
+        self.matched_ids: set[int] = set()
         self.is_inside = cache(partial(territories_queries.is_within, outside_id=run.territory_id))
         self.uids = {draft.key: uid for draft in drafts if draft.has_identifier and (uid := _parse_uid(draft.key))}
         # These exclusions let the database use the partial indexes. Without them, each batch scans every fiche.
@@ -62,10 +63,11 @@ class FicheMatcher:
         return draft.source[:200] or self.run.source
 
     def choose_key(self, draft: Draft) -> str:
-        """Return the `source_key` for a new fiche: the row's key, or `spare_key` if another fiche already uses it."""
+        """Return the `source_key` for a new fiche: `draft.key`, or `draft.spare_key` if another fiche has that key."""
         return draft.spare_key if (self.get_source(draft), draft.key) in self.by_key else draft.key
 
     def find(self, draft: Draft, content: Content) -> Contribution | None:
+        """Return the row's existing fiche, or None. The fiche is remembered as matched for the rest of the batch."""
         keyed = (self.by_key.get((self.get_source(draft), key)) for key in (draft.spare_key, draft.key))
         fiche = next((each for each in keyed if each and self._is_same(each, draft, content)), None)
         if fiche is None and draft.key in self.uids:
@@ -74,7 +76,7 @@ class FicheMatcher:
             fiche = self._find_by_title(draft, content) or self._find_renamed(draft, content)
         if fiche is None or not self.is_inside(fiche.territory_id):
             return None
-        self.claimed.add(fiche.pk)
+        self.matched_ids.add(fiche.pk)
         return fiche
 
     def _is_same(self, fiche: Contribution, draft: Draft, content: Content) -> bool:
@@ -83,14 +85,14 @@ class FicheMatcher:
         A short identifier, such as a row number, may belong to something else in a later version of the file.
         """
         if draft.has_stable_identifier or not draft.has_identifier:
-            return fiche.pk not in self.claimed
+            return fiche.pk not in self.matched_ids
         if not self._is_unmatched(fiche) or not (
-            _is_in_same_commune(fiche, content) or _shares_a_detail(fiche, content)
+            _is_in_same_commune(fiche, content) or _has_same_point_or_text(fiche, content)
         ):
             return False
         if text.fold(fiche.title) == text.fold(content["title"]):
             return content["title"] not in self.run.namesakes or _has_same_place_and_day(fiche, content)
-        is_close = _shares_a_detail(fiche, content) or _compare_titles(fiche, content) >= MIN_SIMILARITY
+        is_close = _has_same_point_or_text(fiche, content) or _compare_titles(fiche, content) >= MIN_SIMILARITY
         return is_close and not self._has_title_in_file(fiche)
 
     def _find_by_title(self, draft: Draft, content: Content) -> Contribution | None:
@@ -98,7 +100,7 @@ class FicheMatcher:
         candidates = [each for each in named if _has_same_place_and_day(each, content)]
         if not candidates and len(named) == 1 and content["title"] not in self.run.namesakes:
             candidates = [
-                each for each in named if _is_in_same_commune(each, content) or _shares_a_detail(each, content)
+                each for each in named if _is_in_same_commune(each, content) or _has_same_point_or_text(each, content)
             ]
         return next(filter(self._is_unmatched, candidates), None)
 
@@ -115,13 +117,15 @@ class FicheMatcher:
             if _has_same_place_and_day(each, content)
             # “Salle A” and “Salle B” are different places.
             and re.findall(r"\d+|\b\w$", each.title) == re.findall(r"\d+|\b\w$", content["title"])
-            and (_shares_a_detail(each, content) or _compare_titles(each, content) >= MIN_SIMILARITY_ALONE)
+            and (_has_same_point_or_text(each, content) or _compare_titles(each, content) >= MIN_SIMILARITY_ALONE)
             and self._is_unmatched(each)
         ]
         return candidates[0] if len(candidates) == 1 else None
 
     def _is_unmatched(self, fiche: Contribution) -> bool:
-        return fiche.pk not in self.claimed and not ImportRow.objects.filter(contribution=fiche, run=self.run).exists()
+        return (
+            fiche.pk not in self.matched_ids and not ImportRow.objects.filter(contribution=fiche, run=self.run).exists()
+        )
 
     def _has_title_in_file(self, fiche: Contribution) -> bool:
         return hash(text.fold(fiche.title)) in _hash_titles(self.run.uid, _get_title_columns(self.run))
@@ -131,10 +135,10 @@ def _is_in_same_commune(fiche: Contribution, content: Content) -> bool:
     return bool(fiche.territory.code == content.get("territory", fiche.territory.code))
 
 
-def _shares_a_detail(fiche: Contribution, content: Content) -> bool:
+def _has_same_point_or_text(fiche: Contribution, content: Content) -> bool:
     """Return whether the fiche and the row have the same coordinates, or the same description and address.
 
-    A description that the import generated does not count.
+    A description that the import generated (a list of cells, or a copy of the title) does not count.
     """
     has_description = not content["text"].startswith("- ") and content["text"] != content["title"]
     has_same_text = has_description and fiche.text == content["text"] and fiche.address == content.get("address", "")

@@ -1,4 +1,4 @@
-"""Validate an import's rows with the form of their kind, then pass the valid rows to `FicheWriter`."""
+"""Validate an import's rows with the submission form of the contribution kind, and pass valid rows to `FicheWriter`."""
 
 import re
 from collections.abc import Sequence
@@ -55,19 +55,19 @@ class RowImporter:
         self.hours_columns = [column for column, target in columns.items() if target == "hours"]
         keys = {draft.key for draft in self.drafts.values()}
         self.writer = FicheWriter(run, self.drafts.values())
-        self.first: dict[str, ImportRow] = {}
+        self.first_by_key: dict[str, ImportRow] = {}
         earlier = run.rows.filter(key__in=keys, number__lt=rows[0].number) if rows else run.rows.none()
         for row in earlier.select_related("contribution").order_by("-number"):
-            self.first[row.key] = row
+            self.first_by_key[row.key] = row
 
     def import_row(self, row: ImportRow) -> RowResult:
         if row.pk not in self.drafts:
             return RowResult(Outcome.SKIPPED, format_parse_error(row.problem))
         draft = self.drafts[row.pk]
         row.key = draft.key
-        first = self.first.setdefault(draft.key, row) if draft.has_identifier or draft.data["title"] else row
-        if refusal := self._find_refusal(row):
-            return self._refuse(row, first, refusal)
+        first = self.first_by_key.setdefault(draft.key, row) if draft.has_identifier or draft.data["title"] else row
+        if ban := self._find_publication_ban(row):
+            return self._skip_and_withdraw(row, first, ban)
         if first is not row:
             return RowResult(
                 Outcome.KNOWN,
@@ -75,10 +75,10 @@ class RowImporter:
                 draft.data["title"],
                 first.contribution,
             )
-        if exclusion := self._find_exclusion(row):
-            return RowResult(Outcome.SKIPPED, exclusion, draft.data["title"])
+        if closure_message := self._find_closure(row):
+            return RowResult(Outcome.SKIPPED, closure_message, draft.data["title"])
         if error := self.communes.resolve(draft.postal_code, draft.commune).error:
-            return self._reject(draft, error)
+            return self._skip_invalid(draft, error)
         notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.parser_notes)]
         notes += _list_contact_warnings(draft.contact)
         notes += _list_hours_notes(
@@ -90,17 +90,17 @@ class RowImporter:
         if self.form.errors:
             notes += self.drop_invalid_optional(data)
         if self.form.errors:
-            return self._reject(draft, self.format_errors(self.form, draft))
+            return self._skip_invalid(draft, self.format_errors(self.form, draft))
         return self._save_row(row, draft, notes)
 
-    def _reject(self, draft: drafts.Draft, error: str) -> RowResult:
+    def _skip_invalid(self, draft: drafts.Draft, error: str) -> RowResult:
         matcher, title = self.writer.matcher, draft.data["title"]
         source = matcher.get_source(draft)
         if matcher.by_key.get((source, draft.key)) or matcher.by_title.get((source, title)):
             error += " " + _("The fiche from an earlier import is left as it is.")
         return RowResult(Outcome.SKIPPED, error, title)
 
-    def _find_refusal(self, row: ImportRow) -> str:
+    def _find_publication_ban(self, row: ImportRow) -> str:
         """Return an error message if the file says that this row must not be published, or else ""."""
         if words := next(filter(None, map(confidentiality.find_request, row.cells.values())), ""):
             return _("Not imported, because the row says “%(words)s”.") % {"words": words}
@@ -112,11 +112,11 @@ class RowImporter:
             return _("Not imported, because of its column “%(column)s”.") % {"column": column[:60]}
         return ""
 
-    def _refuse(self, row: ImportRow, first: ImportRow, refusal: str) -> RowResult:
-        """Skip a row that must not be published, and withdraw its fiche if one exists.
+    def _skip_and_withdraw(self, row: ImportRow, first: ImportRow, ban: str) -> RowResult:
+        """Skip a row that must not be published, and archive its fiche if one exists.
 
-        The fiche may come from an earlier import, or from `first`, the first row of this file that has the same
-        content.
+        `ban` is the message that gives the reason. `first` is the first row of the file that has the same key, and may
+        be `row` itself. The fiche comes from an earlier import, or from `first`.
         """
         draft = self.drafts[row.pk]
         if first is row:
@@ -128,10 +128,10 @@ class RowImporter:
             self.writer.flush()
             fiche = first.contribution
         withdrawal = self.writer.withdraw(fiche) or _("If it is already on the site, remove it.")
-        return RowResult(Outcome.SKIPPED, f"{refusal} {withdrawal}", draft.data["title"], fiche)
+        return RowResult(Outcome.SKIPPED, f"{ban} {withdrawal}", draft.data["title"], fiche)
 
-    def _find_exclusion(self, row: ImportRow) -> str:
-        """Return an error message if the file marks this row as closed, or else ""."""
+    def _find_closure(self, row: ImportRow) -> str:
+        """Return an error message if the file marks this row as closed, cancelled or inactive, or else ""."""
         closed = _("Its status is “%(status)s”, so it is not imported. If it was published earlier, archive it.")
         if status := cells.find_closed_status(row.cells, self.status_columns):
             return closed % {"status": status[:60]}
@@ -142,13 +142,13 @@ class RowImporter:
             return closed % {"status": closure}
         return ""
 
-    def _report_doubt(self, row: ImportRow, result: RowResult) -> RowResult:
+    def _handle_possibly_confidential(self, row: ImportRow, result: RowResult) -> RowResult:
         """Add a warning to the result of a row that may be confidential, and withdraw its published fiche.
 
         The fiche stays online if the wording is ambiguous (“interne”, “privé”) or an earlier import already flagged it.
         """
-        around = (str(values.get("said", "")) for _message, values in self.run.notes)
-        words = confidentiality.find_hint(" | ".join([*row.cells.values(), *around]))
+        surrounding_text = (str(values.get("said", "")) for _message, values in self.run.notes)
+        words = confidentiality.find_hint(" | ".join([*row.cells.values(), *surrounding_text]))
         warning = _("The file may mark this row as confidential (“%(words)s”).") % {"words": words or "…"}
         fiche, effect = result.contribution, _("A referent decides whether to publish it.")
         if fiche and fiche.state == State.PUBLISHED:
@@ -171,7 +171,7 @@ class RowImporter:
         if content.get("address") and place == self.run.territory and place.level != Level.COMMUNE:
             notes.append(_("No commune was found: the fiche is listed for all of %(name)s.") % {"name": place})
         result = self.writer.save(row, draft, content, place, " ".join(notes), publishes=publishes)
-        result = self._report_doubt(row, result) if row.problem == ImportRow.SECRET else result
+        result = self._handle_possibly_confidential(row, result) if row.problem == ImportRow.SECRET else result
         return self._add_privacy_warning(result, details, publishes=publishes) if details else result
 
     def _add_privacy_warning(self, result: RowResult, details: list[str], *, publishes: bool) -> RowResult:
@@ -218,6 +218,10 @@ class RowImporter:
         return isinstance(self.form.fields[name], MultipleChoiceField)
 
     def drop_invalid_optional(self, data: dict[str, Any]) -> list[str]:
+        """Remove the invalid optional values from `data`, validate the form again, and return a note per value.
+
+        Nothing is removed if the form has any other error, because the row is then rejected anyway.
+        """
         fields = self.form.fields
         has_place = bool(data["territory"])
         droppable = [
@@ -246,25 +250,25 @@ class RowImporter:
 
         A default or a guess adds a warning to `notes`.
         """
-        decided = self.run.themes.get(draft.category) if draft.category else ""
-        if decided:
-            return decided
+        mapped = self.run.themes.get(draft.category) if draft.category else ""
+        if mapped:
+            return mapped
         if default := self.run.default_theme:
             name = next((theme.names[0] for theme in self.theme_names if theme.slug == default), default)
             notes.append(_("Theme: “%(theme)s”, the default for this list.") % {"theme": name})
             return default
         hints = (draft.keywords, draft.data["title"], draft.data["text"][:THEME_HINT_LENGTH])
         own = (mapping.guess_theme(raw, self.theme_names) for raw in hints)
-        guessed, usual = next(filter(None, own), ""), self.run.themes.get("", "")
-        if guessed or usual:
-            names = next(theme.names for theme in self.theme_names if theme.slug == (guessed or usual))
+        guessed, list_theme = next(filter(None, own), ""), self.run.themes.get("", "")
+        if guessed or list_theme:
+            names = next(theme.names for theme in self.theme_names if theme.slug == (guessed or list_theme))
             raw = {"theme": names[0]}
             notes.append(
                 _("Theme: “%(theme)s” is a guess from its words, to be checked.") % raw
                 if guessed
                 else _("Theme: “%(theme)s” is a guess from the rest of the list, to be checked.") % raw
             )
-        return guessed or usual
+        return guessed or list_theme
 
     def format_errors(self, form: Form, draft: drafts.Draft) -> str:
         parts = []
@@ -306,9 +310,10 @@ def _list_contact_warnings(contact: dict[str, str]) -> list[str]:
 
 
 def _list_hours_notes(expression: str, written: Sequence[str]) -> list[str]:
-    """Return notes that show how the `written` opening hours were interpreted as `expression`.
+    """Return notes that show the user how a row's opening hours were read.
 
-    There are none if the hours are stored unchanged, or only as a comment.
+    `written` holds the cells of the file, and `expression` is the parsed result in OpenStreetMap syntax. There are no
+    notes if the result equals a cell, or is only a quoted comment.
     """
     if not expression or expression.startswith('"') or expression in written:
         return []
@@ -338,7 +343,7 @@ def _format_unknown_theme(category: str) -> str:
 
 
 def _format_dropped_note(label: object, raw: object) -> str:
-    return _("%(field)s: “%(said)s” is left out.") % {"field": label, "said": str(raw or "")[:60]}
+    return _("%(field)s: “%(cell)s” is left out.") % {"field": label, "cell": str(raw or "")[:60]}
 
 
 def _format_fix_note(code: str) -> str:

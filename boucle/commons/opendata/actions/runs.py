@@ -1,4 +1,4 @@
-"""Create, configure, stop and delete import runs."""
+"""Create, configure, stop and delete import runs. A run holds one uploaded file's rows and the user's choices."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -36,6 +36,11 @@ HEADING_COLUMN = gettext_noop("Heading above the row")
 
 @dataclass(frozen=True)
 class ImportChoices:
+    """The user's settings for an import. Each is described on the matching field of `ImportRun`.
+
+    `columns` becomes `ImportRun.mapping`, which maps each column to the field that it fills.
+    """
+
     columns: dict[str, str] = field(default_factory=dict)
     themes: dict[str, str] = field(default_factory=dict)
     places: dict[str, str] = field(default_factory=dict)
@@ -114,7 +119,7 @@ def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
                     run_id=run.pk,
                     number=row.line,
                     cells={name: text.clean(value)[:MAX_CELL_LENGTH] for name, value in row.cells.items()},
-                    problem=row.problem or _find_doubt(row),
+                    problem=row.problem or _get_review_flag(row),
                 )
                 for row in batch
             ]
@@ -124,7 +129,7 @@ def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
     return count
 
 
-def _find_doubt(row: files.Row) -> str:
+def _get_review_flag(row: files.Row) -> str:
     if row.is_withdrawn:
         return ImportRow.WITHDRAWN
     return ImportRow.SECRET if confidentiality.find_hint(" | ".join(row.cells.values())) else ""
@@ -147,9 +152,9 @@ def _flag_confidential_rows(run: ImportRun, table: files.Table) -> None:
 
 @transaction.atomic
 def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
-    """Save the user's mapping choices, and guess those that are missing.
+    """Save the user's choices on the run, and guess the columns, themes and source name that are missing.
 
-    Raises ImportRefusedError for an unknown column or target.
+    Raises ImportRefusedError for an unknown column, field or theme.
     """
     targets = imports.get_column_targets(run.kind)
     _check_columns(run, choices, targets)

@@ -1,4 +1,4 @@
-"""API authentication and input validation, with the same forms as the pages."""
+"""API authentication, and input validation that reuses the forms of the HTML pages."""
 
 from typing import Any
 
@@ -72,7 +72,10 @@ def parse_with_form(
     situation: Situation | None,
     initial: dict[str, Any] | None = None,
 ) -> Any:
-    """Return the kind's form, bound and valid. Raises InvalidInputError for form errors and unknown fields."""
+    """Validate `payload` with the submission form of this contribution kind, and return the bound form.
+
+    Raises InvalidInputError for form errors and unknown fields.
+    """
     form_class: Any = imports.get_form_class(kind)  # takes a territory and a situation
     unknown = sorted(set(payload) - set(form_class.base_fields))
     if unknown:

@@ -1,4 +1,4 @@
-"""API endpoints for the themes and territories that filters and forms accept."""
+"""API endpoints that list the themes and territories, whose codes the other endpoints take as input."""
 
 from typing import Any
 

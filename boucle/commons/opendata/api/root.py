@@ -2,20 +2,19 @@
 
 from typing import Any
 
-import orjson
 from django.http import HttpRequest
 from ninja import NinjaAPI
 from ninja.renderers import BaseRenderer
 
 from boucle.commons.opendata.api import fiches, follow, lookups, problems
-from boucle.commons.opendata.exports import geojson
+from boucle.commons.opendata.exports import json_page
 
 
 class OrjsonRenderer(BaseRenderer):
     media_type = "application/json"
 
     def render(self, request: HttpRequest, data: Any, *, response_status: int) -> Any:
-        return orjson.dumps(data, option=geojson.ORJSON_OPTIONS, default=str)
+        return json_page.encode_json(data)
 
 
 api = NinjaAPI(

@@ -67,7 +67,10 @@ def split_period(value: str) -> tuple[str, str]:
 
 
 def parse_is_full(value: str) -> ParsedCell[str]:
-    """Return "true" only for a clear yes, because a place wrongly marked as full turns people away."""
+    """Parse a “full” cell into "true" or "false".
+
+    Only a clear yes gives "true", because a place wrongly marked as full turns people away.
+    """
     words = text.tokenize(value)
     answer = True if words in (["complet"], ["complete"], ["plein"], ["full"]) else scalars.parse_boolean(value)
     if answer is None:
@@ -88,9 +91,10 @@ def find_closed_status(cells: Mapping[str, str], columns: Iterable[str]) -> str:
 
 
 def list_remark_columns(columns: Iterable[str], mapping: Mapping[str, str]) -> list[str]:
-    """Return the columns in which “fermé” or “annulé” applies to the whole row.
+    """Return the columns in which “fermé” (closed) or “annulé” (cancelled) applies to the whole row.
 
     These are the title, address, date and remark columns. In a column such as “Dimanche”, the word applies to one day.
+    `mapping` maps each column to the form field that it fills.
     """
     return [
         column
@@ -103,7 +107,7 @@ def list_remark_columns(columns: Iterable[str], mapping: Mapping[str, str]) -> l
 def find_closure(cells: Mapping[str, str], mapping: Mapping[str, str], remark_columns: Iterable[str]) -> str:
     """Return the word that marks the row as closed or cancelled, or "".
 
-    The remark columns are searched first. A description counts only if that word is its whole text.
+    The word may be anywhere in `remark_columns`. In a description column, it must be the whole cell.
     """
     remarks = (statuses.find_closure(cells.get(column, "")) for column in remark_columns)
     texts = (cell for column, cell in cells.items() if mapping.get(column) == "text" and len(cell) < 30)
@@ -129,7 +133,10 @@ def is_about_publication(words: str) -> bool:
 
 
 def find_excluding_column(cells: Mapping[str, str], flags: Mapping[str, tuple[bool | None, ...]]) -> str:
-    """Return the column whose cell says that the row must not be published, or ""."""
+    """Return the column whose cell says that the row must not be published, or "".
+
+    `flags` comes from `list_flag_columns`. A remark such as “ne pas publier” counts in any column.
+    """
     for column, value in cells.items():
         is_flagged = column in flags and any(
             parse(value) in flags[column] for parse in (scalars.parse_boolean, scalars.parse_consent)

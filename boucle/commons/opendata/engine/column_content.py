@@ -1,4 +1,4 @@
-"""Complete a column mapping by looking at the unmatched headers and at the contents of their cells."""
+"""Guess the form field of the columns whose header has no exact match, from header patterns and cell values."""
 
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
@@ -55,10 +55,10 @@ def complete_mapping(
 
 
 def _find_schedule_columns(guessed: Mapping[str, str], cells: Mapping[str, Sequence[str]]) -> dict[str, str]:
-    """Map the columns that hold opening days or times to "hours".
+    """Return {column: field} for the unmapped columns that hold opening days or times.
 
-    A column that contains calendar dates is never mapped to "hours". If its header is like “Jour”, it becomes the date
-    column, unless there already is one.
+    The field is "hours", except for a column that contains calendar dates. Such a column becomes the event's date if
+    its header is like “Jour” and no other column gives the date. Otherwise it stays unmapped.
     """
     parts = {column: schedules.classify_column(column)[0] for column in cells if column not in guessed}
     dated = [column for column in parts if any(DATE.search(cell) for cell in cells[column])]

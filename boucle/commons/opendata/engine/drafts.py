@@ -77,10 +77,11 @@ class Draft:
 
 
 def build_draft(cells: Mapping[str, str], mapping: Mapping[str, str], shared: Container[str] = ()) -> Draft:
-    """Convert a row's cells to a draft, using the column mapping. The theme is not resolved yet.
+    """Convert a row's cells to a draft. `mapping` maps each column to the field that it fills.
 
-    `shared` lists the titles and identifiers that several rows use. To keep keys distinct, a shared title is combined
-    with the row's dates and hours, and a shared identifier with the row's title.
+    The draft's `key` identifies the row across imports: it is the row's identifier, or else a hash of its title and
+    place. `shared` lists the titles and identifiers that several rows use. To keep keys distinct, a shared title is
+    combined with the row's dates and hours, and a shared identifier with the row's title.
     """
     parser_notes: list[ParsedCell[str]] = []
     fields = _group_cells(cells, mapping, parser_notes)

@@ -69,8 +69,8 @@ def guess_columns(columns: Sequence[str], targets: Collection[str]) -> dict[str,
 def _guess_contact_columns(folded: Mapping[str, str]) -> dict[str, str]:
     """Map the columns that hold a person's name, phone or email to the private contact fields.
 
-    Other columns about a person are dropped. If the file has a column of first names, the "name" column is read as a
-    surname and not as a title.
+    `folded` maps each column to its normalized header. Other columns about a person are mapped to "", which leaves them
+    out. If the file has a column of first names, the "name" column is read as a surname and not as a title.
     """
     guessed = {}
     has_first_names = any(name in synonyms.FIRST_NAME_HEADERS for name in folded.values())
@@ -115,7 +115,7 @@ def guess_theme(value: str, themes: Sequence[ThemeNames]) -> str:
 
 
 def _match_by_stems(source: set[str], themes: Sequence[ThemeNames]) -> str:
-    """Return the theme whose names share the most word stems with `source`.
+    """Return the slug of the theme whose names share the most word stems with the stems in `source`.
 
     If several themes tie, return their common parent, or "" if they have none.
     """
@@ -153,10 +153,10 @@ def _match_by_synonym(source: str, themes: Sequence[ThemeNames]) -> str:
 
 
 def match_choices(source: str, offered: Mapping[str, Sequence[str]]) -> tuple[list[str], list[str]]:
-    """Return the choice values that a cell matches, and the parts of the cell that match none.
+    """Match a cell (`source`) to a field's choices. Return (matched choice values, unmatched parts of the cell).
 
-    `offered` maps each value to its labels. A word such as "everybody" is ignored. A cell with a negation matches
-    nothing.
+    `offered` maps each choice value to its labels. A word such as "everybody" is ignored. A cell with a negation, such
+    as “sauf enfants”, matches nothing.
     """
     is_label = any(files.normalize_header(source) in map(files.normalize_header, names) for names in offered.values())
     if not is_label and synonyms.NEGATION.search(files.normalize_header(source)):

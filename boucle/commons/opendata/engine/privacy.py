@@ -1,4 +1,4 @@
-"""Detect files that list people, and find personal details in the public fields of a row."""
+"""Keep personal data out of imported listings: make personal columns private, and detect personal details in rows."""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
@@ -82,9 +82,9 @@ CONTACT_FIELDS = ("public_phone", "public_email", "address", "lat", "point")
 
 
 def is_list_of_people(mapping: Mapping[str, str], columns: Iterable[str], rows: Sequence[Mapping[str, str]]) -> bool:
-    """Return whether each row of the file describes a person, judging by the headers and the titles.
+    """Return whether each row of the file describes a person, judging by the headers and the title cells.
 
-    Contact columns are ignored, because lists of organisations have them too.
+    Headers that name a role, such as “Prénom du président”, are ignored, because lists of organisations have them too.
     """
     headers = (name for name in map(files.normalize_header, columns) if not CONTACT_WORDS & set(name.split()))
     return any(map(PERSON_HEADER.search, headers)) or bool(_find_name_columns(mapping, rows))
@@ -169,7 +169,10 @@ def find_personal_text(values: Iterable[str], country: str) -> list[str]:
 
 
 def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: str) -> list[str]:
-    """Return the row's public values that may identify an individual."""
+    """Return the values in a row's form data that may identify an individual.
+
+    `is_person` says that the row describes a person. Its phone, email, address and position then always count.
+    """
     found = find_personal_text(data.values(), country) + _find_homes(data)
     if is_person_name(data["title"]):
         found, is_person = [data["title"], *found], True

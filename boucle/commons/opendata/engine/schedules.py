@@ -31,14 +31,20 @@ OSM_COLUMNS = frozenset({"hours", "opening_hours"})  # in OpenStreetMap syntax, 
 
 @lru_cache(maxsize=256)
 def classify_column(column: str) -> tuple[str, str]:
-    """Return the column's type (a key of PARTS, or "") and, for a weekday column, the days in its header."""
+    """Return (column type, days) for a header, such as ("weekday", "lun-ven") for “Lun au ven”.
+
+    The type is a key of PARTS, or "" for an unrelated column. The days are "" unless the type is "weekday".
+    """
     name = files.normalize_header(column)
     part, found = next(((part, found) for part, each in PARTS.items() if (found := each.fullmatch(name))), ("", None))
     return part, re.sub(r"(?<!week) (au )?", "-", found[1]) if found and part == "weekday" else ""
 
 
 def parse_hours(cells: Mapping[str, str], columns: Sequence[str], *, is_one_day: bool) -> ParsedCell[str]:
-    """Parse the opening hours spread over these columns. Hours without days are accepted only with `is_one_day`."""
+    """Parse the opening hours spread over these columns into OpenStreetMap syntax.
+
+    `is_one_day` says that the row is a one-day event, whose hours therefore need no day of the week.
+    """
     remarks = {column: cells[column] for column in columns if _is_day_remark(column, cells.get(column, ""))}
     if remarks:
         others = _parse_columns({key: cells[key] for key in cells if key not in remarks}, columns, is_one_day=False)
@@ -121,7 +127,10 @@ def _adds_no_hours(column: str, cells: Mapping[str, str], columns: Sequence[str]
 
 @lru_cache(maxsize=16)
 def _list_days_without_column(columns: tuple[str, ...]) -> list[str]:
-    """Return the days missing from a table that has one column per day. Return [] if it covers Monday to Friday."""
+    """Return the days that have no column, in a table with one column per day.
+
+    Return [] if Monday to Friday all have a column, because the weekend is then taken to be closed.
+    """
     headers = [classify_column(column)[1].replace("week end", "sam-dim") for column in columns]
     covered: set[int] = set()
     for days in filter(None, headers):

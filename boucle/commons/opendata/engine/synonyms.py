@@ -1,4 +1,7 @@
-"""French and English synonyms for the column headers and categories of real files."""
+"""French and English words and patterns that recognise a file's column headers, categories and row statuses.
+
+A *target* is the form field that a column fills. *Folded* text is in lower case, without accents.
+"""
 
 import re
 

@@ -74,10 +74,10 @@ HXL_TAGS: Mapping[str, str] = {
 
 
 def list_columns() -> list[Column]:
-    """Return the columns of all kinds in CSV order, each name once.
+    """Return the export columns of all contribution kinds, in CSV order and each name once.
 
-    Columns without `added_on` come first, ordered by kind. A name that several kinds use appears at its last position.
-    Columns with `added_on` follow in date order, so adding a column never moves an existing one.
+    The original columns, which have no `added_on` date, come first, ordered by kind. A name that several kinds use
+    appears at its last position. Later columns follow in the order of `added_on`, so adding one never moves another.
     """
     kinds = sorted(registry.KINDS.values(), key=lambda kind: kind.number)
     named = [*SHARED_COLUMNS, *(column for kind in kinds for column in kind.columns)]
@@ -90,6 +90,7 @@ def list_columns() -> list[Column]:
 
 @lru_cache
 def get_column_getters(kind: str) -> tuple[tuple[str, ...], tuple[Callable[[Any], Any], ...]]:
+    """Return two parallel tuples for a contribution kind: its column names, and the functions that read them."""
     own = {column.name: column.read for column in registry.get_kind(kind).columns}
     found = {**{column.name: column.read for column in SHARED_COLUMNS}, **own}
     return tuple(found), tuple(found.values())

@@ -41,9 +41,9 @@ def parse_format(request: HttpRequest) -> str:
 def list_export_links(
     search_filter: BaseFilter, offered: Iterable[tuple[str, Any]], *, for_people: bool
 ) -> list[tuple[Any, str, str]]:
-    """Return (label, query string, content type) for each format in `offered`.
+    """Return (label, query string, content type) for each (format name, label) pair in `offered`.
 
-    With `for_people`, the CSV link points to the variant for Excel.
+    With `for_people`, the CSV link points to the variant that opens directly in Excel.
     """
     for_spreadsheet = "1" if for_people else ""
     return [
@@ -78,7 +78,10 @@ def export_response(request: HttpRequest, search_filter: BaseFilter, format_name
 
 
 def _compute_etag(request: HttpRequest, search_filter: BaseFilter) -> str:
-    """Hash the URL, language, territory revision and date. With the open-now filter, the minute is included too."""
+    """Hash the URL, the language, the territory's change counter (`revision`) and the date.
+
+    With the “open now” filter, the rows depend on the time, so the current minute is hashed too.
+    """
     now = clock.now()
     period = f"{now:%Y-%m-%dT%H:%M}" if search_filter.is_open_now else f"{now:%Y-%m-%d}"
     parts = [request.get_full_path(), translation.get_language() or "", str(search_filter.territory.revision), period]

@@ -1,4 +1,4 @@
-"""Read the files that are followed by URL."""
+"""Queries for followed files: partners' files that are downloaded from a URL and imported again on a schedule."""
 
 from datetime import timedelta
 
@@ -22,7 +22,10 @@ def list_due() -> list[FollowedFile]:
 
 
 def find_for_fiche(fiche: Contribution) -> FollowedFile | None:
-    """Return the followed file that a fiche comes from. Its `has_vanished` says whether the fiche's row is gone."""
+    """Return the followed file that a fiche was imported from, or None.
+
+    The result is annotated with `has_vanished`, which is non-zero if the fiche's row is no longer in the file.
+    """
     if fiche.origin != Origin.IMPORT:
         return None
     files = select_followed().filter(

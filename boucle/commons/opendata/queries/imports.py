@@ -1,4 +1,4 @@
-"""Queries for imports: column targets, available themes, samples and progress."""
+"""Queries for imports: the fields that columns can fill, themes, sample rows, progress and report notes."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -54,6 +54,7 @@ def list_importable_kinds() -> list[registry.Kind]:
 
 
 def get_column_targets(kind: str) -> dict[str, Any]:
+    """Return {field name: label} for the fields that a column can fill, for this contribution kind."""
     fields = get_form_class(kind).base_fields
     labels = registry.get_kind(kind).labels
     own = {
@@ -63,6 +64,7 @@ def get_column_targets(kind: str) -> dict[str, Any]:
 
 
 def get_choice_labels(kind: str) -> dict[str, dict[str, list[str]]]:
+    """Return {field name: {choice value: [French label, English label]}} for the choice fields of a kind's form."""
     fields = get_form_class(kind).base_fields.items()
     listed: dict[str, Any] = {
         name: field for name, field in fields if isinstance(field, forms.ChoiceField) and name != "theme"
@@ -144,7 +146,10 @@ def select_missing_fiches(run: ImportRun) -> QuerySet[Contribution]:
 
 
 def list_guessed_themes(run: ImportRun) -> dict[str, str]:
-    """Map the file's categories to the names of their guessed themes, except categories named like their theme."""
+    """Return {category in the file: theme name} for the guesses that the user should check.
+
+    A category that has the same name as its theme is left out, and so is one whose theme the user changed.
+    """
     themes = list_theme_names(run.situation)
     names = {theme.slug: theme.names for theme in themes}
     return {
@@ -158,7 +163,10 @@ def list_guessed_themes(run: ImportRun) -> dict[str, str]:
 
 
 def find_categories_and_duplicates(run: ImportRun) -> tuple[list[str], list[str]]:
-    """Return two lists: the file's categories, and the titles and identifiers that several rows share."""
+    """Return (categories, duplicates) for the file.
+
+    The duplicates are the titles that several rows share, and the identifiers that appear with different titles.
+    """
     categories: dict[str, None] = {}
     titles: Counter[str] = Counter()
     named: dict[str, int] = {}  # identifier → hash of its first title, to save memory
@@ -182,7 +190,10 @@ def find_categories_and_duplicates(run: ImportRun) -> tuple[list[str], list[str]
 
 
 def guess_default_theme(run: ImportRun, themes: Sequence[mapping.ThemeNames]) -> str:
-    """Guess a theme for a file that has no theme column. The first rows are tried, then the source's name."""
+    """Guess a theme for a file that has no theme column.
+
+    Use the theme of most of the first rows. Without a majority, try the source's name, then the commonest theme.
+    """
     text_columns = [column for column, target in run.mapping.items() if target in ("title", "text", synonyms.KEYWORDS)]
     rows = run.rows.filter(problem__in=ImportRow.READABLE).values_list("cells", flat=True)[:MAX_CATEGORIES]
     content = [" ".join(cells[column] for column in text_columns if cells.get(column)) for cells in rows]

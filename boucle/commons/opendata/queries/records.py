@@ -1,6 +1,7 @@
-"""Load published contributions as lightweight records, in chunks.
+"""Load published contributions for export, in chunks, as named tuples called records.
 
-Only SHARED_FIELDS, the kind's table and its lookups are selected, so no other data can be exported by mistake.
+Only three things are selected: SHARED_FIELDS, the table of the contribution's kind, and the subqueries in that kind's
+`lookups`. No other data can therefore be exported by mistake.
 """
 
 from collections import namedtuple
@@ -88,7 +89,10 @@ def get_record(contribution: Contribution) -> Record | None:
 
 
 def restrict_to_shareable(search_filter: filters.BaseFilter) -> filters.BaseFilter:
-    """Restrict a filter to the rows whose authors agreed to open data. A filter on several kinds is left unchanged."""
+    """Restrict a filter to the rows whose authors agreed to open data.
+
+    A filter on several contribution kinds is left unchanged: `RecordLoader` drops its other rows while loading.
+    """
     if not isinstance(search_filter, filters.Filter):
         return search_filter
     name = registry.get_kind(search_filter.kind).open_data_filter

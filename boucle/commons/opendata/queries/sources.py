@@ -1,4 +1,8 @@
-"""Choose an import's source name. Rows only match fiches of the same source, so a renamed file must keep its source."""
+"""Choose the source name of an import, which is stored on each fiche (listing) that the import creates.
+
+A row can only update a fiche that has the same source name. A new version of a file must therefore get the earlier
+source name, even if the file was renamed.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection
@@ -69,9 +73,9 @@ def _find_earlier_source(run: ImportRun, name: str, drafts: Collection[Draft]) -
 
 
 def _may_be_same(draft: Draft, commune: str, address: str, description: str) -> bool:
-    """Return whether a row may describe this fiche, which has the same title.
+    """Return whether a row may describe a fiche that has the same title, and this commune, address and description.
 
-    They must agree on the commune, and on either the address or the description.
+    The commune must agree. So must the address or the description, unless the fiche has no address.
     """
     # A short or generated description, such as “Eau potable”, fits many places.
     is_specific = len(description.split()) >= MIN_DESCRIPTION_WORDS and "text_made" not in draft.fixes

@@ -111,16 +111,15 @@ def run_progress(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpRespons
 
 def _build_progress_context(run: ImportRun) -> dict[str, Any]:
     counts = imports.count_outcomes(run)
-    return {"run": run, "counts": counts, "done": run.total - counts["waiting"]}
+    outcomes = [(outcome, counts[outcome.value]) for outcome in Outcome]
+    return {"run": run, "outcomes": outcomes, "done": run.total - counts["waiting"]}
 
 
 def _build_report_context(run: ImportRun) -> dict[str, Any]:
-    counts = imports.count_outcomes(run)
     rows = run.rows.exclude(sentence="").order_by("-has_personal_data", "number")
     return {
-        "run": run,
-        "outcomes": [(outcome, counts[outcome.value]) for outcome in Outcome],
-        "is_tried": run.stage == Stage.DRY_RUN_DONE,
+        **_build_progress_context(run),
+        "is_dry_run_done": run.stage == Stage.DRY_RUN_DONE,
         "rows": [(row.number, row.title, row.get_outcome_display(), row.sentence) for row in rows[:MAX_ROWS_SHOWN]],
         "row_count": rows.count(),
         "notes": imports.format_run_notes(run),

@@ -1,4 +1,4 @@
-"""Import, edit and purge the register. Every write and read is recorded in the access log."""
+"""Import, edit and purge the register of vulnerable people. Every write and read is recorded in the access log."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -116,6 +116,7 @@ def log_view(*, people: Iterable[RegisteredPerson], user: User | None) -> None:
 
 @transaction.atomic
 def purge_register() -> int:
+    """Delete expired register entries, old welfare calls and old access logs. Return the number of entries deleted."""
     old_calls = Callee.objects.filter(campaign__ended_at__lt=clock.now() - CALLS_RETENTION)
     # Older campaigns predate the register, so their callees have separate contacts. Delete those too.
     Contact.objects.filter(pk__in=old_calls.values("contact"), registration=None).delete()
@@ -148,9 +149,10 @@ def _format_duplicate_warning(name: str, housemates: list[str], *, has_namesake:
 def _update_person(
     person: RegisteredPerson, listed: ListedPerson, country: str, first_source: str | None
 ) -> ImportedRow:
-    """Merge an imported row into a register entry and save it.
+    """Merge an imported row into a register entry and save the entry.
 
-    If an earlier row of the same file matched this entry, `first_source` says where that row is in the file.
+    `first_source` is the position, such as “line 4”, of an earlier row of this file that matched the same entry. It is
+    None if there was no such row.
     """
     stored = to_listed_person(person)
     if first_source is None:
@@ -184,9 +186,10 @@ def _list_absent(merged: ListedPerson, listed: ListedPerson, country: str) -> tu
 
 
 def _merge_addresses(merged: ListedPerson, stored: str, new: str, stored_on: date | None) -> ListedPerson:
-    """Return `merged` with one address. If the two addresses differ, the other one is added to the remarks.
+    """Return `merged` with one address, chosen between `stored` and `new`. A differing one is added to the remarks.
 
-    `stored_on` is the date of the stored address, or None if both addresses come from the same file.
+    `stored_on` is the date of the stored address, and the new address then wins. `stored_on` is None if both addresses
+    come from the same file, and the first one then wins.
     """
     if not (stored and new) or matching.parse_home(stored).is_same(matching.parse_home(new)):
         return replace(merged, address=max(stored or new, new, key=lambda each: len(matching.parse_home(each).flat)))

@@ -14,7 +14,7 @@ TRAILING_LABEL = re.compile(r"\s*\([^()]*\)|[^,;/(:]*(?=[,;/(]| - | ou )|")
 
 
 def remove_not_theirs(cell: str, value_pattern: re.Pattern[str]) -> str:
-    """Remove the values that are outdated or belong to somebody else.
+    """Replace with underscores the matches of `value_pattern` that are labelled as outdated or as somebody else's.
 
     For example, “04 65 71 00 01 (fille : 06 39 98 00 01)” keeps only its first number.
     """

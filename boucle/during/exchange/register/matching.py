@@ -93,9 +93,9 @@ def build_profile(person: ListedPerson, country: str) -> Profile:
 def find_match(row: Profile, namesakes: Mapping[int, Profile], in_file: Mapping[int, Sequence[Profile]]) -> int | None:
     """Return the id of the register entry that `row` describes, or None.
 
-    `namesakes` holds the entries with the same name. `in_file` maps an entry to the rows of the current file that
-    already matched it. Two rows of one file with different phone numbers are never merged, because reaching one person
-    would then mark both as safe.
+    `namesakes` maps the id of each entry with the same name to its profile. `in_file` maps an entry's id to the rows of
+    the current file that already matched that entry. Two rows of one file with different phone numbers are never
+    merged, because reaching one person would then mark both as safe.
     """
     ranks = {}
     for key, entry in namesakes.items():

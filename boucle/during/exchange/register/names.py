@@ -35,7 +35,7 @@ def parse_title(cell: str) -> str:
 
 
 def add_title(name: str, cell: str) -> str:
-    """Prefix a name with the title in `cell` if the name is only a surname, so that spouses can be told apart."""
+    """Prefix a bare surname with the title (M., Mme) that `cell` gives, so that spouses can be told apart."""
     titled = f"{parse_title(cell)} {name}".strip()
     return titled if name and not find_titles(name) and build_key(titled) != build_key(name) else name
 

@@ -14,8 +14,9 @@ EARLIER_MARK = re.compile(r" \[[^\[\]]+ \d\d/\d\d/\d{4}\]$")
 def merge(stored: str, new: str, stored_on: date) -> str:
     """Return the new remarks followed by the stored ones, one per line.
 
-    A stored line is marked as outdated, with the date `stored_on`, if a new line supersedes it. That is, the new line
-    has the same label before its colon, or negates a word of the stored line.
+    A stored line is marked as outdated, with the date `stored_on`, if a new line supersedes it. “Étage : 2” supersedes
+    “Étage : 1”, because the label is the same. “Plus de fauteuil” (no more wheelchair) supersedes any line with
+    “fauteuil”.
     """
     lines = new.splitlines()
     labels = set(map(_get_label, lines)) - {""}

@@ -73,6 +73,7 @@ def _parse_file(request: HttpRequest, territory: Territory, file: Any) -> parser
 
 
 def import_file(request: HttpRequest, territory: Territory, file: Any) -> dict[str, Any]:
+    """Import an uploaded file into the register, and return the template context of the import report."""
     parsed = _parse_file(request, territory, file)
     rows = actions.import_people(territory=territory, user=current_user.get_member(request), people=parsed.people)
     people = list(dict.fromkeys(row.person for row in rows))

@@ -52,7 +52,8 @@ HARMLESS = re.compile(
 def find_hint(cell: str) -> str:
     """Return a word suggesting that the cell is confidential, such as “interne”, or "".
 
-    It is less certain than `find_request`, so a person should review the row. Several cells may be joined by " | ".
+    Such a word is weaker evidence than a phrase from `find_request`, so a person should review the row. To check
+    several cells at once, join them with " | ".
     """
     found = [
         match
@@ -64,6 +65,7 @@ def find_hint(cell: str) -> str:
 
 
 def is_weak_hint(words: str) -> bool:
+    """Return whether a result of `find_hint` also has common harmless meanings, as “interne” and “privé” do."""
     found = STEMS.fullmatch(words)
     return bool(found and found["weak"])
 

@@ -56,9 +56,10 @@ def detect_date_order(column: Iterable[str]) -> str:
 def parse_date(
     cell: str, order: str = DAY_FIRST, *, near: date | None = None, is_end: bool = False
 ) -> ParsedCell[date]:
-    """Parse a date. A missing year is chosen so that the date is closest to `near`.
+    """Parse a date. `order` is DAY_FIRST or MONTH_FIRST, and settles dates such as `03/04/2026`.
 
-    A month or a year alone means its first day, or its last day if `is_end` is true.
+    A missing year is chosen so that the date is closest to `near`. A month or a year alone means its first day, or its
+    last day if `is_end` is true.
     """
     normalized = " ".join(text.fold(cell).replace("\u2019", "'").split())
     if normalized in EMPTY_VALUES:

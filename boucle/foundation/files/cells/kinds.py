@@ -76,7 +76,7 @@ MAX_ABBREVIATION_LENGTH = 3
 
 
 def find_kind(value: str, names: Mapping[str, str]) -> str:
-    """Return the code of the kind that the text starts with, or "". `names` maps each code to its aliases.
+    """Return the code of the kind that the text starts with, or "". `names` is a table such as PLACE_ALIASES.
 
     A short alias, such as an abbreviation, counts only if it is the whole text.
     """
@@ -94,7 +94,7 @@ def find_kind(value: str, names: Mapping[str, str]) -> str:
 
 
 def guess_kind(value: str, names: Mapping[str, str]) -> str:
-    """Return the first kind named anywhere in the text: `Tracteur avec benne` is a tractor."""
+    """Return the code of the first kind named anywhere in the text, or "": `Ancienne école` gives "school"."""
     words = text.tokenize(value)
     starts = (find_kind(" ".join(words[at:]), names) for at in range(len(words)))
     return next((code for code in starts if code), "")

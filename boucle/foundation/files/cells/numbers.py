@@ -1,4 +1,4 @@
-"""Parse numbers and durations: `1.200`, `1 200,5`, `environ 30`, `1 h 30`."""
+"""Parse numbers, quantities, angles and durations: `1 200,5`, `environ 30`, `2 x 25`, `45°43'N`, `1 h 30`."""
 
 import math
 import re
@@ -52,14 +52,14 @@ APPROXIMATION_NOTE = _("“%(cell)s” is read as %(value)s.")
 
 def detect_decimal_separator(column: Iterable[str]) -> str:
     """Infer `,` or `.` from unambiguous cells; "" if there are none or they disagree."""
-    separators = {sign for cell in column if (sign := _infer_decimal_separator(_normalize_cell(cell)))}
+    separators = {char for cell in column if (char := _infer_decimal_separator(_normalize_cell(cell)))}
     return separators.pop() if len(separators) == 1 else ""
 
 
 def _infer_decimal_separator(number: str) -> str:
     if not NUMBER.fullmatch(number):
         return ""
-    marks = [sign for sign in number if sign in ".,"]
+    marks = [char for char in number if char in ".,"]
     if not marks:
         return ""
     other = "," if marks[-1] == "." else "."
@@ -89,12 +89,12 @@ def parse_number(
         return ParsedCell(is_unclear=True)
     has_groups = GROUPED_NUMBER.fullmatch(number) is not None
     is_certain = not has_groups or bool(decimal_separator) or bool(_infer_decimal_separator(number))
-    sign = (
+    separator = (
         _infer_decimal_separator(number)
         or decimal_separator
-        or (next((sign for sign in number if sign in ".,"), "") if not is_whole else "")
+        or (next((char for char in number if char in ".,"), "") if not is_whole else "")
     )
-    plain = "".join("." if each == sign else "" if each in ".," else each for each in number)
+    plain = "".join("." if each == separator else "" if each in ".," else each for each in number)
     value = float(plain) if factor == 1 else round(float(plain) * factor, 6 if factor > 1 else 12)
     if factor != 1 and not is_certain:  # “1,500 M€”
         return ParsedCell(is_unclear=True)
@@ -166,7 +166,7 @@ def _parse_exact_hours(cell: str, normalized: str, decimal_separator: str) -> Pa
     if parts and "".join(part[0] for part in parts) == normalized:
         return ParsedCell(sum(float(part[1].replace(",", ".")) * HOURS_PER_UNIT[part[2][0]] for part in parts))
     parsed = parse_number(cell, decimal_separator)
-    has_word = any(sign.isalpha() for sign in normalized) and normalized not in EMPTY_VALUES
+    has_word = any(char.isalpha() for char in normalized) and normalized not in EMPTY_VALUES
     return ParsedCell(is_unclear=True) if has_word and not NUMBER.fullmatch(normalized) else parsed
 
 

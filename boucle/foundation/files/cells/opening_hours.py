@@ -103,6 +103,7 @@ def parse_weekly_hours(cell: str) -> ParsedCell[str]:
 
 
 def keep_unparsed(value: str) -> ParsedCell[str]:
+    """Return the text as a quoted OpenStreetMap comment, marked as unclear, with a note for the user."""
     return ParsedCell(_format_remark(value), UNPARSABLE_NOTE, {"cell": value}, is_unclear=True)
 
 
@@ -150,7 +151,8 @@ def _parse_rules(folded: str) -> list[Rule]:
 class RuleBuilder:
     """Groups tokens into rules, each of which gives some days and their hours.
 
-    `first` is the kind of the first day or time token. It tells “lundi 9h-12h” from “9h-12h le lundi”.
+    `first` is the type of the text's first day or time token, such as "day" or "time". The builder needs it to know
+    whether days come before their hours (“lundi 9h-12h”) or after them (“9h-12h le lundi”).
     """
 
     def __init__(self, first: str) -> None:

@@ -1,4 +1,4 @@
-"""The result of parsing a cell."""
+"""The type that the cell parsers return."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -9,10 +9,11 @@ T = TypeVar("T")
 
 @dataclass(frozen=True)
 class ParsedCell(Generic[T]):
-    """The result of parsing a cell.
+    """The result of parsing a spreadsheet cell.
 
     `is_unclear` is set if the cell could not be parsed. `value` is None for an empty cell, and usually for an unclear
-    one. `note` is an English message template, translated by `files.queries.format_cell_note`.
+    one. `note` tells the user what was inferred: it is an English message whose placeholders are filled from `values`.
+    `files.queries.format_cell_note` translates it.
     """
 
     value: T | None = None

@@ -1,4 +1,4 @@
-"""Parse booleans, phone numbers and postal codes, restoring the leading zeros that spreadsheets drop."""
+"""Parse yes/no cells, email addresses, phone numbers and postal codes. Restore the zeros that spreadsheets drop."""
 
 import re
 from collections.abc import Iterable
@@ -60,7 +60,10 @@ def parse_phones(cell: str, country: str = "FR") -> list[str]:
 
 
 def _expand_second_ending(found: re.Match[str]) -> str:
-    """Write both numbers of `04 65 71 00 04/05` in full. In `04 65 71 00 04 / 18`, 18 is an emergency number."""
+    """Expand the shorthand `04 65 71 00 04/05` into two full numbers.
+
+    A text such as `04 65 71 00 04 / 18` is left unchanged, because 18 is an emergency number.
+    """
     start, first, second = found.groups()
     is_emergency = second in phones.TWO_DIGIT_NUMBERS and int(second) != int(first) + 1
     return found[0] if is_emergency else f"{start}{first}, {start}{second}"

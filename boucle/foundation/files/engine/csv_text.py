@@ -15,9 +15,11 @@ ORIGIN_COLUMN, WITHDRAWN = "workbook_row", "withdrawn"
 def read_as_csv(file: BinaryIO, notes: list[Note] | None = None, *, with_origin: bool = False) -> str:
     """Return a text file's decoded content, or a workbook's table as CSV. Raise UnreadableFileError.
 
-    The workbook's parser notes, such as cell comments, are appended to `notes`. Each row stays on the line that it has
-    in the workbook. With `with_origin`, an extra column gives that line and the row's marks instead, so that cells keep
-    their line breaks. `restore_origin` reads it back.
+    The workbook's parser notes, such as cell comments, are appended to `notes`.
+
+    By default, each row is written on the line number that it has in the workbook, so line breaks inside cells become
+    spaces. With `with_origin`, cells keep their line breaks. An extra column then records each row's line number, its
+    merged cells, and whether it is hidden or struck through. `restore_origin` reads that column.
     """
     file.seek(0)
     if not file.read(8).startswith((ZIP_MAGIC, OLE_MAGIC)):
@@ -30,7 +32,7 @@ def read_as_csv(file: BinaryIO, notes: list[Note] | None = None, *, with_origin:
 
 
 def restore_origin(row: Row, columns: Sequence[str]) -> Row:
-    """Give a row converted by `read_as_csv` the line number and the marks that it had in its workbook."""
+    """Undo the extra column of `read_as_csv(with_origin=True)`: set the row's `line`, `is_withdrawn` and `merged`."""
     cells = dict(row.cells)
     line, *marks = cells.pop(ORIGIN_COLUMN, "").split(" ")
     if not line[:9].isdecimal():

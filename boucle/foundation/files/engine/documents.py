@@ -14,10 +14,10 @@ from xml.etree import ElementTree
 from boucle.foundation.core import errors
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.engine import encodings
+from boucle.foundation.files.engine.readers import OLE_MAGIC, ZIP_MAGIC
 
 MAX_XML_BYTES = 64 * 1024 * 1024
-ZIP_MAGIC = b"PK\x03\x04"
-UNSUPPORTED_MAGIC = (b"%PDF", b"{\\rtf", b"\xd0\xcf\x11\xe0")  # PDF, RTF, legacy Word
+UNSUPPORTED_MAGIC = (b"%PDF", b"{\\rtf", OLE_MAGIC)  # PDF, RTF, legacy Word
 CHARACTERS_PER_CONTROL = 100  # a file with more than one control character per 100 characters is treated as binary
 CONTROL_CHARACTER = re.compile("[\\x00-\\x08\\x0e-\\x1f]")
 NO_TEXT_MESSAGE = _(
@@ -116,7 +116,7 @@ def _iter_docx_runs(parent: ElementTree.Element, links: dict[str, str]) -> Itera
             stars = "".join(
                 stars for name, stars in (("b", "**"), ("i", "*")) if _is_property_enabled(properties, name)
             )
-            yield "".join(_get_run_text(sign) for sign in element), stars
+            yield "".join(_get_run_text(child) for child in element), stars
         elif element.tag in {f"{WORD_NS}ins", f"{WORD_NS}smartTag", f"{WORD_NS}sdt", f"{WORD_NS}sdtContent"}:
             yield from _iter_docx_runs(element, links)
 
@@ -163,8 +163,8 @@ def _iter_odt_runs(parent: ElementTree.Element, marks: str, stars: dict[str, str
     yield parent.text or "", marks
     for element in parent:
         if element.tag in {f"{TEXT_NS}s", f"{TEXT_NS}tab", f"{TEXT_NS}line-break"}:
-            sign = {f"{TEXT_NS}tab": "\t", f"{TEXT_NS}line-break": "\n"}.get(element.tag, " ")
-            yield sign * min(int(element.get(f"{TEXT_NS}c", "1")), 100), marks
+            whitespace = {f"{TEXT_NS}tab": "\t", f"{TEXT_NS}line-break": "\n"}.get(element.tag, " ")
+            yield whitespace * min(int(element.get(f"{TEXT_NS}c", "1")), 100), marks
         elif element.tag == f"{TEXT_NS}a":
             runs = list(_iter_odt_runs(element, marks, stars))
             yield from (*runs, *_iter_link_suffix(runs, str(element.get(HREF, ""))))

@@ -61,14 +61,14 @@ def _detect_utf16(sample: bytes) -> str:
 
 def _detect_utf8_or_legacy(file: BinaryIO, name: str) -> Encoding:
     """Scan the whole file; choose UTF-8 if most non-ASCII characters are valid in it."""
-    strays, letters, lines, first = 0, 0, 1, (0, "")
-    foreign = bytearray()
+    strays, non_ascii, lines, first = 0, 0, 1, (0, "")
+    legacy_sample = bytearray()
     decoder = codecs.getincrementaldecoder("utf-8")("surrogateescape")
     file.seek(0)
     while chunk := file.read(CHUNK_BYTES):
         text = decoder.decode(chunk)
         if not text.isascii():
-            letters += len(text) - len(text.encode("ascii", "ignore"))
+            non_ascii += len(text) - len(text.encode("ascii", "ignore"))
             if match := STRAY_BYTE.search(text):
                 first = (
                     first
@@ -76,11 +76,11 @@ def _detect_utf8_or_legacy(file: BinaryIO, name: str) -> Encoding:
                     else (lines + text.count("\n", 0, match.start()), _extract_word(text, match.start()))
                 )
                 strays += len(STRAY_BYTE.findall(text))
-                foreign += chunk if len(foreign) < CHUNK_BYTES else b""
+                legacy_sample += chunk if len(legacy_sample) < CHUNK_BYTES else b""
         lines += text.count("\n")
-    if not strays or letters > 2 * strays:
+    if not strays or non_ascii > 2 * strays:
         return Encoding(name, strays, *first)
-    return Encoding(_detect_legacy(bytes(foreign)))
+    return Encoding(_detect_legacy(bytes(legacy_sample)))
 
 
 def _extract_word(text: str, index: int) -> str:
@@ -104,8 +104,8 @@ def _detect_legacy(sample: bytes) -> str:
 def decode_lines(file: BinaryIO, encoding: str) -> Iterator[str]:
     """Yield decoded lines with normalized line endings; the caller closes the file."""
     is_utf8 = encoding.startswith("utf-8")
-    letters = codecs.getincrementaldecoder(encoding)("surrogateescape" if is_utf8 else "replace")
-    decoder = io.IncrementalNewlineDecoder(letters, translate=True)
+    byte_decoder = codecs.getincrementaldecoder(encoding)("surrogateescape" if is_utf8 else "replace")
+    decoder = io.IncrementalNewlineDecoder(byte_decoder, translate=True)
     file.seek(0)
     rest = ""
     while True:

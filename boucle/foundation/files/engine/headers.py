@@ -48,20 +48,18 @@ def is_data_row(cells: Sequence[str], known: Container[str]) -> bool:
 
 
 def is_header(line: Line, known: Container[str]) -> bool:
-    """Return whether a line in the middle of a table is a header.
-
-    It must have no digit and mostly known column names.
-    """
+    """Return whether a line in the middle of a table is a header: it has no digit, and most cells are in `known`."""
     cells = [cell for cell in line.cells if cell]
-    if any(sign.isdecimal() for cell in cells for sign in cell):
+    if any(char.isdecimal() for cell in cells for char in cell):
         return False
     return len({name for name in map(normalize_header, cells) if name in known}) >= max(2, 0.6 * len(cells))
 
 
 def read_header(lines: Sequence[Line], index: int, known: Container[str]) -> tuple[list[str], int, int]:
-    """Return the column names, and the header's start and end indexes in `lines`.
+    """Return (column names, start, end), where `lines[start:end]` is the header.
 
-    The header is the line at `index`, and may include the line above or below it.
+    The header is the line at `index`, and may include the line above or below it. `known` holds the normalized column
+    names that the caller expects.
     """
     header = lines[index].cells
     if index + 1 < len(lines) and _is_subheader(header, lines[index + 1], known):
@@ -124,10 +122,10 @@ def _is_group_line(above: Sequence[str], header: Sequence[str]) -> bool:
 
 
 def _join_headers(upper: Sequence[str], lower: Sequence[str], known: Container[str]) -> list[str]:
-    """Merge two header lines into column names.
+    """Merge two header lines into column names. The upper line names groups of columns.
 
-    A name gets its group as a prefix in three cases: the group is personal or private, the name is repeated, or only
-    the group is a known header.
+    A name gets its group as a prefix, as in “Président Téléphone”, in three cases: the group is about a person or is
+    private, the name is repeated, or the group is in `known` and the name is not.
     """
     group, names = "", []
     for above, cell in zip_longest(upper, lower, fillvalue=""):

@@ -13,11 +13,11 @@ HEADING_NOTE = _("Line %(line)s is read as a heading, not as a row: â€œ%(said)sâ
 
 
 def apply_headings(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
-    """Remove the section headings from the rows, and set `heading` on each remaining row.
+    """Remove the section headings from the rows, and set `heading` on the rows below each one.
 
-    A row with a single cell, above a fuller row, is a heading if it is in capitals or has marks such as `--` or `:`.
-    Without such styling, these rows are still headings if there are several and the list starts with one. A row whose
-    `heading` is already set is the title of a second table, and also counts as a heading.
+    A candidate is a row with a single cell, above a fuller row. It is a heading if it is in capitals or has marks such
+    as `--` or `:`. Unstyled candidates are headings too if there are several and the list starts with one. A row that
+    arrives with `heading` already set is the title of a second table, and also counts as a heading.
     """
     rest = iter(rows)
     sample = list(islice(rest, SAMPLE_ROWS))

@@ -68,7 +68,10 @@ def _flatten(record: Mapping[str, Any]) -> dict[str, str]:
 
 
 def _iter_values(record: Mapping[str, Any]) -> Iterator[tuple[str, Any]]:
-    """Yield a record's keys and values. Nested keys are prefixed with their parent key, unless in `UNPREFIXED_KEYS`."""
+    """Yield a record's (key, value) pairs, flattening nested objects.
+
+    A nested key gets its parent's key as a prefix, unless that parent is in `UNPREFIXED_KEYS`.
+    """
     if record.get("categoriesFull"):  # `categories` then holds only ids
         record = {name: value for name, value in record.items() if name != "categories"}
     for name, value in record.items():

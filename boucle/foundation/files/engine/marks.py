@@ -33,7 +33,9 @@ def report_marks(
 ) -> Iterator[Row]:
     """Yield every row, setting `is_withdrawn` on hidden and struck-through rows.
 
-    These rows are not dropped, because a spreadsheet filter left on by mistake would remove people from a register.
+    `marks` comes from `workbooks.read_marks`: {line number: {kind of mark: text}}, or None if reading failed.
+
+    Withdrawn rows are not dropped, because a spreadsheet filter left on by mistake would remove people from a register.
     After the last row, notes about the marks are inserted at the start of `notes`, so that a truncated report keeps
     them.
     """

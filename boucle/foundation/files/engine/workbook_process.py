@@ -216,6 +216,10 @@ def _to_column_name(index: int) -> bytes:
 
 
 def _choose_worksheet(workbook: calamine.CalamineWorkbook, wanted: str) -> dict[str, Any]:
+    """Return the worksheet named `wanted`, or else the best one, as a dict of "name", "others" and "is_hidden".
+
+    "others" lists the worksheets, including the chosen one. On failure, the dict has an "error" code instead.
+    """
     hidden = {sheet.name for sheet in workbook.sheets_metadata if sheet.visible != calamine.SheetVisibleEnum.Visible}
     names = [sheet.name for sheet in workbook.sheets_metadata if sheet.typ == calamine.SheetTypeEnum.WorkSheet]
     if wanted:
