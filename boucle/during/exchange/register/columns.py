@@ -77,11 +77,11 @@ def classify_header(header: str) -> str:
 
 
 def classify_columns(columns: Sequence[str]) -> dict[str, str]:
-    """Map each column to its role, which is the kind of data that it holds.
+    """Map each column to its role: a key of COLUMN_ROLES, or "third_party" if it describes somebody else.
 
-    Columns about an emergency contact get the role "third_party". Examples are a second name column, and a "Nom" or
-    "Tél." column repeated after "Personne à prévenir". If the second name comes after a phone or street column, the
-    later name, phone and address columns also describe the contact.
+    A third party is typically the emergency contact. A second name column gets that role, and so does a "Nom" or "Tél."
+    column repeated after "Personne à prévenir". If the second name comes after a phone or street column, all later
+    name, phone and address columns get it too.
     """
     roles: dict[str, str] = {}
     taken: set[str] = set()  # roles that now describe a third party
@@ -122,9 +122,10 @@ def is_second_address(column: str, cell: str, first: str) -> bool:
 def guess_name_column(
     roles: Mapping[str, str], rows: Sequence[Mapping[str, str]], chosen: Container[str]
 ) -> dict[str, str]:
-    """Return `roles`, with a guessed name column if it has none.
+    """Return `roles` (column → kind of data), with a guessed name column if there is none.
 
-    The guess is a column with an unknown header, such as "Foyer", whose cells look like names.
+    The guess is a column with an unknown header, such as "Foyer", whose cells look like names. Columns in `chosen` are
+    never changed, because the user set their role.
     """
     if {"full_name", "last_name"} & set(roles.values()):
         return dict(roles)
@@ -144,10 +145,11 @@ def guess_name_column(
 def guess_phone_columns(
     roles: Mapping[str, str], rows: Sequence[Mapping[str, str]], chosen: Container[str], is_phone: Callable[[str], bool]
 ) -> dict[str, str]:
-    """Return `roles`, giving the phone role to unknown columns that mostly hold phone numbers.
+    """Return `roles` (column → kind of data), giving the phone role to unknown columns that mostly hold numbers.
 
-    A column is left alone if its numbers may be somebody else's: it comes after a column about a third party, or the
-    list already has a phone column and this one's header is not like “Numéro”.
+    Three kinds of column are left alone. The first is a column in `chosen`, whose role the user set. The second comes
+    after a column about a third party, whose number it may hold. The third is an extra phone column, unless its header
+    is like “Numéro”.
     """
     guessed = dict(roles)
     for column, role in roles.items():

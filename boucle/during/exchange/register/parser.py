@@ -85,14 +85,17 @@ class ParsedRegister:
 def parse_register(
     file: BinaryIO, name: str, country: str = "FR", chosen: Mapping[str, str] | None = None
 ) -> ParsedRegister:
-    """Parse every worksheet. Raise NotAllowedError if the file lists nobody, or too many people."""
+    """Parse every worksheet of the file. Raise NotAllowedError if it is unreadable, or lists nobody or too many.
+
+    `name` is the file's name. `chosen` maps a header to the column role that the user selected in the preview.
+    """
     parsed = ParsedRegister(chosen=chosen or {})
     try:
         first = files.read_table(file, name=name, known=columns.KnownHeaders(), has_headings=False)
     except files.UnreadableFileError as error:
         raise NotAllowedError(_(error.message) % error.values) from error
     if len(first.worksheets) > MAX_WORKSHEETS:
-        raise NotAllowedError(_("This workbook has more than %(most)d sheets: split it.") % {"most": MAX_WORKSHEETS})
+        raise NotAllowedError(_("This workbook has more than %(limit)d sheets: split it.") % {"limit": MAX_WORKSHEETS})
     if len(first.worksheets) < 2:
         _parse_table(first, "", country, parsed)
     for sheet in first.worksheets if len(first.worksheets) > 1 else ():
@@ -205,7 +208,7 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
             parsed.call_warnings += _list_call_warnings(section[-1])
         if len(parsed.people) + len(parsed.skipped) + len(people) + len(former) > MAX_PEOPLE:
             raise NotAllowedError(
-                _("The list has more than %(most)d people: split it by district.") % {"most": MAX_PEOPLE}
+                _("The list has more than %(limit)d people: split it by district.") % {"limit": MAX_PEOPLE}
             )
     if not columns.NAME_ROLES & set(by_header.values()) and not any(each.phones for each in people):
         parsed.warnings.append(_format_skipped_worksheet(sheet))
@@ -229,9 +232,10 @@ def _guess_roles(
 
 
 def _ignore_hidden_remarks(table: files.Table, roles: dict[str, str], parsed: ParsedRegister) -> dict[str, str]:
-    """Give the "ignored" role to the workbook's hidden columns that would otherwise become remarks.
+    """Return {column: "ignored"} for the workbook's hidden columns that would otherwise become remarks.
 
-    Staff who phone would see those remarks. A column whose role the user chose is left alone.
+    Remarks are shown to the staff who make the calls, and a hidden column was not meant to be seen. A column whose role
+    the user chose is left alone. Each ignored column adds a warning to `parsed`.
     """
     hidden = [note.values["hidden_column"] for note in table.notes if "hidden_column" in note.values]
     ignored = [each for each in hidden if roles.get(each) in ("other", "remarks") and each not in parsed.chosen]
