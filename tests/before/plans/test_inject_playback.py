@@ -101,6 +101,8 @@ def test_a_chronology_becomes_injects_once(client: Client) -> None:
     first, last = scenario.injects.order_by("minutes")
     assert (first.minutes, first.title, last.minutes) == (0, "L’eau monte", 60)
     assert first.text.endswith("RTBF")
+    warning = send(lines.replace("RTBF", "RTL")).partition("ceux qu’il corrige")[2].partition(".")[0]
+    assert "L’eau monte" in warning and "Le pont cède" not in warning
     page = send("Date;Fait\n15/07/2021 08:00;Alerte\n15/07/2021 09:00;Repli\nplus tard;Décrue\n01/01/2020;Ancien\n")
     assert scenario.injects.get(title="Repli").minutes == 60
     assert "date valide\u00a0: 4." in page and "période jouée\u00a0: 5." in page

@@ -146,3 +146,14 @@ def test_a_log_import_reports_shifted_undated_and_repeated_rows_and_unused_colum
         (None, False),
     ]
     assert "Lieu" in notes[-1]
+
+
+def test_a_corrected_spreadsheet_row_names_the_entry_to_strike_out(crew: Crew) -> None:
+    def send(rows):
+        file, notes = BytesIO(f"Date;Heure;Quoi\n14/07/2021;22h;Ouverture\n{rows}".encode()), []
+        import_entries(room=crew.room, file=file, name="a.csv", user=crew.phone, role="", notes=notes)
+        return notes
+
+    assert send("14/07/2021;23h10;Niveau 3,10 m\n") == []
+    (note,) = send("14/07/2021;23h10;Niveau 3,70 m\n14/07/2021;23h50;Le pont ferme\n")
+    assert note.startswith("La ligne 3 ") and note.endswith("barrez la ligne 2.")

@@ -159,14 +159,19 @@ def create_injects(*, scenario: Scenario, user: User, timed_events: list[tuple[i
         raise NotAllowedError(_("More than %(limit)d events: select a shorter period.") % {"limit": MAX_INJECTS})
     activations.lock_scenario(scenario)
     existing = set(queries.list_injects(scenario).values_list("minutes", "title"))
-    new = []
-    for minute, event in timed_events:
-        title, rest = _split_title(event.title)
-        if (minute, title) not in existing:
-            text = "\n\n".join(filter(None, (rest, event.text)))
-            new.append(Inject(scenario=scenario, minutes=minute, title=title, text=text[:MAX_TEXT_LENGTH]))
+    new = [each for each in build_injects(scenario, timed_events) if (each.minutes, each.title) not in existing]
     Inject.objects.bulk_create(new)
     return len(new)
+
+
+def build_injects(scenario: Scenario, timed_events: list[tuple[int, engine.Event]]) -> list[Inject]:
+    """Return an unsaved inject for each (minute, event) pair."""
+    injects = []
+    for minute, event in timed_events:
+        title, rest = _split_title(event.title)
+        text = "\n\n".join(filter(None, (rest, event.text)))
+        injects.append(Inject(scenario=scenario, minutes=minute, title=title, text=text[:MAX_TEXT_LENGTH]))
+    return injects
 
 
 def _split_title(description: str) -> tuple[str, str]:

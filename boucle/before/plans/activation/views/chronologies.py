@@ -1,6 +1,7 @@
 """Import the chronology of a past crisis as injects, the fictional events of an exercise."""
 
 import re
+from collections.abc import Sequence
 from typing import Any, BinaryIO
 
 from django import forms
@@ -12,8 +13,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods
 
-from boucle.before.plans.activation import engine
-from boucle.before.plans.activation.actions.injects import create_injects
+from boucle.before.plans.activation import engine, queries
+from boucle.before.plans.activation.actions.injects import build_injects, create_injects
 from boucle.before.plans.activation.forms import MAX_EXERCISE_MINUTES
 from boucle.before.plans.activation.views import activations
 from boucle.before.plans.models import Scenario
@@ -97,12 +98,24 @@ def _import_chronology(scenario: Scenario, user: User, cleaned: dict[str, Any], 
     outside = [event.line for event in events if event.at and not start <= event.at <= end]
     notes += _format_lines(_("Lines not imported, because they have no valid date: %(lines)s."), undated)
     notes += _format_lines(_("Lines not imported, because they are outside the period played: %(lines)s."), outside)
-    return create_injects(
-        scenario=scenario, user=user, timed_events=engine.rescale_times(events, start, end, cleaned["minutes"])
-    )
+    timed_events = engine.rescale_times(events, start, end, cleaned["minutes"])
+    notes += _warn_about_earlier_injects(scenario, timed_events)
+    return create_injects(scenario=scenario, user=user, timed_events=timed_events)
 
 
-def _format_lines(message: str, lines: list[int]) -> list[str]:
+def _warn_about_earlier_injects(scenario: Scenario, timed_events: list[tuple[int, engine.Event]]) -> list[str]:
+    """Name the scenario's injects that the file does not contain, because the file may be meant to correct them."""
+    in_file = {(each.minutes, each.title, each.text) for each in build_injects(scenario, timed_events)}
+    titles = [
+        _("“%(words)s”") % {"words": each.title}
+        for each in queries.list_injects(scenario)
+        if (each.minutes, each.title, each.text) not in in_file
+    ]
+    message = _("Earlier injects that differ from this file are kept. Edit or remove those it corrects: %(lines)s.")
+    return _format_lines(message, titles)
+
+
+def _format_lines(message: str, lines: Sequence[int | str]) -> list[str]:
     listed = [*map(str, lines[:MAX_LISTED_LINES]), *["…"] * (len(lines) > MAX_LISTED_LINES)]
     return [message % {"lines": ", ".join(listed)}] if lines else []
 

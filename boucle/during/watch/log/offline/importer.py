@@ -66,19 +66,14 @@ def import_entries(
 
     Raises NotAllowedError for an unusable file.
     """
-    try:
-        rows = list(islice(_parse_rows(file, name, [] if notes is None else notes), MAX_ROWS + 1))
-    except errors.TranslatableError as error:
-        raise NotAllowedError(_(error.message) % error.values) from error
-    if len(rows) > MAX_ROWS:
-        raise NotAllowedError(_("This file has more than %(limit)d rows: split it.") % {"limit": MAX_ROWS})
-    if not any(data.get("text") for _row_number, data in rows):
-        raise NotAllowedError(_("This file contains no log entries: it needs a “what” column describing the events."))
+    notes = [] if notes is None else notes
+    rows = _read_file(file, name, notes)
     is_numbered = all(data.get("number", "").isdecimal() for _row_number, data in rows)
     if is_numbered:
         rows.sort(key=lambda row: int(row[1]["number"][:18]))  # the export lists the newest first
     uids = [_compute_uid(room, data) for _row_number, data in rows]
-    known = set(LogEntry.objects.filter(uid__in=uids, room=room).values_list("uid", flat=True))
+    stored = set(LogEntry.objects.filter(uid__in=uids, room=room).values_list("uid", flat=True))
+    known = stored.copy()
     order = dates.detect_date_order(data.get("day") or data.get("happened_at", "") for _row_number, data in rows)
     results = []
     numbers: dict[str | None, int | None] = {}  # the file's numbers → this log's
@@ -94,7 +89,35 @@ def import_entries(
             correction = room.entries.filter(number=numbers.get(data.get("corrected_by")) or 0).first()
             entry = room.entries.get(number=result.number)
             annotations.restore_strike(entry=entry, user=user, reason=data["struck"], correction=correction)
+    notes += _warn_about_corrections(room, set(uids) - stored, set(uids))
     return results
+
+
+def _warn_about_corrections(room: Room, new_uids: set[UUID], file_uids: set[UUID]) -> Iterator[str]:
+    """Yield a warning for each new row that has the same time or text as an entry that is not in the file.
+
+    The log is append-only, so a corrected row becomes a second entry, and the user must strike out the first.
+    """
+    logged = list(room.entries.filter(strike=None).order_by("number"))
+    earlier = [each for each in logged if each.uid not in file_uids]
+    by_time, by_text = {each.happened_at: each for each in earlier}, {each.text: each for each in earlier}
+    message = _("Entry %(new)d has the time or text of entry %(old)d. If it is a correction, strike out entry %(old)d.")
+    for entry in logged:
+        if entry.uid in new_uids and (old := by_text.get(entry.text) or by_time.get(entry.happened_at)):
+            yield message % {"new": entry.number, "old": old.number}
+
+
+def _read_file(file: BinaryIO, name: str, notes: list[str]) -> list[tuple[int, dict[str, Any]]]:
+    """Return (row number, values by field) for each row. Raise NotAllowedError for an unusable file."""
+    try:
+        rows = list(islice(_parse_rows(file, name, notes), MAX_ROWS + 1))
+    except errors.TranslatableError as error:
+        raise NotAllowedError(_(error.message) % error.values) from error
+    if len(rows) > MAX_ROWS:
+        raise NotAllowedError(_("This file has more than %(limit)d rows: split it.") % {"limit": MAX_ROWS})
+    if not any(data.get("text") for _row_number, data in rows):
+        raise NotAllowedError(_("This file contains no log entries: it needs a “what” column describing the events."))
+    return rows
 
 
 def _parse_rows(file: BinaryIO, name: str, notes: list[str]) -> Iterator[tuple[int, dict[str, Any]]]:
