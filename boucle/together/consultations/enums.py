@@ -14,7 +14,7 @@ class Method(models.TextChoices):
 
 
 class Stage(models.TextChoices):
-    """The progress of a consultation, which is separate from its contribution's state. A draft is not public."""
+    """The progress of a consultation. A draft is not public. Moderation uses `Contribution.state` instead."""
 
     DRAFT = "draft", _("in preparation")
     OPEN = "open", _("open")

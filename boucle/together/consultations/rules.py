@@ -41,7 +41,7 @@ def check_rule_unlocked(consultation: Consultation) -> None:
 
 
 def check_not_closed(consultation: Consultation) -> None:
-    if consultation.stage in (Stage.CLOSED, Stage.DECIDED):
+    if consultation.is_over:
         raise NotAllowedError(_("This consultation is closed."))
 
 

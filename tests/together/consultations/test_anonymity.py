@@ -204,7 +204,7 @@ def test_a_reissued_letter_is_the_same_for_whoever_answered_and_counts_nobody_tw
     client = client_for(user)
     assert "has opened the previous one" not in client.get(consultation_url(row, "letters")).content.decode()
     page = client.post(consultation_url(row, "letters"), {"who": [one.panellist.pk for one in people]})
-    first, second = (letter["code"] for letter in page.context["made"])
+    first, second = (letter["code"] for letter in page.context["letters"])
     assert [lookups.find_panellist_by_code(code) for code in (first, second)] == [one.panellist for one in people]
     with pytest.raises(participants.AlreadyAnsweredError):
         answers.get_or_create_participant(code=first)

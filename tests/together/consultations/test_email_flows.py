@@ -52,7 +52,7 @@ class Group:
         """The code of a letter on paper, as the facilitator prints it."""
         somebody = Panellist.objects.get(contact__email="", consultation=self.row)
         page = client_for(self.user).post(consultation_url(self.row, "letters"), {"who": [somebody.pk]})
-        return str(page.context["made"][0]["code"])
+        return str(page.context["letters"][0]["code"])
 
     def everybody(self, *values: Mapping[str, object]) -> None:
         """Each does what their letter says: the same, or each their own."""

@@ -66,6 +66,13 @@ def test_a_rule_saved_without_edits_is_unchanged(method: Method) -> None:
     assert saved == DEFAULT_RULES[method] | ({"stop": {"rounds_at_most": 3}} if method == Method.DELPHI else {})
 
 
+def test_null_values_in_a_raw_rule_count_as_absent(row: Consultation) -> None:
+    nulls = {"stop": None, "consensus": {"iqr_at_most": 3, "sd_at_most": None}}
+    assert write(row, letter=orjson.dumps(DEFAULT_RULES[Method.DELPHI] | nulls).decode()).status_code == 302
+    assert Consultation.objects.get().rule == DEFAULT_RULES[Method.DELPHI]
+    assert write(row, **filled(row)).status_code == 302
+
+
 def test_what_has_no_field_is_not_lost(row: Consultation) -> None:
     raw_rule = DEFAULT_RULES[Method.DELPHI] | {"ipras": True, "consensus": {"iqr_at_most": 3, "share_at_least": 0.5}}
     assert write(row, letter=orjson.dumps(raw_rule).decode()).status_code == 302

@@ -75,11 +75,11 @@ def test_somebody_without_an_address_is_led_to_their_letter_and_the_code_opens()
     somebody = Panellist.objects.get()
     assert to_letters == consultation_url(row, "letters") + f"?who={somebody.pk}"
     printed = client.post(to_letters, {"who": [somebody.pk]})
-    code = printed.context["made"][0]["code"]
+    code = printed.context["letters"][0]["code"]
     assert code in printed.content.decode() and "<svg" in printed.content.decode()
     assert printed["Cache-Control"] and "no-store" in printed["Cache-Control"]
     assert lookups.find_panellist_by_code(code) == somebody
-    again = client.post(to_letters, {"who": [somebody.pk]}).context["made"][0]["code"]
+    again = client.post(to_letters, {"who": [somebody.pk]}).context["letters"][0]["code"]
     assert (lookups.find_panellist_by_code(code), lookups.find_panellist_by_code(again)) == (somebody, somebody)
 
 

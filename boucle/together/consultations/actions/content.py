@@ -1,4 +1,4 @@
-"""Copy a revision's content to the Consultation or Statement row."""
+"""Create or update the Consultation or Statement row when a revision of its contribution is applied."""
 
 from typing import Any
 

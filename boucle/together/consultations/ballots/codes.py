@@ -1,6 +1,7 @@
-"""Participants' access codes, used in private links and paper letters.
+"""Generate, format and hash the access codes used in private links and paper letters.
 
-Panellists and participants store different hashes of a code, so that reading the database cannot link them.
+A Panellist row (who was invited) and a Participant row (what was answered) store different hashes of the same code.
+Reading the database therefore cannot link a person to their answers.
 """
 
 import hashlib
@@ -22,6 +23,7 @@ def format_code(chars: str) -> str:
 
 
 def normalize_code(value: str) -> str:
+    """Return the code in upper case without separators, or "" if it is malformed."""
     chars = "".join(char for char in value.upper() if char.isalnum()).translate(CONFUSABLES)
     return chars if len(chars) == CODE_LENGTH and set(chars) <= set(ids.ALPHABET) else ""
 

@@ -90,7 +90,7 @@ class ScaleForm(AnswerForm):
 
     def configure_fields(self) -> None:
         del self.fields["no_opinion"]
-        low, high = (int(end) for end in self.item.settings.get("scale", (1, 9)))
+        low, high = (int(end) for end in self.item.settings.get("scale", validators.DEFAULT_SCALE))
         self.points = range(low, high + 1)
         field = self.fields["value"]
         assert isinstance(field, forms.ChoiceField)
@@ -133,11 +133,11 @@ class ChoiceForm(AnswerForm):
         assert isinstance(field, forms.MultipleChoiceField)
         options = self.item.settings.get("options", [])
         field.choices = [(str(index), str(option)) for index, option in enumerate(options)]
-        self.most = int(self.item.settings.get("most", 1))
-        field.widget = forms.CheckboxSelectMultiple() if self.most > 1 else ListRadioSelect()
+        self.max_choices = int(self.item.settings.get("most", 1))
+        field.widget = forms.CheckboxSelectMultiple() if self.max_choices > 1 else ListRadioSelect()
         field.widget.choices = field.choices
         field.error_messages["invalid_choice"] = _("Select from the answers listed.")
-        if self.most == 1:
+        if self.max_choices == 1:
             del self.fields["no_opinion"]
             field.choices = field.widget.choices = [*field.choices, (NO_OPINION, _("No opinion"))]
             if self.initial.get("no_opinion"):
@@ -182,7 +182,7 @@ class RankingForm(AnswerForm):
         ranks = {index: str(form_data.get(f"rank_{index}") or "") for index in range(len(self.rank_fields()))}
         if not any(ranks.values()):
             return None
-        return sorted(ranks, key=lambda at: int(ranks[at])) if _is_permutation(ranks) else [-1]
+        return sorted(ranks, key=lambda at: int(ranks[at])) if _is_permutation(ranks) else [-1]  # fails validation
 
 
 def _is_permutation(ranks: dict[int, str]) -> bool:

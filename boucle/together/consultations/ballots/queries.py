@@ -62,6 +62,7 @@ class BallotProgress:
         return next((line for line in self.lines if line.item.number == number), None)
 
     def next_unanswered(self, after: int = 0) -> BallotLine | None:
+        """Return the first unanswered line after position `after`, wrapping around to the start."""
         unanswered = [line for line in self.lines if not line.is_answered and line.place != after]
         return next((line for line in unanswered if line.place > after), unanswered[0] if unanswered else None)
 
@@ -85,7 +86,7 @@ def find_previous_answer(participant: Participant, item: Item, round_: Round) ->
 
 
 def list_own_source_answers(participant: Participant, item: Item) -> list[str]:
-    """Return the participant's own open answers that were used to write this item."""
+    """Return the participant's answers to open questions from which this item was derived."""
     answers = Answer.objects.filter(sheet__voice=participant, sheet__is_sent=True, codings__code__items=item)
     return [str(value) for value in answers.order_by("item__number").distinct().values_list("value", flat=True)]
 

@@ -26,7 +26,7 @@ def list_receipts(consultation: Consultation) -> list[RoundReceipts]:
 
 
 def compute_receipt(salt: str, answers: dict[int, Any]) -> str:
-    """Return the SHA-256 of the salt and the canonical answers. Checking it requires the owner's salt."""
+    """Return the SHA-256 of the salt followed by the answers as sorted JSON. `answers` is keyed by item number."""
     return hashlib.sha256(salt.encode() + _serialize_canonical(answers)).hexdigest()
 
 

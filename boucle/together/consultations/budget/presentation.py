@@ -88,7 +88,8 @@ def format_ballot_count(budget_results: results.BudgetResults) -> str:
 
 
 def build_option_row(budget_results: results.BudgetResults, line: results.OptionResult, has_both: bool) -> OptionRow:
-    most = max((option.reason.points for option in budget_results.lines), default=0) or 1
+    """Format an option's result. With `has_both`, its bar is split into online and paper votes."""
+    top_points = max((option.reason.points for option in budget_results.lines), default=0) or 1
     paper = line.on_paper if has_both else 0
     return OptionRow(
         number=line.item.number,
@@ -99,7 +100,7 @@ def build_option_row(budget_results: results.BudgetResults, line: results.Option
         votes=_format_votes(line.reason),
         parents=[parent.text for parent in line.item.parents.all()],
         is_winner=line.is_winner,
-        shares=[(line.reason.points - paper) / most, paper / most],
+        shares=[(line.reason.points - paper) / top_points, paper / top_points],
         styles=WINNER_STYLES if line.is_winner else LOSER_STYLES,
     )
 
@@ -226,8 +227,8 @@ def build_group_table(consultation: Consultation, budget_results: results.Budget
         (line.item.text, *(_format_group_votes(group_votes, str(line.item.number)) for group_votes in groups))
         for line in budget_results.winners
     ]
-    caption = _("People who voted for it, of those of their group who voted. Hidden: fewer than %(least)s people.")
-    return Table(caption % {"least": consultation.minimum_cell}, head, rows)
+    caption = _("People who voted for it, of those of their group who voted. Hidden: fewer than %(minimum)s people.")
+    return Table(caption % {"minimum": consultation.minimum_cell}, head, rows)
 
 
 def _format_group_votes(group_votes: results.GroupVotes, number: str) -> str:

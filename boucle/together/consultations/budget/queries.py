@@ -27,7 +27,7 @@ class CastBallot:
 
 @dataclass(frozen=True)
 class BallotBox:
-    """The submitted ballots of a vote, and its options except those withdrawn by moderation.
+    """A vote's submitted ballots (`cast`) and its options. Options withdrawn by moderation are left out.
 
     Ballots are sorted by content, so that their order cannot identify their authors.
     """
@@ -121,6 +121,7 @@ def _compute_points(
         return dict.fromkeys(positive, 1)
     if kind == BallotType.RANKING:
         order = sorted(positive, key=lambda number: (positive[number], int(number)))
-        most = len(option_keys)
-        return dict(ballots.compute_points(order, ballots.Rule(ballots.RANKING, frozenset(order), most=most)))
+        return dict(
+            ballots.compute_points(order, ballots.Rule(ballots.RANKING, frozenset(order), most=len(option_keys)))
+        )
     return positive

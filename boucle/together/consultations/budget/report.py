@@ -83,21 +83,21 @@ def _build_count_section(budget_results: BudgetResults) -> Section:
 
 def _build_rule_comparison_section(budget_results: BudgetResults) -> Section:
     rules = presentation.list_rule_summaries(budget_results)
-    head = (_("Line"), *(_format_rule_heading(name, counts) for name, counts, _spent, _content in rules))
+    head = (_("Line"), *(_format_rule_heading(name, is_official) for name, is_official, _spent, _satisfied in rules))
     rows = [
         (option.text, *(_("selected") if wins else _("not selected") for wins in option.wins))
         for option in presentation.list_wins_by_rule(budget_results)
     ]
     if budget_results.has_money:
-        rows.append((_("Spent"), *(spent for _name, _counts, spent, _content in rules)))
-    rows.append((_("People who get something that they wanted"), *(content for *_others, content in rules)))
+        rows.append((_("Spent"), *(spent for _name, _counts, spent, _satisfied in rules)))
+    rows.append((_("People who get something that they wanted"), *(satisfied for *_others, satisfied in rules)))
     message = _("One rule was written before the first vote, and it alone decides. The others show what it favours.")
     table = Table(_("Lines selected by at least one rule."), head, tuple(rows))
     return Section(_("The same ballots, other rules"), (message,), table)
 
 
-def _format_rule_heading(rule: str, counts: bool) -> str:
-    return _("%(rule)s (the set rule)") % {"rule": rule} if counts else rule
+def _format_rule_heading(rule: str, is_official: bool) -> str:
+    return _("%(rule)s (the set rule)") % {"rule": rule} if is_official else rule
 
 
 def _list_robustness_paragraphs(consultation: Consultation, budget_results: BudgetResults) -> Iterator[str]:
@@ -157,8 +157,8 @@ def _list_rule_lines(consultation: Consultation, budget_results: BudgetResults) 
     yield Line(_("Selection rule"), presentation.get_rule_label(budget_results.declared_rule))
     ties = _("More points, then more people, then the lower cost, then the smaller number of the line.")
     yield Line(_("How ties are broken"), ties)
-    least = _("At least %(count)s votes.") % {"count": formatting.format_integer(budget_results.threshold)}
-    yield Line(_("Thresholds"), least if budget_results.threshold else _("No threshold."))
+    threshold_note = _("At least %(count)s votes.") % {"count": formatting.format_integer(budget_results.threshold)}
+    yield Line(_("Thresholds"), threshold_note if budget_results.threshold else _("No threshold."))
     pairs = ", ".join(f"{first} – {other}" for first, other in budget_results.incompatible)
     yield Line(_("Incompatible lines"), pairs or _("No such lines."))
 

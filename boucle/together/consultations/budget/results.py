@@ -144,6 +144,7 @@ def sum_spent(budget_results: BudgetResults, rule: str) -> int:
 
 
 def count_satisfied_voters(budget_results: BudgetResults, rule: str) -> int:
+    """Count the voters who supported at least one option that wins under `rule`."""
     winners = set(budget_results.chosen[rule])
     return sum(1 for ballot in budget_results.box.cast if winners & ballot.points.keys())
 
@@ -156,9 +157,9 @@ def build_recompute_command(consultation: Consultation, budget_results: BudgetRe
 
 @dataclass(frozen=True)
 class GroupVotes:
-    """The number of voters in a stakeholder group, and how many support each option.
+    """A stakeholder group's number of voters, and the number of supporters of each option (by option number).
 
-    Both are None for a small group.
+    `voters` and `supporters` are None if the group is small enough to identify somebody.
     """
 
     group_id: int | None

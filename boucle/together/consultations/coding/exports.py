@@ -22,9 +22,7 @@ NOT_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
 
 
 def _list_answers(consultation: Consultation) -> Iterator[tuple[int, Answer, str, list[Coding]]]:
-    """Yield (number, answer, group name, codings). The group name is "" if the group is small enough to identify
-    someone.
-    """
+    """Yield (number, answer, group name, codings). The name is "" for a group small enough to identify someone."""
     visible = themes.list_visible_groups(consultation)
     answers = queries.list_codable_answers(consultation).select_related("item", "sheet__round", "sheet__voice__group")
     for number, answer in enumerate(answers.prefetch_related("codings__code").order_by("item__number", "id"), 1):

@@ -30,7 +30,7 @@ class CodingProgress:
 
 @dataclass(frozen=True)
 class CodedText:
-    """An open answer and the codes that one coder gave it. An answer can be read and still have no codes."""
+    """An open answer and the ids of the codes that one coder gave it. A coder may read an answer and give it none."""
 
     answer: Answer
     codes: frozenset[int]

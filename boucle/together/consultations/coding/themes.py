@@ -1,4 +1,7 @@
-"""The themes of a Delphi. Each theme is a code, with its published quotes and how many people raised it."""
+"""The themes of a Delphi's open answers, with their published quotes and how many people raised each.
+
+A theme is a Code: a label that coders give to answers.
+"""
 
 from collections import defaultdict
 from dataclasses import dataclass
@@ -59,7 +62,10 @@ def load_quotes(consultation: Consultation) -> dict[tuple[int, UUID], Quote]:
 
 
 def build_theme_table(consultation: Consultation) -> ThemeTable:
-    """Return each theme with its quotes and how many people raised it. A person counts once, whoever coded them."""
+    """Return each theme with its quotes and how many people raised it.
+
+    A person counts once per theme, even if several coders labelled their answers.
+    """
     people: dict[Code, set[UUID]] = defaultdict(set)
     answers: dict[Code, set[UUID]] = defaultdict(set)
     for coding in select_codings(consultation).select_related("code", "answer__sheet"):

@@ -153,7 +153,7 @@ def _record_attendance(consultation: Consultation, code: str, *, is_again: bool)
 
 @transaction.atomic
 def lift_objection(*, objection: Objection, participant: Participant, resolution: str) -> Objection:
-    """Let an objection's author withdraw it, with a reason. Raise for anyone else."""
+    """Let an objection's author withdraw it, with a reason. Raise ForbiddenError for anyone else."""
     if objection.voice_id != participant.pk:
         raise lifecycle_rules.ForbiddenError(_("Only the person who raised an objection can lift it."))
     consent_rules.check_step(lock_consultation(participant.consultation), ConsentStep.OBJECT, ConsentStep.INTEGRATE)
@@ -162,7 +162,10 @@ def lift_objection(*, objection: Objection, participant: Participant, resolution
 
 @transaction.atomic
 def settle_objection(*, objection: Objection, user: User, fate: ObjectionOutcome, resolution: str) -> Objection:
-    """Mark an objection as lifted or upheld. Use `amend_proposal` to mark an objection as integrated."""
+    """Mark an objection as lifted (dropped) or upheld (it blocks the proposal).
+
+    An objection that a new text resolves is settled by `amend_proposal` instead.
+    """
     consultation = lock_consultation(objection.consultation)
     rules.check_facilitate(consultation, user)
     consent_rules.check_step(consultation, ConsentStep.OBJECT, ConsentStep.INTEGRATE)

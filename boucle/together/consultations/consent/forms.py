@@ -119,10 +119,10 @@ class AmendForm(forms.Form):
         error_messages={"required": _("Summarise the changes.")},
     )
 
-    def __init__(self, *args: Any, standing: Iterable[tuple[Objection, str]] = (), **kwargs: Any) -> None:
+    def __init__(self, *args: Any, open_objections: Iterable[tuple[Objection, str]] = (), **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.standing = {f"objection-{objection.pk}": objection.pk for objection, _label in standing}
-        for objection, label in standing:
+        self.objection_ids = {f"objection-{objection.pk}": objection.pk for objection, _label in open_objections}
+        for objection, label in open_objections:
             self.fields[f"objection-{objection.pk}"] = forms.CharField(
                 label=label,
                 help_text=_("How the new text addresses this objection; leave blank if it does not: %(reason)s")
@@ -133,4 +133,4 @@ class AmendForm(forms.Form):
 
     def get_integrations(self) -> dict[int, str]:
         data = self.cleaned_data
-        return {pk: data[name] for name, pk in self.standing.items() if data.get(name)}
+        return {pk: data[name] for name, pk in self.objection_ids.items() if data.get(name)}

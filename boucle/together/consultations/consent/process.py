@@ -28,6 +28,8 @@ TALLY_VALUES = {AGREE: tally.YES, DISAGREE: tally.NO, PASS: tally.ABSTAIN}
 
 @dataclass(frozen=True)
 class NumberedRemark:
+    """A question, reaction or objection. `number` is its author's pseudonym, as in “Participant 3”."""
+
     row: Remark | Objection
     number: int
     is_mine: bool
@@ -64,7 +66,11 @@ class ProposalHistory:
 
 @dataclass(frozen=True)
 class ConsentResult:
-    """The final votes, judged by consent, consensus and majority. `is_shown` is False if too few people voted."""
+    """The final votes, judged by consent, consensus and majority.
+
+    `upheld` counts the objections that block the proposal. `is_shown` is False if publishing the counts could identify
+    voters.
+    """
 
     compared: tally.Comparison
     answered: int
@@ -118,11 +124,11 @@ def _assign_pseudonym_numbers(consultation: Consultation, rows: list[Remark | Ob
 
 def _diff_versions(versions: list[Version]) -> list[VersionDiff]:
     """Return each version with its diff from the previous one, newest first."""
-    changed_versions = [
+    diffs = [
         VersionDiff(version, word_diff.diff_lines(versions[at - 1].text, version.text) if at else [])
         for at, version in enumerate(versions)
     ]
-    return changed_versions[::-1]
+    return diffs[::-1]
 
 
 def compute_result(consultation: Consultation) -> ConsentResult:

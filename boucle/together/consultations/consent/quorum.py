@@ -9,7 +9,7 @@ from boucle.together.consultations.vote import results
 
 @dataclass(frozen=True)
 class ResponseCounts:
-    """How many people responded at the objections step. `needed` is the quorum, or 0 if there is no invited panel."""
+    """How many people responded at the objections step, out of `panel` invited. `needed` is the quorum, or 0."""
 
     responded: int
     panel: int
@@ -28,17 +28,17 @@ def count_responses(consultation: Consultation) -> ResponseCounts:
     version = consultation.versions.last()
     if version is None:
         return ResponseCounts(0, 0, 0)
-    harmless = set(
+    no_objection = set(
         consultation.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number)).values_list("voice", flat=True)
     )
     objecting = set(consultation.objections.filter(version=version).values_list("voice", flat=True))
     people = count_expected_panellists(consultation)
-    return ResponseCounts(len(harmless | objecting), people, results.compute_quorum(consultation, 0, people).needed)
+    return ResponseCounts(len(no_objection | objecting), people, results.compute_quorum(consultation, 0, people).needed)
 
 
 def has_responded(participant: Participant, version: Version) -> bool:
-    harmless = participant.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number))
-    return harmless.exists() or participant.objections.filter(version=version).exists()
+    no_objection = participant.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number))
+    return no_objection.exists() or participant.objections.filter(version=version).exists()
 
 
 def has_declared_no_objection(participant: Participant) -> bool:

@@ -67,8 +67,8 @@ def _build_outcome_section(consultation: Consultation, result: ConsentResult | N
         return Section(title, (_("The proposal is still under discussion: nothing is decided yet."),))
     paragraphs = (f"{process.format_verdict(result)}.",)
     if not result.is_shown:
-        few = _("Fewer than %(least)s people answered: how many said what is not shown.")
-        return Section(title, (*paragraphs, few % {"least": consultation.minimum_cell}))
+        few = _("Fewer than %(minimum)s people answered: how many said what is not shown.")
+        return Section(title, (*paragraphs, few % {"minimum": consultation.minimum_cell}))
     rows = tuple(
         (name, asks, _("Proposal adopted") if passes else f"{_('Proposal rejected')} : {why}")
         for name, asks, passes, why in process.list_verdicts(result)
@@ -193,8 +193,8 @@ def _list_rule_lines(consultation: Consultation) -> Iterator[Line]:
     yield Line(_("Definition of an objection"), harm)
     yield Line(_("Who judged that an objection is upheld, and how"), "")
     needed = results.compute_quorum(consultation, 0, quorum.count_expected_panellists(consultation)).needed
-    least = _("%(count)s people must answer.") % {"count": formatting.format_integer(needed)}
-    yield Line(_("Quorum"), least if needed else _("No quorum."))
+    quorum_note = _("%(count)s people must answer.") % {"count": formatting.format_integer(needed)}
+    yield Line(_("Quorum"), quorum_note if needed else _("No quorum."))
 
 
 def _list_objection_lines(history: ProposalHistory) -> Iterator[Line]:
@@ -204,8 +204,8 @@ def _list_objection_lines(history: ProposalHistory) -> Iterator[Line]:
 
 
 def _list_result_lines(consultation: Consultation, result: ConsentResult) -> Iterator[Line]:
-    hidden = _("Fewer than %(least)s people answered: how many said what is not shown.") % {
-        "least": consultation.minimum_cell
+    hidden = _("Fewer than %(minimum)s people answered: how many said what is not shown.") % {
+        "minimum": consultation.minimum_cell
     }
     counts = f"{process.format_vote_counts(result)}." if result.is_shown else hidden
     yield Line(_("Answers to the last question"), counts)
@@ -213,6 +213,6 @@ def _list_result_lines(consultation: Consultation, result: ConsentResult) -> Ite
 
 
 def _build_review_line(consultation: Consultation) -> Line:
-    made = decisions_queries.find_decision(consultation)
+    decision = decisions_queries.find_decision(consultation)
     months = _("%(count)s months after the decision.") % {"count": consultation.rule.get("review_months", 12)}
-    return Line(_("Reconsideration"), date_format(made.review_on, "j F Y") if made else months)
+    return Line(_("Reconsideration"), date_format(decision.review_on, "j F Y") if decision else months)

@@ -82,7 +82,7 @@ def check_enough_responses(consultation: Consultation) -> None:
     counts = quorum.count_responses(consultation)
     if not counts.is_enough:
         message = _(
-            "%(spoke)s of %(panel)s people have said whether it does harm. Silence is not consent: wait for the "
+            "%(responded)s of %(panel)s people have said whether it does harm. Silence is not consent: wait for the "
             "others, or tick the box to continue anyway."
         )
-        raise NotAllowedError(message % {"spoke": counts.responded, "panel": counts.panel})
+        raise NotAllowedError(message % {"responded": counts.responded, "panel": counts.panel})

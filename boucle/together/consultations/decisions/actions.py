@@ -26,6 +26,8 @@ MAX_TEXT_LENGTH, MAX_REASON_LENGTH = 8000, 1000
 
 @dataclass(frozen=True)
 class ItemOutcome:
+    """Whether the decision adopts an item (`is_kept`), and why."""
+
     is_kept: bool
     reason: str
 

@@ -47,11 +47,11 @@ def _serialize_answers(answers: DelphiAnswers) -> dict[str, Any]:
         "rule_hash": consultation.rule_hash,
         "rounds": [
             {
-                "round": consultation_round.number,
-                "opened_at": consultation_round.opened_at,
-                "closed_at": consultation_round.closed_at,
+                "round": round_.number,
+                "opened_at": round_.opened_at,
+                "closed_at": round_.closed_at,
             }
-            for consultation_round in answers.rounds
+            for round_ in answers.rounds
         ],
         "items": [_serialize_item(item, answers) for item in answers.items],
         "answers": [

@@ -1,7 +1,7 @@
-"""Build the group feedback that a participant sees before answering an item again.
+"""Build the group feedback that a participant sees before answering an item again, and trace an item's sources.
 
-The feedback comes from the item's last closed round. There is none in the first round or for an open question.
-Statistics are omitted if too few people answered.
+The feedback comes from the last closed round in which the item was answered. There is none in the first round or for an
+open question. Statistics are omitted if too few people answered.
 """
 
 from dataclasses import dataclass, replace
@@ -20,8 +20,8 @@ from boucle.together.consultations.models import Answer, Code, Coding, Consultat
 def find_feedback(round_: Round, item: Item, participant: Participant) -> Feedback | None:
     """Return the group's previous answers to an item along with the participant's own, or None.
 
-    For an item derived from open answers, return their count and quotes. Raise TranslatableError if the rule is
-    invalid.
+    A new item that was derived from answers to open questions has no statistics yet. Its feedback holds only the number
+    of those answers, and quotes from them. Raise TranslatableError if the consultation's rule is invalid.
     """
     if item.type not in item_stats.COMPUTE_BY_TYPE:
         return None
@@ -100,7 +100,11 @@ class Origin:
 
 @dataclass(frozen=True)
 class Lineage:
-    """An item's sources, and the items derived from it. `answers` is the number of open answers behind the item."""
+    """Where an item comes from, and the items derived from it (`children`).
+
+    `origins` are the codes (themes) and `parents` the earlier items that it was written from. `answers` counts the open
+    answers that carry those codes.
+    """
 
     origins: tuple[Origin, ...]
     answers: int
@@ -135,5 +139,7 @@ def list_quotes(answers: DelphiAnswers, item: Item) -> list[PublicQuote]:
 def list_nameable_groups(consultation: Consultation, minimum: int) -> frozenset[str]:
     """Return the groups large enough to be named next to a quote."""
     respondents = Count("voices", filter=Q(voices__sheets__is_sent=True), distinct=True)
-    sizes: dict[str, int] = dict(consultation.groups.annotate(spoke=respondents).values_list("name", "spoke"))
+    sizes: dict[str, int] = dict(
+        consultation.groups.annotate(respondents=respondents).values_list("name", "respondents")
+    )
     return delphi_groups.select_visible_groups(sizes, minimum)

@@ -87,6 +87,7 @@ Rows = Sequence[tuple[Any, str]]  # (value, group name or "")
 
 
 def compute_feedback(source: Round, item: Item, rows: Rows, own: Any) -> Feedback:
+    """Compute an item's statistics in the round `source`. `own` is the reader's answer, or None."""
     consultation = source.consultation
     rule = queries.parse_rule(consultation)
     opinions = [(value, group) for value, group in rows if value is not None]

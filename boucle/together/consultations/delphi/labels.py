@@ -124,8 +124,8 @@ def _explain_consensus(judged: JudgedItem, rule: Rule) -> VerdictPart:
     summary = judged.last.item.summary
     is_met = judged.verdict in (*DECISIVE_VERDICTS, Verdict.UNDECIDED)
     if judged.verdict == Verdict.TOO_FEW:
-        values = {"count": format_number(summary.n), "least": format_number(rule.minimum_answers)}
-        text = _("%(count)s opinions; the rule requires %(least)s.") % values
+        values = {"count": format_number(summary.n), "minimum": format_number(rule.minimum_answers)}
+        text = _("%(count)s opinions; the rule requires %(minimum)s.") % values
         return VerdictPart(_("Consensus"), VerdictBadge(_("Not known"), "stale"), text)
     badge = VerdictBadge(_("Reached"), "published") if is_met else VerdictBadge(_("Not reached"), "closed")
     return VerdictPart(

@@ -49,7 +49,10 @@ def _does_rule_apply(item: Item, rule: Rule) -> bool:
 
 
 def adapt_rule_to_item(item: Item, rule: Rule, values: Sequence[float]) -> Rule:
-    """Return the rule with the item's own scale. This is used to compute statistics for items that get no verdict."""
+    """Return a copy of the rule on the item's own scale, widened to cover `values`.
+
+    An item with a different scale from the rule's gets no verdict, but its statistics still need a scale.
+    """
     scale = _get_scale(item)
     if scale == rule.scale:
         return rule
@@ -64,6 +67,7 @@ def adapt_rule_to_item(item: Item, rule: Rule, values: Sequence[float]) -> Rule:
 
 
 def get_rating(item: Item, value: Any) -> float | None:
+    """Return an answer as one number, or None for "no opinion". An estimate gives its most likely value."""
     if value is None:
         return None
     return float(value["best"] if item.type == ItemType.ESTIMATE else value)
@@ -110,6 +114,7 @@ class DelphiAnswers:
         return answers
 
     def list_values(self, item: Item, round_: int) -> list[tuple[Any, str]]:
+        """Return (value, group name) for each answer to the item in the round with this number."""
         return [(line.value, line.group) for line in self.by_item.get((item.number, round_), [])]
 
     def find_item(self, number: int) -> Item | None:
@@ -193,7 +198,10 @@ def _list_submitted_answers(consultation: Consultation, rounds: Sequence[Round],
 
 @dataclass(frozen=True)
 class GroupTurnout:
-    """The turnout of a group, or of everybody if `group` is None. `sent` counts the ballots of each closed round."""
+    """The turnout of a stakeholder group, or of everybody if `group` is None.
+
+    `came` counts the people who opened their link, and `sent` the ballots of each closed round. A hidden count is None.
+    """
 
     group: Group | None
     population: int | None

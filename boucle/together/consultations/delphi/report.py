@@ -164,13 +164,13 @@ def _list_round_lines(answers: DelphiAnswers) -> Iterator[Line]:
     yield Line(_("Origin of the proposals"), _format_origins(answers))
     shown = ShownFeedback.objects.filter(sheet__round__in=answers.rounds).count()
     feedback = _(
-        "From round two: one's own former answer, distribution, median and quartiles, by group of %(least)s people or "
-        "more, reasons without names. What each person saw was recorded (%(count)s times)."
+        "From round two: one's own former answer, distribution, median and quartiles, by group of %(minimum)s people "
+        "or more, reasons without names. What each person saw was recorded (%(count)s times)."
     )
     has_feedback = len(answers.rounds) > 1
     yield Line(
         _("Feedback between rounds"),
-        feedback % {"least": answers.rule.minimum_cell, "count": format_number(shown)}
+        feedback % {"minimum": answers.rule.minimum_cell, "count": format_number(shown)}
         if has_feedback
         else _("There was one round."),
     )

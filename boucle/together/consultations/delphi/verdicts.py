@@ -1,4 +1,4 @@
-"""Compute each item's verdict in each round. Also check whether counting the dropouts would change it."""
+"""Compute each item's verdict in each round, whether dropouts would change it, and when the Delphi must stop."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -23,8 +23,8 @@ DECISIVE_VERDICTS = (Verdict.AGREED, Verdict.REJECTED)
 class DropoutImpact:
     """The verdict that an item would get if the people who dropped out were counted.
 
-    If the dropouts are too few to stay anonymous, their real ratings are not used. They are then assumed to disagree as
-    much as possible, and `is_worst` is true.
+    `left` is their number, and `holds` is true if the verdict stays the same. If they are too few to stay anonymous,
+    `is_worst` is true: their real ratings are replaced by the rating that most opposes the verdict.
     """
 
     left: int
@@ -54,6 +54,7 @@ class JudgedItem:
 
     @property
     def is_fragile(self) -> bool:
+        """Whether the item is agreed or rejected, but would not be if the dropouts were counted."""
         return self.verdict in DECISIVE_VERDICTS and self.dropout_impact is not None and not self.dropout_impact.holds
 
     @property

@@ -55,7 +55,7 @@ def render_delphi_results(request: HttpRequest, consultation: Consultation) -> H
         "rule": rule_text.describe_rule(consultation),
         "decision": decisions_queries.find_decision(consultation),
         "outcomes": decisions_queries.list_outcomes(consultation),
-        "is_open": access.is_open_data(consultation) and not answers.is_hidden,
+        "is_open_data": access.is_open_data(consultation) and not answers.is_hidden,
     }
     return access.set_cache_control(consultation, render(request, "consultations/results/delphi.html", context))
 
@@ -100,7 +100,7 @@ def item_result(request: HttpRequest, reference: str, number: int) -> HttpRespon
         "mark": labels.get_item_badge(judged) if judged else None,
         "parts": labels.explain_verdict(judged, answers.rule) if judged else [],
         "zones": zone_chart.build_zones_figure(answers, judged) if judged else None,
-        "seen": stats,
+        "stats": stats,
         "figure": charts.build_feedback_figure(stats) if stats else None,
         "measures": [*_list_dispersion_measures(judged), *_list_stability_measures(judged)] if judged else [],
         "lineage": feedback.get_lineage(item),

@@ -16,11 +16,11 @@ from boucle.together.consultations.engine.delphi_zones import Row, ZoneBounds, Z
 
 
 def build_zones_figure(answers: DelphiAnswers, judged: JudgedItem) -> Figure | None:
-    cut, rule = delphi_zones.get_zone_bounds(answers.rule), answers.rule
-    if cut.high is None:
+    bounds, rule = delphi_zones.get_zone_bounds(answers.rule), answers.rule
+    if bounds.high is None:
         return None
-    rows = list(_build_zone_rows(answers, judged, cut))
-    names = _get_zone_labels(rule, cut)
+    rows = list(_build_zone_rows(answers, judged, bounds))
+    names = _get_zone_labels(rule, bounds)
     threshold = delphi_zones.get_required_share(rule)
     number = judged.item.number
     return Figure(
@@ -39,12 +39,12 @@ def build_zones_figure(answers: DelphiAnswers, judged: JudgedItem) -> Figure | N
     )
 
 
-def _build_zone_rows(answers: DelphiAnswers, judged: JudgedItem, cut: ZoneBounds) -> Iterator[Row]:
+def _build_zone_rows(answers: DelphiAnswers, judged: JudgedItem, bounds: ZoneBounds) -> Iterator[Row]:
     last = judged.round
     if judged.previous_round is not None:
-        yield _build_previous_row(answers, judged, cut)
+        yield _build_previous_row(answers, judged, bounds)
     current = _list_ratings(answers, judged, last)
-    yield _build_zone_row(_("Round %(number)s") % {"number": last}, current, cut)
+    yield _build_zone_row(_("Round %(number)s") % {"number": last}, current, bounds)
     impact = judged.dropout_impact
     if impact is None or judged.previous_round is None:
         return
@@ -63,11 +63,11 @@ def _build_zone_rows(answers: DelphiAnswers, judged: JudgedItem, cut: ZoneBounds
         )
         added = _drop_no_opinions(list_dropout_ratings(answers, judged.item, judged.previous_round, last))
     yield _build_zone_row(
-        name % {"number": last, "count": impact.left}, current + added, cut, is_alarm=not impact.holds
+        name % {"number": last, "count": impact.left}, current + added, bounds, is_alarm=not impact.holds
     )
 
 
-def _build_previous_row(answers: DelphiAnswers, judged: JudgedItem, cut: ZoneBounds) -> Row:
+def _build_previous_row(answers: DelphiAnswers, judged: JudgedItem, bounds: ZoneBounds) -> Row:
     """Build the chart row of the previous round, without the people who have since dropped out.
 
     If the dropouts are too few to stay anonymous, they are included, because leaving them out would reveal their
@@ -77,12 +77,12 @@ def _build_previous_row(answers: DelphiAnswers, judged: JudgedItem, cut: ZoneBou
     earlier = _list_ratings(answers, judged, judged.previous_round)
     dropout = judged.last.dropout
     if dropout is None or dropout.is_hidden or not dropout.leavers.n:
-        return _build_zone_row(_("Round %(number)s") % {"number": judged.previous_round}, earlier, cut)
+        return _build_zone_row(_("Round %(number)s") % {"number": judged.previous_round}, earlier, bounds)
     dropout_ratings = _drop_no_opinions(list_dropout_ratings(answers, judged.item, judged.previous_round, judged.round))
     for rating in dropout_ratings:
         earlier.remove(rating)
     name = _("Round %(number)s, the %(count)s who stayed") % {"number": judged.previous_round, "count": len(earlier)}
-    return _build_zone_row(name, earlier, cut)
+    return _build_zone_row(name, earlier, bounds)
 
 
 def _drop_no_opinions(ratings: Iterable[float | None]) -> list[float]:
@@ -94,8 +94,8 @@ def _list_ratings(answers: DelphiAnswers, judged: JudgedItem, round_: int) -> li
     return _drop_no_opinions(queries.get_rating(judged.item, value) for value, _group in rows)
 
 
-def _build_zone_row(name: str, ratings: list[float], cut: ZoneBounds, *, is_alarm: bool = False) -> Row:
-    counts = cut.count(ratings)
+def _build_zone_row(name: str, ratings: list[float], bounds: ZoneBounds, *, is_alarm: bool = False) -> Row:
+    counts = bounds.count(ratings)
     values = {
         "count": counts[2],
         "total": len(ratings),
@@ -104,9 +104,9 @@ def _build_zone_row(name: str, ratings: list[float], cut: ZoneBounds, *, is_alar
     return Row(name, _("%(count)s of %(total)s, %(share)s") % values, counts, is_alarm)
 
 
-def _get_zone_labels(rule: Rule, cut: ZoneBounds) -> tuple[str, str, str]:
-    low = [rating for rating in rule.marks if cut.low is not None and rating <= cut.low]
-    high = [rating for rating in rule.marks if cut.high is not None and rating >= cut.high]
+def _get_zone_labels(rule: Rule, bounds: ZoneBounds) -> tuple[str, str, str]:
+    low = [rating for rating in rule.marks if bounds.low is not None and rating <= bounds.low]
+    high = [rating for rating in rule.marks if bounds.high is not None and rating >= bounds.high]
     middle = [rating for rating in rule.marks if rating not in low and rating not in high]
     return _format_range(low), _format_range(middle), _format_range(high)
 

@@ -1,4 +1,4 @@
-"""Queue, run and finish panel draws."""
+"""Queue and run draws, which select a panel by lot in a background thread, and purge the names afterwards."""
 
 import logging
 import threading
@@ -107,7 +107,7 @@ def run_pending_draws() -> int:
 
 def _run_with_heartbeat(draw: Draw) -> None:
     finished = threading.Event()
-    heartbeat = threading.Thread(target=_send_heartbeats, args=[draw, finished], name="draw-signs", daemon=True)
+    heartbeat = threading.Thread(target=_send_heartbeats, args=[draw, finished], name="draw-heartbeat", daemon=True)
     heartbeat.start()
     try:
         _draw_and_save_result(draw)
@@ -127,9 +127,9 @@ def _draw_and_save_result(draw: Draw) -> None:
         finish_draw(draw=draw, drawn_panel=drawn_panel)
 
 
-def _send_heartbeats(draw: Draw, is_over: threading.Event) -> None:
+def _send_heartbeats(draw: Draw, finished: threading.Event) -> None:
     try:
-        while not is_over.wait(HEARTBEAT_SECONDS):
+        while not finished.wait(HEARTBEAT_SECONDS):
             renew_lease(draw)
     finally:
         connection.close()

@@ -26,7 +26,10 @@ class InvalidDrawFilesError(Exception):
 
 @dataclass(frozen=True)
 class DrawFiles:
-    """A validated pool and its quotas. `people` maps an id to [name, email, group], and `size` is the panel size."""
+    """A validated pool of candidates and its quotas.
+
+    `people` maps a candidate's id to [name, email, group], and `size` is the number of people to draw.
+    """
 
     pool: quotas.Pool
     quota_list: tuple[quotas.Quota, ...]
@@ -121,6 +124,7 @@ def _load_pool(draw: Draw) -> quotas.Pool:
 
 
 def count_seats(draw: Draw, drawn_panel: sortition.DrawnPanel) -> list[int]:
+    """Return how many of the people drawn count towards each quota, in the order of `draw.quotas`."""
     counts = quotas.count_by_value(drawn_panel.panel, _load_pool(draw))
     return [counts[quota.category, quota.value] for quota in _load_quotas(draw)]
 

@@ -59,15 +59,15 @@ def draw_detail(request: HttpRequest, reference: str, number: int) -> HttpRespon
             request,
             consultation,
             "facilitate/draw_infeasible",
-            {"draw": draw, "why": draw_files.format_draw_error(draw)},
+            {"draw": draw, "error_message": draw_files.format_draw_error(draw)},
         )
     return layout.render_page(
-        request, consultation, "facilitate/draw_pending", {"draw": draw, "waits_long": draw_files.is_stalled(draw)}
+        request, consultation, "facilitate/draw_pending", {"draw": draw, "is_stalled": draw_files.is_stalled(draw)}
     )
 
 
 def _render_progress(request: HttpRequest, consultation: Consultation, draw: Draw) -> HttpResponse:
-    context = {"draw": draw, "waits_long": draw_files.is_stalled(draw)}
+    context = {"draw": draw, "is_stalled": draw_files.is_stalled(draw)}
     response = render(request, "consultations/facilitate/draw_progress.html", context)
     if draw.is_finished:
         response["HX-Redirect"] = _get_draw_url(consultation, draw)

@@ -146,6 +146,7 @@ def natural_sort_key(name: str) -> tuple[int, int, str]:
 
 
 def find_exclusion(asked: Problem, index: int) -> Reason | None:
+    """Return the Reason if the project at `index` has no votes or is below the threshold, and otherwise None."""
     if asked.points[index] <= 0:
         return asked.build_reason(index, NO_VOTES)
     if asked.points[index] < asked.threshold:
@@ -165,7 +166,10 @@ def greedy(asked: Problem, *, skips: bool = True) -> Allocation:
 def fund_in_order(
     asked: Problem, funded: dict[int, Reason], left: int, *, code: str, skips: bool = True
 ) -> dict[int, Reason]:
-    """Spend `left` greedily on the projects that are not in `funded`. Return each project's Reason, by index."""
+    """Spend the amount `left` on the most voted projects that are not already in `funded`.
+
+    Return each project's Reason, by project index. The new winners get `code` as their reason.
+    """
     explained = dict(funded)
     winners = set(funded)
     stopper: int | None = None

@@ -18,8 +18,8 @@ MAJORITY = 0.5
 class MajorityStatement:
     """A statement on which most participants vote alike.
 
-    `statement` is its column index, and `way` is "agree" or "disagree". `p` is the smoothed share of those votes, `z_p`
-    is the z-score of `p`, and `rank` is their product.
+    `statement` is its column in the vote matrix, and `way` is the majority's vote: "agree" or "disagree". `p` is the
+    smoothed share of that vote, and `z_p` its z-score against ½. `rank` is p × z_p, used for sorting.
     """
 
     statement: int
@@ -31,9 +31,10 @@ class MajorityStatement:
 
 @dataclass(frozen=True)
 class Bridge:
-    """A statement on which a majority of every group votes alike. `way` says whether they agree or disagree.
+    """A statement on which the majority votes alike in every opinion group.
 
-    `consensus` is its group-informed consensus, and `least` is the smallest smoothed share among the groups.
+    `way` is that vote: "agree" or "disagree". `least` is its lowest smoothed share in any group, and `consensus` is the
+    product of its shares in all groups.
     """
 
     statement: int
@@ -43,9 +44,10 @@ class Bridge:
 
 
 def compute_consensus(counts: Counts, way: str = representative.AGREE) -> NDArray[np.float64]:
-    """Return each statement's group-informed consensus (0 to 1): the product over groups of (votes + 1) / (seen + 2).
+    """Return each statement's group-informed consensus, from 0 to 1.
 
-    A group with no votes contributes ½. The value falls as groups are added, so compare only within one map.
+    This is the product, over the opinion groups, of (votes equal to `way` + 1) / (all votes + 2). A group with no votes
+    contributes ½. The value falls as groups are added, so compare only within one map.
     """
     product: NDArray[np.float64] = np.prod(_compute_shares(counts, way), axis=0)
     return product

@@ -1,8 +1,8 @@
 """Cluster the participants of an opinion map with k-means.
 
-The smallest number of groups with a nearly best silhouette is chosen. Silhouette: Rousseeuw, Journal of Computational
-and Applied Mathematics 20 (1987). Below 0.25 there is no substantial structure: Kaufman & Rousseeuw, "Finding Groups in
-Data" (1990).
+The silhouette score measures how well the groups are separated (Rousseeuw, Journal of Computational and Applied
+Mathematics 20, 1987). Among the clusterings with nearly the best score, the one with the fewest groups is chosen. Below
+0.25 there is no substantial structure: Kaufman & Rousseeuw, "Finding Groups in Data" (1990).
 """
 
 import hashlib
@@ -72,9 +72,10 @@ def run_kmeans(
     seed: int,
     starts: int = KMEANS_RESTARTS,
 ) -> NDArray[np.int64]:
-    """Run k-means on the sample, refine the centres on all points, and return each point's group.
+    """Split the points into `number` groups by k-means, and return each point's group.
 
-    Groups with fewer than `smallest` people are merged into the nearest ones, so fewer than `number` may remain.
+    The centres are fitted on the rows in `sample`, then refined on all points. Groups with fewer than `smallest` people
+    are merged into the nearest ones, so fewer than `number` may remain.
     """
     from sklearn import cluster  # lazy: importing it takes two seconds
 

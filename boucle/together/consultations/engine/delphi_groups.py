@@ -1,4 +1,4 @@
-"""Hide the groups that are so small that their answers could be inferred, directly or by subtraction."""
+"""Summarize answers by stakeholder group, hiding the groups small enough to reveal someone's answer."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

@@ -48,10 +48,10 @@ def compare_panels(before: Iterable[str], after: Iterable[str]) -> PanelChange:
 
 
 def dropout(before: AnswersByParticipant, after: AnswersByParticipant, method: str, minimum_cell: int = 1) -> Dropout:
-    """Compare two cohorts by their previous ratings: the stayers and the leavers.
+    """Compare the previous ratings of the people who answered an item again (stayers) and who did not (leavers).
 
-    Stayers answered the item again, and leavers did not. "No opinion" counts as an answer. `method` is the quantile
-    method. If a cohort is not empty but has fewer than `minimum_cell` people, the statistics of both are hidden.
+    "No opinion" counts as answering. `method` is the quantile method. If either cohort is not empty but has fewer than
+    `minimum_cell` people, the statistics of both are hidden.
     """
     stayed = quantiles.sort_opinions(value for name, value in before.items() if name in after)
     left = quantiles.sort_opinions(value for name, value in before.items() if name not in after)

@@ -65,7 +65,10 @@ def _compute_initial_share(asked: allocation.Problem) -> float:
 def raise_shares(
     count: payments.SharesProblem, step: int | None = None, first: float | None = None
 ) -> payments.CountState:
-    """Rerun the count with a larger and larger share per voter, and return the last result within the budget."""
+    """Rerun the count with a growing share per voter, and return the last result within the budget.
+
+    The share starts at `first` (by default budget / voters) and grows by `step` (by default 1% of `first`).
+    """
     first = _compute_initial_share(count.asked) if first is None else first
     step = step or max(1, -int(-first // 100))
     certain = payments.FundedPrefix(count)

@@ -1,4 +1,7 @@
-"""Find feasible panel compositions and their maximin lottery; `sortition` describes the algorithm."""
+"""Find the lottery over panels that maximizes the lowest chance of being selected ("maximin").
+
+Every panel in the lottery meets the quotas. `sortition` describes the algorithm.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass

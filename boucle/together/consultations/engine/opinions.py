@@ -16,6 +16,8 @@ from boucle.together.consultations.engine.votes import Votes
 
 
 class Why(StrEnum):
+    """Why an opinion map has no groups."""
+
     FEW_PEOPLE = "few-people"  # too few eligible voters for two groups of the minimum size
     SAME_VOTES = "same-votes"  # everybody voted alike
     SMALL_GROUPS = "small-groups"  # the people who vote differently are too few to show

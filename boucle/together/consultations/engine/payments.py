@@ -1,4 +1,7 @@
-"""Run one count of the Method of Equal Shares for a given share per voter. `equal_shares` describes the method."""
+"""Run one count of the Method of Equal Shares for a given share per voter. `equal_shares` describes the method.
+
+`rho` is a project's price per unit of utility: each supporter pays rho × their utility, or else all they have left.
+"""
 
 import heapq
 from dataclasses import dataclass
@@ -18,9 +21,7 @@ Floats = NDArray[np.float64]
 
 @dataclass(frozen=True)
 class Payment:
-    """The payment for one project. `at` is the project's index, and `paid` has one amount per entry of
-    `Supporters.who`.
-    """
+    """The payment for the project at index `at`. `paid` holds the amount that each of its supporters pays."""
 
     at: int
     rho: float
@@ -29,7 +30,7 @@ class Payment:
 
 @dataclass
 class Supporters:
-    """A project's supporters (`who`) and their utilities (`worth`).
+    """A project's supporters: their voter indexes (`who`) and the utility of the project to each (`worth`).
 
     `least` is the project's lowest possible rho: its cost divided by the total utility.
     """
@@ -46,6 +47,8 @@ class Supporters:
 
 @dataclass
 class CountState:
+    """A count in progress. `left` is each voter's balance, and `blocked` the projects incompatible with a winner."""
+
     left: Floats
     spent: int
     payments: list[Payment]
@@ -145,8 +148,10 @@ def simulate_payments(count: SharesProblem, amount: float, prefix: FundedPrefix 
 def _find_min_rho(group: Supporters, left: Floats, floor: float, rival: float) -> tuple[float, bool]:
     """Return (rho, is_exact): the lowest price per unit of utility at which the supporters cover the cost.
 
-    rho is infinite if they cannot cover it. Supporters who cannot pay their part pay all they have, and the others
-    share the rest. Once rho exceeds `rival`, the next project's rho, the search stops and returns a lower bound.
+    `left` holds their balances, and `floor` is a known lower bound. Supporters who cannot pay their part pay all they
+    have, and the others share the rest. rho is infinite if the cost cannot be covered.
+
+    `rival` is the next project's rho. Once rho exceeds it, the search stops and `is_exact` is false.
     """
     if not group.cost:
         return 0.0, True

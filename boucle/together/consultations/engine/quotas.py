@@ -51,9 +51,7 @@ class Pool:
 
 @dataclass(frozen=True)
 class Relaxation:
-    """A change to one quota that helps to make a panel feasible. `bound` ("min" or "max") goes from `asked` to
-    `needed`.
-    """
+    """A change that loosens one quota: its `bound` ("min" or "max") goes from `asked` to `needed`."""
 
     category: str
     value: str
@@ -148,6 +146,7 @@ def compute_size_range(quotas: Sequence[Quota]) -> tuple[int, int]:
 
 
 def choose_size(quotas: Sequence[Quota], size: int | None, pool: int) -> int:
+    """Return the panel size: `size`, or else the midpoint of what the quotas allow. `pool` counts the candidates."""
     low, high = compute_size_range(quotas)
     chosen = (low + high) // 2 if size is None else size
     if not low <= chosen <= high:

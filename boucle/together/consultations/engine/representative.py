@@ -22,9 +22,10 @@ AGREE, DISAGREE = "agree", "disagree"
 
 @dataclass(frozen=True)
 class Measures:
-    """Representativeness measures for one vote value, as (group, statement) arrays.
+    """How typical a vote (agree or disagree) is of each group, as (group, statement) arrays.
 
-    `p` is the smoothed share and `ratio` divides it by the other groups' share. `z_p` and `z_ratio` are their z-scores.
+    `p` is the vote's smoothed share in the group, and `ratio` is `p` divided by the share in the other groups. `z_p`
+    tests `p` against ½, and `z_ratio` tests it against the other groups' share.
     """
 
     p: NDArray[np.float64]
@@ -76,9 +77,10 @@ def compute_measures(counts: Counts, way: str = AGREE) -> Measures:
 
 
 def chosen(counts: Counts, shown: int = MAX_SHOWN) -> list[list[RepresentativeStatement]]:
-    """Return each group's most representative statements, best first.
+    """Return, for each group, up to `shown` statements that best distinguish it from the others.
 
-    A statement qualifies if both of its z-scores are significant.
+    A statement qualifies if the group's vote is both a significant majority and significantly more common than in the
+    other groups.
     """
     by_way = {way: compute_measures(counts, way) for way in (AGREE, DISAGREE)}
     return [_list_for_group(by_way, group)[:shown] for group in range(len(counts.agree))]
@@ -121,9 +123,9 @@ def _two_proportion_z(
 def interval(
     said: NDArray[np.int64], seen: NDArray[np.int64], level: float = CONFIDENCE_LEVEL
 ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
-    """Return the Wilson interval of the share `said / seen`, or (0, 1) if nobody has seen the statement.
+    """Return the (low, high) Wilson interval of a share: `said` matching votes out of `seen` votes.
 
-    Source: Wilson, Journal of the American Statistical Association 22 (1927).
+    It is (0, 1) without votes. Source: Wilson, Journal of the American Statistical Association 22 (1927).
     """
     z = scipy.special.ndtri((1 + level) / 2)
     share = said / np.maximum(seen, 1)

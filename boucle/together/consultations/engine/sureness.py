@@ -26,7 +26,7 @@ Labels = NDArray[np.int64]
 
 @dataclass(frozen=True)
 class GroupCountScore:
-    """How well k groups fit. This is the clustering's silhouette, and the share of resamples that reproduce it."""
+    """How well `count` groups fit: the clustering's silhouette, and the share of resamples that reproduce it."""
 
     count: int
     silhouette: float | None
@@ -155,9 +155,10 @@ def _build_result(
 
 
 def compute_consensus_interval(counts: Counts, statement: int, way: str, seed: int) -> tuple[float, float]:
-    """Return the 90% bootstrap interval of a statement's group-informed consensus (see `bridges`).
+    """Return the 90% bootstrap interval of a statement's agreement across groups (`bridges.compute_consensus`).
 
-    The groups are held fixed. Each group's votes are resampled with a binomial draw among those who saw the statement.
+    `way` is "agree" or "disagree". The groups are held fixed. Each group's votes are resampled with a binomial draw
+    among those who saw the statement.
     """
     agreeing = (counts.agree if way == representative.AGREE else counts.disagree)[:, statement]
     seen = counts.seen[:, statement]

@@ -108,7 +108,7 @@ def decide(
 def compare(found: Poll, *, quorate: Quorum | None = None) -> Comparison:
     """Judge a poll by consent (nobody votes no), consensus (everybody votes yes) and simple majority.
 
-    With no votes, nothing is adopted. If everybody abstains, consent passes.
+    Nothing is adopted without votes, or if the quorum `quorate` is not met. If everybody abstains, consent passes.
     """
     majority = decide(found, quorate=quorate)
     yes, no, abstain = majority.yes, majority.no, majority.abstain

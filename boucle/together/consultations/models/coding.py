@@ -10,6 +10,8 @@ from boucle.together.consultations.models.rounds import Item
 
 
 class Code(models.Model):
+    """A thematic label that coders give to open answers. `facet` is its heading in the codebook."""
+
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="codes")
     label = models.CharField(max_length=120)
     definition = models.TextField(max_length=1000, blank=True)
@@ -25,6 +27,8 @@ class Code(models.Model):
 
 
 class Coding(models.Model):
+    """One coder's application of a code to an answer."""
+
     code = models.ForeignKey(Code, models.CASCADE, related_name="codings")
     answer = models.ForeignKey(Answer, models.CASCADE, related_name="codings")
     coder = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, related_name="+")

@@ -45,7 +45,7 @@ class Objection(models.Model):
     voice = models.ForeignKey(Participant, models.CASCADE, related_name="objections")  # author
     reason = models.CharField(max_length=1000)
     amendment = models.CharField(max_length=2000, blank=True)
-    fate = models.CharField(max_length=10, choices=ObjectionOutcome.choices, default=ObjectionOutcome.RAISED)
+    fate = models.CharField(max_length=10, choices=ObjectionOutcome.choices, default=ObjectionOutcome.RAISED)  # outcome
     resolution = models.CharField(max_length=1000, blank=True)
     resolved_in = models.ForeignKey(Version, models.PROTECT, null=True, blank=True, related_name="integrated")
 

@@ -12,7 +12,7 @@ MIN_CELL_SIZE = 3  # in a group of two, each can infer the other's answer
 
 
 class Consultation(models.Model):
-    """A consultation; its title, text, territory, situation and nature are on its contribution."""
+    """A consultation's method, rule and progress. Its title, text and territory are stored on `contribution`."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="consultation")
     method = models.CharField(max_length=8, choices=Method.choices)
@@ -79,7 +79,7 @@ class Consultation(models.Model):
 
 
 class Coder(models.Model):
-    """A user who may code a consultation's open answers. With `is_facilitator`, the user is also a co-facilitator."""
+    """A user who may label a consultation's open answers by theme. With `is_facilitator`, they also co-facilitate."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="coders")
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, related_name="+")
@@ -100,6 +100,8 @@ class Coder(models.Model):
 
 
 class Group(models.Model):
+    """A stakeholder group, such as farmers or elected officials, by which results are broken down."""
+
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="groups")
     name = models.CharField(max_length=80)
     position = models.PositiveSmallIntegerField(default=0)
@@ -114,7 +116,7 @@ class Group(models.Model):
 
 
 class Statement(models.Model):
-    """A participant's statement: moderated as a contribution, then asked as an item."""
+    """A sentence submitted by a participant. Once moderators publish it, it becomes an Item that everybody is asked."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="statement")
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="statements")

@@ -25,7 +25,7 @@ class Decision(models.Model):
 class Outcome(models.Model):
     decision = models.ForeignKey(Decision, models.CASCADE, related_name="outcomes")
     item = models.OneToOneField(Item, models.CASCADE, related_name="outcome")
-    is_kept = models.BooleanField()
+    is_kept = models.BooleanField()  # True if the decision adopts the item
     reason = models.CharField(max_length=1000)
 
     class Meta:

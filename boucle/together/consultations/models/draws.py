@@ -31,9 +31,8 @@ class Draw(models.Model):
     refusal = models.JSONField(null=True, blank=True)  # [message, values]: why the draw is infeasible
     asked_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
     asked_at = models.DateTimeField()
-    taken_at = models.DateTimeField(
-        null=True, blank=True
-    )  # the worker's last heartbeat; another worker claims the draw if this is too old
+    # The worker's last heartbeat. Another worker claims the draw if this is too old.
+    taken_at = models.DateTimeField(null=True, blank=True)
     finished_at = models.DateTimeField(null=True, blank=True)
     names_until = models.DateTimeField(null=True, blank=True)  # when a finished draw's `people` is erased
 

@@ -10,10 +10,10 @@ MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH = 60, 240
 
 
 class GroupName(models.Model):
-    """The name of an opinion group.
+    """The name of an opinion group (people who vote alike).
 
-    `leans` is the group's aggregate voting profile when it was named. It is used to find the same group on later maps
-    (see `engine.group_matching`).
+    `leans` records how the group voted on each statement, compared with everybody, when it was named. It is used to
+    find the same group on later maps (see `engine.group_matching`).
     """
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="group_names")

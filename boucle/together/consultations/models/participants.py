@@ -54,7 +54,7 @@ class Ballot(models.Model):
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     voice = models.ForeignKey(Participant, models.CASCADE, related_name="sheets")
     round = models.ForeignKey(Round, models.CASCADE, related_name="sheets")
-    is_sent = models.BooleanField(default=False)
+    is_sent = models.BooleanField(default=False)  # submitted, as opposed to a draft
     salt = models.CharField(max_length=32, blank=True)  # given only to the ballot's author, never published
     receipt = models.CharField(max_length=64, blank=True)  # SHA-256 of the salt and the answers; published at the close
 

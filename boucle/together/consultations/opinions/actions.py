@@ -35,7 +35,7 @@ ITEM_TYPE_BY_METHOD = {
 def submit_statement(
     *, consultation: Consultation, text: str, form_key: uuid.UUID | None = None
 ) -> lifecycle_actions.ProposalResult:
-    """Submit a statement for moderation, once per `form_key`.
+    """Submit a statement for moderation. A form sent twice has the same `form_key`, and creates one statement.
 
     Raise NotAllowedError if the consultation does not accept statements, or the text is empty or too long.
     """
@@ -58,9 +58,9 @@ def submit_statement(
 
 @transaction.atomic
 def sync_statement_item(transition_id: int) -> None:
-    """Outbox job that keeps a statement's item in step with the statement.
+    """Create or restore a submitted statement's item if the statement is published, and otherwise withdraw it.
 
-    If the statement is published, its item is created or restored. Otherwise its item is withdrawn.
+    This background job runs after each change of the statement's moderation state.
     """
     transition = Transition.objects.select_related("contribution").get(pk=transition_id)
     statements = Statement.objects.select_related("consultation__contribution", "contribution")

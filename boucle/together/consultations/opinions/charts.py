@@ -184,6 +184,7 @@ def _build_group_row(opinion_map: OpinionMap, group: int) -> tuple[str, ...]:
 
 
 def build_bridging_charts(opinion_map: OpinionMap, items: dict[int, Item]) -> list[StatementChart]:
+    """Return a chart for each statement on which all groups agree. `items` is keyed by item number."""
     return [
         _build_bridging_chart(opinion_map, items[opinion_map.statements[bridge.statement]], bridge, interval)
         for bridge, interval in zip(opinion_map.bridging, opinion_map.intervals, strict=True)
@@ -278,8 +279,8 @@ def _build_representative_chart(
     others = [other for other in range(opinion_map.clustering.count) if other != group]
     inside = (_("Group %(letter)s") % {"letter": GROUP_LETTERS[group]}, _get_counts(opinion_map.counts, group, column))
     cells = zip(*(_get_counts(opinion_map.counts, other, column) for other in others), strict=True)
-    others_count = (_("The others"), tuple(sum(cell) for cell in cells))
-    return _build_statement_chart(f"g{GROUP_LETTERS[group]}-{item.number}", item, [inside, others_count])
+    outside = (_("The others"), tuple(sum(cell) for cell in cells))
+    return _build_statement_chart(f"g{GROUP_LETTERS[group]}-{item.number}", item, [inside, outside])
 
 
 def build_majority_charts(opinion_map: OpinionMap, items: dict[int, Item]) -> list[StatementChart]:

@@ -14,7 +14,11 @@ from boucle.together.consultations.models.group_names import MAX_NAME_LENGTH, MA
 
 
 class GroupNameForm(forms.Form):
-    """Name a group. `seen` holds the group's signed voting profile, because the map may change before submission."""
+    """Name an opinion group.
+
+    The map may be recomputed before the form is submitted. The hidden field `seen` therefore identifies the group by a
+    signed summary of its votes.
+    """
 
     letter = forms.CharField(widget=forms.HiddenInput)
     seen = forms.CharField(widget=forms.HiddenInput)

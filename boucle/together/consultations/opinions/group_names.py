@@ -10,6 +10,8 @@ from boucle.together.consultations.opinions.maps import OpinionMap
 
 @dataclass(frozen=True)
 class GroupNames:
+    """The stored names by group index. `orphaned` lists the names that match no group of the current map."""
+
     by_group: dict[int, GroupName]
     orphaned: list[GroupName]
 
@@ -32,9 +34,7 @@ def list_profiles(opinion_map: OpinionMap) -> list[dict[str, float]]:
 
 
 def load_group_names(consultation: Consultation, opinion_map: OpinionMap) -> OpinionMap:
-    """Return the map with its group names added. Names are not cached with the map, because they can change at any
-    time.
-    """
+    """Return the map with its group names, which are not cached with it because they can change at any time."""
     return apply_group_names(opinion_map, match_group_names(consultation, opinion_map))
 
 

@@ -35,14 +35,15 @@ SETTLE_DELAY = timedelta(minutes=1)  # by this long after the close, every vote 
 class OpinionMap:
     """Everything that the map's page shows.
 
-    Array columns follow `statements`, which holds item numbers. Array rows follow `participants`, which holds
-    pseudonyms. `counts` is indexed by group and statement. `totals` and `events` are indexed by statement.
+    Array rows follow `participants`, which holds pseudonyms. Array columns follow `statements`, which holds item
+    numbers. `counts` has each person's latest vote by group and statement, and `totals` by statement alone. `events`
+    also counts the votes that were later changed.
     """
 
-    last: int
+    last: int  # id of the last vote counted
     computed_at: datetime
-    seconds: float
-    cast: int
+    seconds: float  # duration of the computation
+    cast: int  # number of votes, including changed ones
     participants: NDArray[np.int64]
     statements: list[int]
     seen: NDArray[np.int64]  # statements voted on, per participant
@@ -131,8 +132,8 @@ def _find_shared_statements(votes: Votes, totals: Counts) -> list[bridges.Majori
 def get_or_compute_map(consultation: Consultation) -> OpinionMap | None:
     """Return the cached map, or None if there is none yet.
 
-    With at most MAX_INLINE_VOTES votes, the map is computed at once in two cases: it is missing, or it is stale and the
-    consultation is closed.
+    A missing map is computed at once, and so is the stale map of a closed consultation. Above MAX_INLINE_VOTES votes
+    this would be too slow, so it is left to the background worker.
     """
     cached = get_cached_map(consultation.pk)
     if cached is not None and not (consultation.is_over and _is_map_stale(consultation, cached)):
@@ -181,7 +182,7 @@ def build_cache_key(consultation_id: int) -> str:
 
 @dataclass(frozen=True)
 class OwnPosition:
-    """A participant's position on the map.
+    """A participant's position on the map. `seen` counts the statements that they voted on.
 
     `group` is -1 if the participant is in no group. `shares` gives, for each group, the share of bootstrap resamples
     that put the participant in it.

@@ -45,7 +45,7 @@ class VoteLog:
     last: int
 
     def ranks(self) -> NDArray[np.int64]:
-        """Number each person's successive votes on a statement, from 1. Exports use these numbers instead of times."""
+        """Number each person's successive votes on a statement, from 1. Exports give these numbers as timestamps."""
         order = np.lexsort((np.arange(len(self.participants)), self.statements, self.participants))
         who, what = self.participants[order], self.statements[order]
         is_first = np.ones(len(order), bool)

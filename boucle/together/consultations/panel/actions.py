@@ -1,4 +1,4 @@
-"""Invite, remind and remove panellists."""
+"""Invite, sign up, remind and remove panellists (invited people), and change their group or email address."""
 
 from dataclasses import dataclass, replace
 

@@ -29,7 +29,7 @@ def _select_reachable(consultation: Consultation) -> QuerySet[Panellist]:
 def list_email_statuses(
     consultation: Consultation, people: list[Panellist]
 ) -> list[tuple[Panellist, OutgoingEmail | None]]:
-    """Pair each panellist with the latest email sent to them.
+    """Pair each panellist with the latest email sent to them, or None.
 
     An anonymous consultation uses the first email instead, because a reminder would reveal who has not answered.
     """
@@ -145,11 +145,11 @@ def send_code(panellist: Panellist, code: str, *, dedupe_key: str) -> None:
     The code is left out for someone who has already opened an opinion map, because a second code would count them
     twice. The email uses the reminder template, so that it is purged with the reminders when an anonymous round closes.
     """
-    is_map = panellist.consultation.method == Method.OPINIONS and panellist.has_said
+    has_begun = panellist.consultation.method == Method.OPINIONS and panellist.has_said
     round_ = lookups.find_open_round(panellist.consultation)
     context = {"again": True, **(_build_round_context(round_) if round_ is not None else {})}
     _send_panel_email(
-        panellist, "" if is_map else code, Template.PANEL_REMINDER, dedupe_key=dedupe_key, context=context
+        panellist, "" if has_begun else code, Template.PANEL_REMINDER, dedupe_key=dedupe_key, context=context
     )
 
 

@@ -41,7 +41,7 @@ def print_letters(request: HttpRequest, reference: str) -> HttpResponseBase:
         _log_contact_access(candidates, user)
         selected = _parse_ids(request.GET.get("who", "")) or _get_default_selection(consultation, candidates)
         return layout.render_page(
-            request, consultation, "facilitate/letters", {"waiting": candidates, "chosen": selected}
+            request, consultation, "facilitate/letters", {"recipients": candidates, "chosen": selected}
         )
     selected_ids = set(request.POST.getlist("who"))
     people: list[Panellist] = [panellist for panellist in candidates if str(panellist.pk) in selected_ids]
@@ -56,7 +56,7 @@ def print_letters(request: HttpRequest, reference: str) -> HttpResponseBase:
     _log_contact_access(people, user)
     round_ = lookups.find_open_round(consultation) or consultation.rounds.filter(opened_at=None).first()
     context = {
-        "made": [_build_letter_context(request, invitation) for invitation in invitations],
+        "letters": [_build_letter_context(request, invitation) for invitation in invitations],
         "current_round": round_,
         "site": request.get_host(),
     }

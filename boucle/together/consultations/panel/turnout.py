@@ -17,7 +17,10 @@ COUNT_NAMES = ("invited", "came", "sent", "left")
 
 @dataclass(frozen=True)
 class TurnoutLine:
-    """The turnout of a group. `sent` counts ballots in the latest round, and `left` counts opt-outs and removals."""
+    """The turnout of a stakeholder group.
+
+    `came` counts the people who opened their link, `sent` the ballots of the round, and `left` opt-outs and removals.
+    """
 
     group: Group | None
     population: int | None = None
@@ -140,23 +143,8 @@ class DisplayTurnout:
 def get_display_turnout(consultation: Consultation, round_: Round | None) -> DisplayTurnout:
     counts = count_turnout(consultation, round_)
     if not consultation.is_anonymous:
-        lines = [
-            DisplayTurnoutLine(line.group, line.population, line.invited, line.came, line.sent, line.left)
-            for line in counts.lines
-        ]
-        return DisplayTurnout(
-            DisplayTurnoutLine(
-                counts.total.group,
-                counts.total.population,
-                counts.total.invited,
-                counts.total.came,
-                counts.total.sent,
-                counts.total.left,
-            ),
-            lines,
-            counts.others,
-            counts.on_paper,
-        )
+        lines = [DisplayTurnoutLine(**vars(line)) for line in counts.lines]
+        return DisplayTurnout(DisplayTurnoutLine(**vars(counts.total)), lines, counts.others, counts.on_paper)
     minimum, total = consultation.minimum_cell, counts.total
     sent = mask_extreme_count(total.sent, total.invited, minimum) if round_ is not None else 0
     came, left = (
@@ -198,9 +186,9 @@ def _suppress_small_groups(counts: TurnoutCounts, minimum: int) -> list[DisplayT
 
 
 def mask_extreme_count(count: int, total: int, minimum: int) -> DisplayCount:
-    """Return the count, unless it is so close to 0 or to `total` that it identifies people.
+    """Return the count, or a text such as "12 or more" if the count is within `minimum` of 0 or of `total`.
 
-    In that case, return a text such as "12 or more".
+    An exact count that close to either end would reveal who did or did not take part.
     """
     if not total:
         return 0

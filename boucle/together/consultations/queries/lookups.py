@@ -96,7 +96,8 @@ def find_ballot(participant: Participant, round_: Round) -> Ballot | None:
 def has_answered_open_round(panellist: Panellist) -> bool:
     """Return whether a panellist has answered the open round with any of their access codes.
 
-    On an opinion map, opening the map counts as answering. In a consent process, only the COUNTED_STEPS count.
+    On an opinion map, opening the link counts as answering. In a consent process, the result is always False outside
+    the objections step and the final vote.
     """
     consultation = panellist.consultation
     if consultation.method == Method.OPINIONS:

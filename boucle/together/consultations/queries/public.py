@@ -14,7 +14,7 @@ from boucle.together.consultations.queries import lookups, small_cells
 
 @dataclass(frozen=True)
 class PublicGroup:
-    """The turnout of a stakeholder group. `answered` is None if hidden or unknown, and a text if it is masked."""
+    """The turnout of a stakeholder group. For anonymity, `answered` may be None or a text such as "12 or more"."""
 
     group: Group
     invited: int
@@ -111,6 +111,8 @@ def _list_public_groups(consultation: Consultation) -> list[PublicGroup]:
 
 @dataclass(frozen=True)
 class ItemLineage:
+    """An item (`tip`) and the earlier items that it was written from, oldest generation first."""
+
     tip: Item
     generations: list[list[Item]]
 

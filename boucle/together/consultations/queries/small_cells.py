@@ -23,10 +23,10 @@ def select_visible_groups(sizes: Mapping[Key, int], minimum: int) -> frozenset[K
 
 
 def mask_high_counts(counts: Mapping[Key, int], invited: Mapping[Key, int], minimum: int) -> dict[Key, int | str]:
-    """Return the counts, masking any that would identify a group's few absentees.
+    """Return each group's number of respondents, masking any number that would identify its few absentees.
 
-    Such a count becomes a text such as "12 or more". Another may become "hidden", to prevent subtraction from the
-    total.
+    For example, 14 out of 15 `invited` becomes "11 or more" if `minimum` is 5. A second group may become "hidden", so
+    that the masked number cannot be found by subtraction from the total.
     """
     absent = {key: invited[key] - count for key, count in counts.items() if 0 < count <= invited.get(key, 0)}
     shown: dict[Key, int | str] = dict(counts)

@@ -1,4 +1,7 @@
-"""Checklist lines shared by all methods; empty ones are for the facilitator to fill in."""
+"""Lines of a report's method checklist that all methods share.
+
+Each line is a topic that a reporting standard asks for. An empty answer is left for the facilitator to fill in.
+"""
 
 from collections.abc import Iterator
 
@@ -57,13 +60,13 @@ def build_dates_line(consultation: Consultation) -> Line:
     rounds = consultation.rounds.filter(opened_at__isnull=False).order_by("number")
     return Line(
         _("Rounds and their dates"),
-        _("; ").join(format_round_dates(consultation_round) for consultation_round in rounds),
+        _("; ").join(format_round_dates(round_) for round_ in rounds),
     )
 
 
-def format_round_dates(consultation_round: Round) -> str:
-    until = report.format_date(consultation_round.closed_at) if consultation_round.closed_at else "…"
-    return f"{consultation_round.number} : {report.format_date(consultation_round.opened_at)} – {until}"
+def format_round_dates(round_: Round) -> str:
+    until = report.format_date(round_.closed_at) if round_.closed_at else "…"
+    return f"{round_.number} : {report.format_date(round_.opened_at)} – {until}"
 
 
 def build_rule_line(consultation: Consultation) -> Line:

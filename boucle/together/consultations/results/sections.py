@@ -64,7 +64,7 @@ def _build_groups_caption(consultation: Consultation, turnout: public.PublicTurn
         return ""
     message = _("By group of participants.")
     if turnout.hidden:
-        message += " " + _("Hidden: fewer than %(least)s answers.") % {"least": consultation.minimum_cell}
+        message += " " + _("Hidden: fewer than %(minimum)s answers.") % {"minimum": consultation.minimum_cell}
     return message
 
 

@@ -45,10 +45,10 @@ def get_next_step(consultation: Consultation, rounds: Sequence[Round]) -> Facili
             _("It is decided"), text if _can_notify_participants(consultation) else _("The decision is published.")
         )
     if consultation.stage == Stage.CLOSED:
-        said = _("State what is accepted, what is not, and why. Each contributor is notified.")
+        text = _("State what is accepted, what is not, and why. Each contributor is notified.")
         if not _can_notify_participants(consultation):
-            said = _("State what is accepted, what is not, and why.")
-        return FacilitatorStep(_("Decide"), said, "decision", _("Write the decision"))
+            text = _("State what is accepted, what is not, and why.")
+        return FacilitatorStep(_("Decide"), text, "decision", _("Write the decision"))
     if consultation.method == Method.CONSENT:
         text = _("The proposal, its questions, its objections and its steps are on one page.")
         return FacilitatorStep(_("Lead the proposal"), text, "consent_desk", _("View the proposal"))
@@ -81,9 +81,7 @@ def _get_setup_step(consultation: Consultation, rounds: Sequence[Round]) -> Faci
 
 
 def _get_running_step(consultation: Consultation, rounds: Sequence[Round]) -> FacilitatorStep:
-    number = max(
-        (consultation_round.number for consultation_round in rounds if consultation_round.opened_at), default=0
-    )
+    number = max((round_.number for round_ in rounds if round_.opened_at), default=0)
     if consultation.stage == Stage.OPEN:
         text = _("Answers are coming in. Send reminders, enter the paper ballots, then close the round.")
         if not _can_notify_participants(consultation):
@@ -93,7 +91,7 @@ def _get_running_step(consultation: Consultation, rounds: Sequence[Round]) -> Fa
     if stop_reason:
         text = _("%(why)s Closing shows the results to everybody.") % {"why": stop_reason}
         return FacilitatorStep(_("Close the consultation"), text, "close", _("Close and show the results"))
-    if any(consultation_round.opened_at is None for consultation_round in rounds):
+    if any(round_.opened_at is None for round_ in rounds):
         text = _("It is planned: read it over, then open it.")
         return FacilitatorStep(
             _("Open round %(number)s") % {"number": number + 1}, text, "rounds", _("View the rounds")
@@ -116,8 +114,8 @@ def _get_running_step(consultation: Consultation, rounds: Sequence[Round]) -> Fa
 
 def _needs_coding(consultation: Consultation, rounds: Sequence[Round]) -> bool:
     last = max(
-        (consultation_round for consultation_round in rounds if consultation_round.closed_at),
-        key=lambda consultation_round: consultation_round.number,
+        (round_ for round_ in rounds if round_.closed_at),
+        key=lambda round_: round_.number,
         default=None,
     )
     if consultation.method != Method.DELPHI or last is None or list_items_for_next_round(consultation, rounds):
@@ -143,7 +141,7 @@ def list_setup_checks(consultation: Consultation, rounds: Sequence[Round]) -> li
 
 def list_items_for_next_round(consultation: Consultation, rounds: Sequence[Round]) -> list[Any]:
     items = consultation.items.filter(is_withdrawn=False)
-    if any(consultation_round.opened_at for consultation_round in rounds):
+    if any(round_.opened_at for round_ in rounds):
         items = items.filter(verdict="", settled_in=None).exclude(
             type=ItemType.OPEN, asked__round__opened_at__isnull=False
         )

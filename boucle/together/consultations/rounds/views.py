@@ -95,9 +95,7 @@ def round_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     """List a consultation's rounds and plan the next one."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     all_rounds = list(consultation.rounds.all())
-    planned = next(
-        (consultation_round for consultation_round in all_rounds if consultation_round.opened_at is None), None
-    )
+    planned = next((round_ for round_ in all_rounds if round_.opened_at is None), None)
     form = _build_round_form(consultation, all_rounds, planned, form_actions.get_post_data(request))
     if form_actions.run_form_action(form, lambda: _save_round_from_form(consultation, user, planned, form)):
         layout.flash_saved(request)
@@ -130,12 +128,10 @@ def _save_round_from_form(consultation: Consultation, user: Any, planned: Round 
 def _render_rounds(
     request: HttpRequest, consultation: Consultation, all_rounds: list[Round], form: RoundForm, **extra: Any
 ) -> HttpResponse:
-    current_round = next((consultation_round for consultation_round in all_rounds if consultation_round.is_open), None)
+    current_round = next((round_ for round_ in all_rounds if round_.is_open), None)
     context = {
-        "rounds": [consultation_round for consultation_round in all_rounds if consultation_round.opened_at is not None],
-        "planned": next(
-            (consultation_round for consultation_round in all_rounds if consultation_round.opened_at is None), None
-        ),
+        "rounds": [round_ for round_ in all_rounds if round_.opened_at is not None],
+        "planned": next((round_ for round_ in all_rounds if round_.opened_at is None), None),
         "current_round": current_round,
         "form": form,
         "end_form": DeadlineForm(initial={"closes_at": current_round.closes_at if current_round else None}),
@@ -143,7 +139,9 @@ def _render_rounds(
         "on_paper": turnout.list_letter_recipients(consultation).count() if current_round else 0,
         "rule_description": rule_text.describe_rule(consultation) if consultation.rule_locked_at is None else [],
         "has_results": access.can_read_results(consultation, request) and access.has_closed_round(consultation),
-        "stopped": verdicts.get_stop_reason(consultation) if current_round is None and not consultation.is_over else "",
+        "stop_reason": verdicts.get_stop_reason(consultation)
+        if current_round is None and not consultation.is_over
+        else "",
         "can_plan": consultation.stage in (Stage.DRAFT, Stage.BETWEEN, Stage.OPEN),
         **extra,
     }

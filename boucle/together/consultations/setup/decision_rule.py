@@ -32,7 +32,16 @@ def validate_rule(method: Method, rule: Any) -> dict[str, Any]:
     if not isinstance(rule, dict):
         raise NotAllowedError(_("The rule is a list of names and values."))
     VALIDATORS[method](rule)
-    return rule
+    return _drop_nulls(rule)
+
+
+def _drop_nulls(rule: dict[str, Any]) -> dict[str, Any]:
+    """Remove null values at any depth. Validation treats them as absent, and the pages expect them to be."""
+    return {
+        name: _drop_nulls(value) if isinstance(value, dict) else value
+        for name, value in rule.items()
+        if value is not None
+    }
 
 
 def _check_delphi_rule(rule: Mapping[str, Any]) -> None:

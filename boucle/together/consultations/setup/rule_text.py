@@ -79,12 +79,13 @@ def _describe_extra_conditions(rule: Rule) -> Iterator[str]:
     seventy = rule.get("seventy_fifteen")
     if seventy is not None:
         shares = {
-            "most": _format_number(100 * seventy.get("in_at_least", 0.7)),
-            "least": _format_number(100 * seventy.get("out_below", 0.15)),
+            "high_share": _format_number(100 * seventy.get("in_at_least", 0.7)),
+            "low_share": _format_number(100 * seventy.get("out_below", 0.15)),
         }
-        yield (
-            _("At least %(most)s %% give a high score, and fewer than %(least)s %% a low one; or the reverse.") % shares
+        message = _(
+            "At least %(high_share)s %% give a high score, and fewer than %(low_share)s %% a low one; or the reverse."
         )
+        yield message % shares
     if rule.get("ipras"):
         yield _("The scores do not split into two camps, by the RAND/UCLA test (IPRAS).")
     if rule.get("coefficient_of_variation"):

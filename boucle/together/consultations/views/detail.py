@@ -28,7 +28,7 @@ def _build_context(consultation: Consultation) -> dict[str, Any]:
         "row": consultation,
         "round": open_round,
         "next_round": consultation.rounds.filter(opened_at=None, opens_at__isnull=False).order_by("number").first(),
-        "part": public.get_public_turnout(consultation),
+        "turnout": public.get_public_turnout(consultation),
         "lineages": public.list_lineages(consultation),
         "rule": rule_text.describe_rule(consultation),
         "ends_at": public.get_deadline(consultation, open_round),

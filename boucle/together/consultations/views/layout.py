@@ -13,6 +13,7 @@ EXERCISE_NATURES = frozenset({Nature.EXERCISE, Nature.TEST})
 
 
 def set_page_context(request: HttpRequest, consultation: Consultation) -> Consultation:
+    """Set the territory, and the banner of any exercise, for the page's layout. Return the consultation."""
     contribution = consultation.contribution
     layout.set_nearest_page_context(request, contribution.territory)
     if contribution.nature in EXERCISE_NATURES and contribution.situation is not None:

@@ -18,9 +18,7 @@ def consultation_list(request: HttpRequest, slug: str) -> HttpResponse:
     territory = layout.get_open_territory_or_404(slug)
     layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
     consultations = public.list_with_open_rounds(lookups.list_public(territory), MAX_LISTED)
-    running, over = (
-        [consultation for consultation in consultations if not consultation.is_over],
-        [consultation for consultation in consultations if consultation.is_over],
-    )
+    running = [consultation for consultation in consultations if not consultation.is_over]
+    over = [consultation for consultation in consultations if consultation.is_over]
     context = {"place": territory, "running": running, "over": over}
     return page_cache.mark_public(render(request, "consultations/list.html", context), territory)

@@ -248,5 +248,5 @@ def _build_groups_table(
         counts = result.by_group[group]
         counted = [_("hidden") if counts is None else formatting.format_integer(counts[answer]) for answer in answers]
         rows.append((names.get(group or 0, _("Without a stakeholder group")), *counted))
-    caption = _("Votes by group of participants. Hidden: fewer than %(least)s people.")
-    return Table(caption % {"least": consultation.minimum_cell}, head, rows)
+    caption = _("Votes by group of participants. Hidden: fewer than %(minimum)s people.")
+    return Table(caption % {"minimum": consultation.minimum_cell}, head, rows)

@@ -15,11 +15,12 @@ ANSWER_BY_VALUE = {AGREE: tally.YES, DISAGREE: tally.NO, 0: tally.ABSTAIN, None:
 ANSWER_KEYS = (tally.YES, tally.NO, tally.ABSTAIN)
 BLANK = "blank"
 MAJORITIES = {"simple": tally.SIMPLE, "absolute": tally.ABSOLUTE, "two-thirds": tally.QUALIFIED}
-MAJORITY_SHARES = {"absolute": Fraction(1, 2), "two-thirds": Fraction(2, 3)}
 
 
 @dataclass(frozen=True)
 class CastVote:
+    """One submitted ballot. `answers` maps item numbers to values."""
+
     is_paper: bool
     group_id: int | None
     answers: dict[int, Any]
@@ -85,7 +86,7 @@ def compute_results(consultation: Consultation, cast: list[CastVote]) -> list[Pr
 def count_electorate(consultation: Consultation) -> int:
     """Return the number of people on which the quorum is based.
 
-    This is the size of the panel if there is one, and otherwise the population concerned.
+    This is the number invited if the vote is by invitation only, and otherwise the population concerned.
     """
     if consultation.access == Access.PANEL:
         return consultation.panel.filter(invited_on__isnull=False).count()
@@ -174,13 +175,9 @@ def _reaches_majority(
     """Return whether the leading option has the majority that the rule requires among non-blank ballots."""
     majority = consultation.rule.get("majority", "simple")
     expressed = sum(1 for _group, chosen in group_answers if chosen)
-    if majority not in MAJORITY_SHARES:
-        return True
-    return (
-        top_count > MAJORITY_SHARES[majority] * expressed
-        if majority == "absolute"
-        else top_count >= MAJORITY_SHARES[majority] * expressed
-    )
+    if majority == "absolute":
+        return 2 * top_count > expressed
+    return majority != "two-thirds" or top_count >= tally.TWO_THIRDS * expressed
 
 
 def _count_by_group(

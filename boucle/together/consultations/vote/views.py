@@ -28,7 +28,7 @@ def _build_context(consultation: Consultation) -> dict[str, Any]:
     results = [] if too_few else vote_results.compute_results(consultation, cast)
     return {
         "row": consultation,
-        "part": public.get_public_turnout(consultation),
+        "turnout": public.get_public_turnout(consultation),
         "round": lookups.find_open_round(consultation),
         "rule": rule_text.describe_rule(consultation),
         "people": charts.format_voter_count(len(cast)),

@@ -34,8 +34,9 @@ MAX_REASON_LENGTH = 2000
 def get_or_create_participant(*, code: str, former: str = "") -> Participant:
     """Return the participant for an access code, creating the participant on the first visit.
 
-    `former` is a code that this device used before. If both codes belong to one panellist, they are merged. Raise
-    NotAllowedError for an invalid code, and AlreadyAnsweredError if the person already answered with another code.
+    `former` is an access code that this device used before. If both codes belong to one panellist (an invited person),
+    `code` is linked to the participant of `former`. Raise NotAllowedError for an invalid code, and AlreadyAnsweredError
+    if the person already answered with another code.
     """
     participant, panellist = lookups.find_participant_by_code(code), lookups.find_panellist_by_code(code)
     if panellist is not None and panellist.left_on is not None:
@@ -214,6 +215,7 @@ def _check_ballot_totals(consultation: Consultation, ballot: Ballot) -> None:
 
 
 def mark_ballot_sent(ballot: Ballot) -> None:
+    """Mark the ballot as submitted, and compute its receipt from its current answers."""
     ballot.is_sent = True
     ballot.salt = ballot.salt or secrets.token_hex(16)
     ballot.receipt = compute_receipt(

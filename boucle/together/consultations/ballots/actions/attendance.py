@@ -19,10 +19,12 @@ from boucle.together.consultations.queries import lookups
 
 
 def record_attendance(round_: Round, code: str, *, is_again: bool = False) -> None:
-    """Record that the panellist who owns `code` took part in the round. Call this inside a transaction.
+    """Record that the panellist who owns the access code took part in the round. Call this inside a transaction.
 
-    Raise NotAllowedError if the round has closed meanwhile, because a late row would never be purged. Also raise if
-    `is_again` is false and attendance is already recorded: the panellist has then answered with another code.
+    Raise NotAllowedError if the round has closed meanwhile, because attendance is anonymized only at the close.
+
+    `is_again` means that an earlier record is expected, as when a ballot is resubmitted. Otherwise an earlier record
+    raises NotAllowedError, because the panellist must have answered with another code.
     """
     validators.require_open_round(Round.objects.select_for_update(no_key=True).get(pk=round_.pk))
     panellist = lookups.find_panellist_by_code(code)
@@ -60,9 +62,9 @@ def anonymize_attendance(round_: Round) -> None:
     consultation = round_.consultation
     if not consultation.is_anonymous:
         return
-    sent = list(round_.attendances.values_list("panellist__group", flat=True))
+    attendee_groups = list(round_.attendances.values_list("panellist__group", flat=True))
     sizes = Counter(consultation.panel.values_list("group", flat=True))
-    counts = Counter(group if sizes[group] >= consultation.minimum_cell else None for group in sent)
+    counts = Counter(group if sizes[group] >= consultation.minimum_cell else None for group in attendee_groups)
     Turnout.objects.bulk_create(Turnout(round=round_, group_id=group, sent=count) for group, count in counts.items())
     round_.attendances.all().delete()
     consultation.panel.update(reminded_on=None)

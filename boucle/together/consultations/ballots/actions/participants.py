@@ -1,8 +1,8 @@
 """Issue additional access codes, and create or merge their participants.
 
-In an anonymous consultation, no column links a panellist to a participant, so a new code normally creates a new
-participant. There are two exceptions: the holder also presents an earlier code (`merge_codes`), or the consultation has
-a `link_key` (`derive_participant_id`).
+A panellist is an invited person, and a participant holds their answers. In an anonymous consultation no column links
+the two, so a new code normally creates a new participant. There are two exceptions: the person also presents an earlier
+code (`merge_codes`), or the consultation has a secret `link_key` (`derive_participant_id`).
 """
 
 import secrets

@@ -76,7 +76,7 @@ def _render_question(
         "form": form,
         "feedback": feedback,
         "figure": charts.build_feedback_figure(feedback) if feedback and not feedback.is_born else None,
-        "former": queries.find_previous_answer(participant, line.item, progress.round),
+        "previous": queries.find_previous_answer(participant, line.item, progress.round),
         "own_open_answers": queries.list_own_source_answers(participant, line.item)
         if feedback and feedback.is_born
         else [],

@@ -100,13 +100,15 @@ def render_overview(
         "error_message": message,
         "round": round_,
         "progress": progress,
-        "following": progress.next_unanswered() if progress is not None else None,
+        "next_line": progress.next_unanswered() if progress is not None else None,
         "next_round": consultation.rounds.filter(opened_at=None).first() if round_ is None else None,
-        "turn": opinions_queries.build_voting_queue(participant) if consultation.method == Method.OPINIONS else None,
+        "queue": opinions_queries.build_voting_queue(participant) if consultation.method == Method.OPINIONS else None,
         "sent": queries.list_submitted_ballots(participant),
         "is_invited": consultation.access != Access.PUBLIC,
-        "is_asked": progress is not None and bool(progress.total) and consultation.method not in METHODS_WITHOUT_BALLOT,
-        "is_new": progress is not None and is_late_newcomer(participant, progress.round),
+        "has_ballot": progress is not None
+        and bool(progress.total)
+        and consultation.method not in METHODS_WITHOUT_BALLOT,
+        "is_late_newcomer": progress is not None and is_late_newcomer(participant, progress.round),
         "receipts_url": reverse("consultations:receipts", args=[consultation.contribution.reference]),
         "results_url": reverse("consultations:results", args=[consultation.contribution.reference]),
     }
@@ -114,10 +116,10 @@ def render_overview(
 
 
 def is_late_newcomer(participant: Participant, round_: Round) -> bool:
-    """Return whether an invitee seems to be answering for the first time, after a Delphi's first round.
+    """Return whether an invited person seems to be answering for the first time, after a Delphi's first round.
 
-    They may in fact have answered with an earlier access code. Always False if the consultation has a `link_key`, which
-    links a person's emailed codes automatically.
+    The person may in fact have answered with an earlier access code. That cannot happen if the consultation has a
+    `link_key`, because all of a person's emailed codes then lead to one participant: the result is then False.
     """
     consultation = participant.consultation
     if consultation.method != Method.DELPHI or consultation.access == Access.PUBLIC or round_.number == 1:

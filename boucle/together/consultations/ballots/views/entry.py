@@ -56,7 +56,7 @@ class JoinForm(forms.Form):
         },
     )
 
-    def __init__(self, *args: Any, groups: Sequence[Group], by_mail: bool = False, **options: Any) -> None:
+    def __init__(self, *args: Any, groups: Sequence[Group], by_email: bool = False, **options: Any) -> None:
         super().__init__(*args, **options)
         self.groups = {str(group.pk): group for group in groups}
         field = self.fields["group_id"]
@@ -64,7 +64,7 @@ class JoinForm(forms.Form):
         field.choices = [(key, group.name) for key, group in self.groups.items()]
         if not groups:
             del self.fields["group_id"]
-        if not by_mail:
+        if not by_email:
             del self.fields["email"]
 
     def clean_drawn(self) -> str:
@@ -104,8 +104,8 @@ def enter_code(request: HttpRequest) -> HttpResponseBase:
 def participant_home(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Show what the participant has to do now.
 
-    If the round has a single question and it is unanswered, redirect to that question. The redirect is skipped if the
-    round has an introduction, the participant is a late newcomer, or the consultation accepts statements.
+    If the round has one question and it is unanswered, redirect to it, unless the overview has more to show. That is
+    the case with an introduction, with a link to propose statements, and for somebody who missed the first round.
     """
     round_ = lookups.find_open_round(participant.consultation)
     if round_ is None or participant.consultation.has_ended or participant.consultation.method == Method.OPINIONS:
@@ -113,12 +113,12 @@ def participant_home(request: HttpRequest, participant: Participant, code: str) 
     if participant.consultation.method == Method.CONSENT:
         return redirect("consultations:consent_part", code)
     progress = queries.load_progress(participant, round_)
-    has_more = (
+    needs_overview = (
         round_.introduction
         or base.is_late_newcomer(participant, round_)
         or participant.consultation.is_open_to_statements
     )
-    if progress.has_single_question and not progress.done and not has_more:
+    if progress.has_single_question and not progress.done and not needs_overview:
         return redirect(_get_single_item_url(progress, code))
     return base.render_overview(request, participant, code, progress=progress)
 
@@ -135,8 +135,8 @@ def join_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Join a consultation without an invitation. The new access code is shown once, or emailed."""
     consultation = layout.set_page_context(request, layout.get_public_or_404(reference))
     joined_code = cookies.find_joined_code(request, consultation)
-    is_sent_twice = bool(joined_code) and CODE_SIGNER.unsign(request.POST.get("drawn", "")) == joined_code
-    if joined_code and not consultation.is_over and not is_sent_twice:
+    is_resubmitted = bool(joined_code) and CODE_SIGNER.unsign(request.POST.get("drawn", "")) == joined_code
+    if joined_code and not consultation.is_over and not is_resubmitted:
         return page_cache.mark_private(
             render(request, "consultations/participate/joined.html", {"row": consultation, "code": joined_code})
         )
@@ -144,7 +144,7 @@ def join_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
     submitted = (
         request.POST if request.method == "POST" and ("drawn" in request.POST or not (groups or by_email)) else None
     )
-    form = JoinForm(submitted, groups=groups, by_mail=by_email)
+    form = JoinForm(submitted, groups=groups, by_email=by_email)
     if submitted is None:
         return _render_join_form(request, consultation, form)
     if not form.is_valid():
@@ -227,5 +227,5 @@ def show_access_code(request: HttpRequest, participant: Participant, code: str) 
     """Show the participant's access code and link, to write down, print or scan."""
     consultation = layout.set_page_context(request, participant.consultation)
     url = build_shared_url(request, reverse("consultations:take_part", args=[code]))
-    context = {"row": consultation, "code": codes.format_code(codes.normalize_code(code)), "address": url}
+    context = {"row": consultation, "code": codes.format_code(codes.normalize_code(code)), "url": url}
     return render(request, "consultations/participate/link.html", context)

@@ -104,7 +104,7 @@ class PaperBallotForm(forms.Form):
 
     def answers(self) -> list[dict[str, Any]]:
         return [
-            {"bound": self[f"item_{item.number}"], "options": item.settings.get("options", [])} for item in self.items
+            {"field": self[f"item_{item.number}"], "options": item.settings.get("options", [])} for item in self.items
         ]
 
     def clean(self) -> dict[str, Any]:

@@ -47,7 +47,7 @@ def receipt_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     context = {
         "row": consultation,
         "rounds": rounds,
-        "asked": query,
+        "query": query,
         "found": next((listed.number for listed in rounds if query in listed.receipts), None),
     }
     return render(request, "consultations/results/receipts.html", context)

@@ -29,7 +29,7 @@ def _build_context(consultation: Consultation) -> dict[str, Any]:
     budget_results = results.compute_budget(consultation)
     context: dict[str, Any] = {
         "row": consultation,
-        "part": public.get_public_turnout(consultation),
+        "turnout": public.get_public_turnout(consultation),
         "round": lookups.find_open_round(consultation),
         "rule": rule_text.describe_rule(consultation),
         "cast": presentation.format_ballot_count(budget_results),

@@ -1,4 +1,4 @@
-"""The ballot form and view: a checkbox, a number or a rank per option."""
+"""The form and view for a ballot of options: one choice, or a checkbox, a number or a rank per option."""
 
 from collections.abc import Iterator
 from typing import Any, NamedTuple
@@ -58,11 +58,11 @@ class BallotForm(forms.Form):
         if self.uses_checkboxes:
             return forms.BooleanField(label=item.text, required=False, initial=bool(answer))
         if self.kind == BallotType.RANKING:
-            most = min(self.points or len(self.progress.options), len(self.progress.options))
-            ranks = [("", "–"), *((str(rank), str(rank)) for rank in range(1, most + 1))]
+            limit = min(self.points or len(self.progress.options), len(self.progress.options))
+            ranks = [("", "–"), *((str(rank), str(rank)) for rank in range(1, limit + 1))]
             return forms.ChoiceField(label=item.text, choices=ranks, required=False, initial=str(answer or ""))
-        most = min(bound_value for bound_value in (self.per_item, self.points, 1000) if bound_value)
-        box = forms.NumberInput(attrs={"min": 0, "max": most, "inputmode": "numeric"})
+        limit = min(bound_value for bound_value in (self.per_item, self.points, 1000) if bound_value)
+        box = forms.NumberInput(attrs={"min": 0, "max": limit, "inputmode": "numeric"})
         return forms.CharField(label=item.text, required=False, widget=box, initial=answer or 0)
 
     def build_single_choice_field(self) -> forms.Field:
@@ -113,16 +113,16 @@ class BallotForm(forms.Form):
         return sum(value for _item, value in values)
 
     @property
-    def most(self) -> int | None:
-        most: int | None = self.budget if self.kind == BallotType.KNAPSACK else self.points
-        return most
+    def limit(self) -> int | None:
+        limit: int | None = self.budget if self.kind == BallotType.KNAPSACK else self.points
+        return limit
 
     @property
     def left(self) -> int | None:
-        return None if self.most is None else self.most - self.amount_used()
+        return None if self.limit is None else self.limit - self.amount_used()
 
     def limit_display(self) -> str:
-        return self.format_amount(self.most or 0)
+        return self.format_amount(self.limit or 0)
 
     def remaining_display(self) -> str:
         return self.format_amount(self.left or 0)

@@ -1,4 +1,4 @@
-"""Manage the codebook, code answers, derive items from codes and choose quotes."""
+"""Manage the codebook (the labels given to open answers), label answers, derive items and choose quotes."""
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
@@ -100,7 +100,7 @@ def save_codings(*, consultation: Consultation, user: User, ticks: Mapping[UUID,
     wanted = {(answer, code) for answer, codes in ticks.items() for code in codes or [empty_code.pk]}
     mine = Coding.objects.filter(coder=user, answer__in=list(ticks))
     stored = {(answer, code): pk for pk, answer, code in mine.values_list("pk", "answer", "code")}
-    # A code that stays ticked keeps its row, which holds its passages and its quote.
+    # Unchanged codings are not recreated, because their rows hold the tagged passages and the quote.
     mine.filter(pk__in=[pk for pair, pk in stored.items() if pair not in wanted]).delete()
     Coding.objects.bulk_create(
         Coding(code_id=code, answer_id=answer, coder=user) for answer, code in sorted(wanted - set(stored))
@@ -143,8 +143,9 @@ def create_item_from_codes(
 
 @transaction.atomic
 def set_quotes(*, item: Item, user: User, passages: Iterable[QuotedPassage]) -> list[Quote]:
-    """Replace the quotes shown with an item. Their copies under the item's themes are updated too.
+    """Replace the quotes shown with an item.
 
+    The same quotes also appear under the codes that the item derives from, and are reworded or withdrawn there too.
     Raise NotAllowedError if an author did not consent, or a quote is empty or too long.
     """
     consultation = setup_consultation.lock_consultation(item.consultation)

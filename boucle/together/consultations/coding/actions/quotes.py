@@ -1,4 +1,8 @@
-"""Publish, reword and withdraw quotes. A quote appears under its theme, and next to the theme's items."""
+"""Publish, reword and withdraw quotes from open answers.
+
+A theme is a Code: a label given to answers. A quote is stored once under its theme, and once for each item derived from
+that theme.
+"""
 
 from collections.abc import Iterable
 from uuid import UUID

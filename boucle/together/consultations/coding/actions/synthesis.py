@@ -1,4 +1,4 @@
-"""Save a Delphi's synthesis and theme quotes, and email them to the panel."""
+"""Save the facilitator's summary of a Delphi's open answers with its quotes, and email both to the panel."""
 
 import hashlib
 from collections.abc import Mapping

@@ -1,4 +1,4 @@
-"""Tag passages, and create, merge and group codes while reading."""
+"""Apply codes (thematic labels) to passages of open answers, and create, merge and group codes."""
 
 from collections.abc import Collection, Sequence
 

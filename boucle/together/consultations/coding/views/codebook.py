@@ -137,12 +137,12 @@ def _build_codebook_context(
         "items": list(consultation.items.filter(origins__isnull=False).distinct().order_by("number")),
         "agreement": coding,
         "coders": list(queries.assign_coder_letters(coding, user).values()) if coding else [],
-        "agreed": _build_agreement_rows(coding, user) if coding else [],
+        "agreement_rows": _build_agreement_rows(coding, user) if coding else [],
         "alpha": format_number(coding.alpha) if coding else "",
         "form": form,
-        "made": item_form,
+        "item_form": item_form,
         "can_facilitate": rules.can_facilitate(consultation, user),
-        "others": list(consultation.coders.filter(is_facilitator=False).select_related("user")),
+        "other_coders": list(consultation.coders.filter(is_facilitator=False).select_related("user")),
     }
 
 
@@ -198,8 +198,7 @@ def edit_code(request: HttpRequest, reference: str, number: int) -> HttpResponse
     ):
         layout.flash_saved(request)
         return layout.redirect_to_route("coding", consultation)
-    shown = {"code": code, "form": form}
-    return layout.render_page(request, consultation, "coding/code", shown)
+    return layout.render_page(request, consultation, "coding/code", {"code": code, "form": form})
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -219,14 +218,14 @@ def choose_quotes(request: HttpRequest, reference: str, number: int) -> HttpResp
         else:
             messages.success(request, _("These quotes accompany the proposal."))
             return layout.redirect_to_route("coding", consultation)
-    shown = {
+    context = {
         "item": item,
         "lines": [_build_candidate_row(candidate, request.POST if error_message else {}) for candidate in candidates],
         "sides": Side.choices,
-        "refused": error_message,
-        "least": consultation.minimum_cell,
+        "error_message": error_message,
+        "minimum": consultation.minimum_cell,
     }
-    return layout.render_page(request, consultation, "coding/quotes", shown, status=422 if error_message else 200)
+    return layout.render_page(request, consultation, "coding/quotes", context, status=422 if error_message else 200)
 
 
 def _build_candidate_row(candidate: queries.QuoteCandidate, data: Any) -> dict[str, Any]:

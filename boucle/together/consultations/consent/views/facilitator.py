@@ -1,4 +1,4 @@
-"""The facilitator's dashboard for a consent process: answer, amend, settle and advance."""
+"""The facilitator's dashboard for a decision by consent: answer questions, amend, settle objections, advance."""
 
 from django import forms as django_forms
 from django.contrib import messages
@@ -51,7 +51,7 @@ def consent_dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
 def _bind_form(consultation: Consultation, name: str, request: HttpRequest) -> django_forms.Form:
     if name == "amend":
         return forms.AmendForm(
-            request.POST, standing=_list_labelled_objections(process.load_proposal_history(consultation))
+            request.POST, open_objections=_list_labelled_objections(process.load_proposal_history(consultation))
         )
     return FORMS.get(name, django_forms.Form)(request.POST)
 
@@ -126,19 +126,19 @@ def _render_dashboard(
         "step": consultation.step if consultation.stage == Stage.OPEN else "",
         "write_form": bound_forms.get("write") or forms.ProposalForm(initial={"text": text}),
         "amend_form": bound_forms.get("amend")
-        or forms.AmendForm(initial={"text": text}, standing=_list_labelled_objections(history)),
+        or forms.AmendForm(initial={"text": text}, open_objections=_list_labelled_objections(history)),
         "answers": [
             (remark, bound_forms.get(f"answer{remark.row.pk}") or _build_reply_form(remark))
             for remark in history.questions
         ],
-        "settling": [
+        "settle_forms": [
             (remark, bound_forms.get(f"settle{remark.row.pk}") or forms.SettleForm(auto_id=f"settle{remark.row.pk}-%s"))
             for remark in history.open_objections
         ],
-        "following": consent_rules.find_next_step(consultation) if consultation.stage == Stage.OPEN else None,
+        "next_step": consent_rules.find_next_step(consultation) if consultation.stage == Stage.OPEN else None,
         "responses": quorum.count_responses(consultation),
         "on_paper": turnout.list_letter_recipients(consultation).count() if consultation.stage == Stage.OPEN else 0,
-        "part": public.get_public_turnout(consultation),
+        "turnout": public.get_public_turnout(consultation),
         "answered": process.count_final_votes(consultation),
         "invalid_form": next((form for form in bound_forms.values() if form.errors), None),
         "error_message": error,

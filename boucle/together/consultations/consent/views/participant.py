@@ -127,11 +127,11 @@ def consent_detail(request: HttpRequest, reference: str) -> HttpResponse:
         "history": process.load_proposal_history(consultation),
         "steps": process.list_steps(consultation),
         "is_shown": is_shown,
-        "ending": result,
+        "result": result,
         "figure": process.build_result_chart(consent_result) if consent_result is not None else None,
         "verdict": process.format_verdict(result) if result is not None else "",
         "verdicts": process.list_verdicts(consent_result) if consent_result is not None else [],
         "is_open_data": access.is_open_data(consultation),
-        "answers": "consultations:ballots_csv" if consent_result is not None else "",
+        "csv_route": "consultations:ballots_csv" if consent_result is not None else "",
     }
     return render(request, "consultations/consent/detail.html", context)

@@ -84,9 +84,9 @@ def _read_rule(path: Path) -> Rule:
     except orjson.JSONDecodeError as error:
         params = {"file": path, "line": error.lineno, "column": error.colno}
         raise CommandError(_("%(file)s is not JSON: line %(line)s, character %(column)s.") % params) from None
-    except TranslatableError as refusal:
+    except TranslatableError as error:
         raise CommandError(
-            _("%(file)s: %(sentence)s") % {"file": path, "sentence": _(refusal.message) % refusal.values}
+            _("%(file)s: %(sentence)s") % {"file": path, "sentence": _(error.message) % error.values}
         ) from None
 
 

@@ -71,7 +71,7 @@ def _render_groups(
 
 
 def _get_public_map(consultation: Consultation) -> maps.OpinionMap | None:
-    """Return the map, or None if it is not public yet. This applies to facilitators too."""
+    """Return the map, or None if it is not public yet. Even a facilitator may not see it earlier."""
     if (
         consultation.opened_at is None
         or not access.are_results_public(consultation)

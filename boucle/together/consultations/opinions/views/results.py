@@ -45,9 +45,9 @@ def _build_context(consultation: Consultation, participant: Participant | None =
     turnout = public.get_public_turnout(consultation)
     context: dict[str, Any] = {
         "row": consultation,
-        "part": turnout,
+        "turnout": turnout,
         "round": lookups.find_open_round(consultation),
-        "poll": opinions_labels.describe_sample(turnout),
+        "sample_note": opinions_labels.describe_sample(turnout),
     }
     has_enough = turnout.respondents >= consultation.minimum_cell
     opinion_map = maps.get_or_compute_map(consultation) if has_enough else None
@@ -72,7 +72,7 @@ def _build_chart_context(
         if opinion_map.clustering.why not in (Why.FEW_PEOPLE, Why.SAME_VOTES)
         else None,
         "own": opinions_labels.describe_own_position(opinion_map, own_position) if participant is not None else "",
-        "cautions": opinions_labels.list_caveats(opinion_map),
+        "caveats": opinions_labels.list_caveats(opinion_map),
         "bridging": bridging,
         "bridging_table": charts.build_bridging_table(opinion_map, items),
         "profiles": charts.build_group_profiles(opinion_map, items),

@@ -58,7 +58,7 @@ def _render_statement(
     context: dict[str, Any] = {
         "row": consultation,
         "code": code,
-        "turn": queue,
+        "queue": queue,
         "error_message": message,
         "ahead": ahead,
     }

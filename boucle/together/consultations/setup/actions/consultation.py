@@ -38,9 +38,11 @@ def create_consultation(
     form_key: UUID | None = None,
     **settings: Any,
 ) -> Consultation:
-    """Create a draft with its method's default rule, once per `form_key`. `settings` sets other model fields.
+    """Create a draft with its method's default rule. `settings` sets other Consultation fields.
 
-    Raise ForbiddenError unless the user coordinates the territory, NotAllowedError without a title.
+    `about` is the contribution that the consultation may change, such as a plan section. A form sent twice has the same
+    `form_key`, and creates one draft. Raise ForbiddenError unless the user coordinates the territory, and
+    NotAllowedError without a title.
     """
     accounts_rules.check_coordinate(user, territory.pk)
     if not core_text.clean_line(title):

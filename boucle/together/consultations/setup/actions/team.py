@@ -1,4 +1,4 @@
-"""Share a consultation with coders and co-facilitators."""
+"""Share a consultation with co-facilitators, and with coders (who label open answers by theme)."""
 
 from django.core.exceptions import ValidationError
 from django.core.validators import validate_email

@@ -102,7 +102,7 @@ class ItemForm(forms.Form):
             self.fields["cost"].required = True
         self.fields["text"].error_messages["required"] = _("Enter the question text.")
 
-    def own(self) -> list[forms.BoundField]:
+    def type_fields(self) -> list[forms.BoundField]:
         return [self[name] for name in FIELDS_BY_TYPE.get(self.type, ())]
 
     def clean_options(self) -> list[str]:
@@ -242,7 +242,7 @@ def _render_items(
         "types": [ItemType(item_type) for item_type in ITEM_TYPES_BY_METHOD[Method(consultation.method)]],
         "type": type_,
         "form": form,
-        "many": import_form,
+        "import_form": import_form,
     }
     return layout.render_page(request, consultation, "facilitate/items", context)
 

@@ -17,7 +17,7 @@ def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show the facilitator's next step, the turnout and the rounds."""
     consultation, _user = layout.get_facilitated_or_404(request, reference)
     rounds = list(consultation.rounds.all())
-    opened = [consultation_round for consultation_round in rounds if consultation_round.opened_at is not None]
+    opened = [round_ for round_ in rounds if round_.opened_at is not None]
     current_round = opened[-1] if opened else None
     context = {
         "step": next_step.get_next_step(consultation, rounds),
