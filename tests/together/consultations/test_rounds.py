@@ -361,3 +361,11 @@ def test_adding_many_lines_creates_no_duplicates_and_can_be_repeated(row: Consul
         )
         assert (len(found.created), len(found.duplicates)) == (expected, 3 - expected)
     assert row.items.count() == 2
+
+
+def test_a_stale_copy_of_a_round_cannot_close_it_again(row: Consultation) -> None:
+    stale = Round.objects.get(pk=consultations_factories.open_round(row).pk)
+    consultations_factories.close(row)
+    with pytest.raises(NotAllowedError):
+        consultations_factories.close_round(stale)
+    assert Consultation.objects.get(pk=row.pk).stage == Stage.CLOSED

@@ -71,6 +71,7 @@ def open_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noqa
     no items, another round is open, the stopping rule forbids another round, or the panel is too small.
     """
     consultation = lock_consultation(round.consultation)
+    round.refresh_from_db(fields=["opened_at", "closed_at"])  # another worker may have held the lock first
     _check_facilitator_or_system(consultation, by)
     rules.check_not_closed(consultation)
     if round.opened_at is not None:
@@ -128,6 +129,7 @@ def _publish_consultation(consultation: Consultation, by: lifecycle_rules.Princi
 def close_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noqa: A002  # the model's own name
     """Close the round, save a Delphi's verdicts and, in an anonymous consultation, delete the attendance rows."""
     consultation = lock_consultation(round.consultation)
+    round.refresh_from_db(fields=["opened_at", "closed_at"])  # another worker may have held the lock first
     _check_facilitator_or_system(consultation, by)
     if not round.is_open:
         raise NotAllowedError(_("This round is not open."))
