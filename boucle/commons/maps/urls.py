@@ -1,4 +1,4 @@
-"""Route of the map's borders."""
+"""URL pattern for a territory's outline, which maps draw as their background."""
 
 from django.urls import path
 

@@ -1,4 +1,7 @@
-"""Submit, answer and save challenges, in which anybody disputes a figure (such as an autonomy) in an inventory."""
+"""Submit and answer challenges.
+
+A challenge is a public objection to a number in an inventory, such as a service's hours of backup power.
+"""
 
 from typing import Any
 from uuid import UUID

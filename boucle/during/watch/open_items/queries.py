@@ -108,13 +108,13 @@ def list_open_items(
 ) -> list[ItemGroup]:
     """Return the open items grouped by kind. Groups that contain emergencies come first.
 
-    With `user`, only the territories where that user sees every theme count. See `_select_rows` for `situation`.
+    With `user`, keep only the territories in which that user can see all themes. `_select_rows` explains `situation`.
     """
     territory_ids = None if user is None else list_visible_territory_ids(user)
     if territory_ids == []:
         return []
     found = []
-    for source in _list_nonempty_sources(kind):
+    for source in _list_sources_to_query(kind):
         rows = _select_rows(source, situation, territory_ids)
         counts = _count_rows(rows, source, situation)
         if counts["all"]:
@@ -139,11 +139,11 @@ def list_open_items(
 
 
 def select_open(situation: Situation, kind: str) -> QuerySet[Any]:
-    return _select_rows(_list_nonempty_sources(kind)[0], situation, None)
+    return _select_rows(_list_sources_to_query(kind)[0], situation, None)
 
 
 def count_open(situation: Situation, kind: str, *conditions: Q) -> ScopedCount:
-    [source] = _list_nonempty_sources(kind)
+    [source] = _list_sources_to_query(kind)
     counts = _count_rows(_select_rows(source, situation, None).filter(*conditions), source, situation)
     return ScopedCount(counts["all"] - counts["other"], counts["other"])
 
@@ -153,7 +153,7 @@ def count_emergencies(groups: Iterable[ItemGroup]) -> ScopedCount:
     return sum((group.scoped_urgent for group in groups if group.kind != "task"), ScopedCount())
 
 
-def _list_nonempty_sources(kind: str) -> list[ItemSource]:
+def _list_sources_to_query(kind: str) -> list[ItemSource]:
     """Return the item source named `kind` or, if `kind` is empty, every source that has an item.
 
     Skipping an empty source saves a few milliseconds.
@@ -194,10 +194,12 @@ def list_unattended(*, urgent_only: bool = False) -> Iterator[tuple[ItemSource, 
 
 
 def _select_rows(source: ItemSource, situation: Situation | None, territory_ids: list[int] | None) -> QuerySet[Any]:
-    """Select a source's rows for `situation` or, without a situation, all its rows except those of exercises.
+    """Select the rows of `source` that staff should see while working on `situation`.
 
-    An exercise or a closed situation gets only its own rows. A real, open situation also gets some other real rows of
-    its territory: emergencies, rows that match `ItemSource.shared`, and rows that belong to no open situation.
+    - No situation: every row, except those of exercises.
+    - An exercise or a closed situation: only that situation's rows.
+    - An ongoing real crisis: the crisis's rows, plus some other rows from the same territory. These are emergencies,
+      rows that match `source.shared`, and rows left without an ongoing situation. Rows of exercises are never added.
     """
     path = source.situation_field
     has_none = Q(**{f"{path}__isnull": True})

@@ -67,7 +67,11 @@ def _should_notify_of_drop(task: Task, **to: Any) -> bool:
 
 
 def _enqueue_task_email(task: Task, dedupe: str, extra: dict[str, Any], **to: Any) -> OutgoingEmail:
-    """Queue an email about a task. Its text may be confidential, so it goes in `once` and is cleared after sending."""
+    """Queue an email about a task.
+
+    The task's text may be confidential. It is therefore stored in the email's `once` field, which is erased after
+    sending.
+    """
     once = {
         **build_task_context(task),
         "place": task.territory.name,
