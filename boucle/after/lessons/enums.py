@@ -35,7 +35,7 @@ FINAL_STAGES = (Stage.VERIFIED, Stage.REFUSED)
 
 
 class Loop(models.TextChoices):
-    """How deep a lesson goes, after the theory of single-loop and double-loop learning (Argyris and Schön, 1978)."""
+    """How deep a lesson goes, in terms of single-loop and double-loop learning (Argyris and Schön, 1978)."""
 
     SINGLE = "single", _("single loop: a procedure changes")
     DOUBLE = "double", _("double loop: an assumption, a goal or a rule is questioned")

@@ -1,4 +1,4 @@
-"""Open data columns and field labels of challenges (contested figures)."""
+"""Open data columns and field labels of challenges (objections to a number in an inventory)."""
 
 from operator import attrgetter
 

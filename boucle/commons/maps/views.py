@@ -21,7 +21,7 @@ REFERENCE_PLACEHOLDER = "ROW"
 
 
 class MapRoutes(NamedTuple):
-    """The route names of one kind's map: its clusters, its detail page and its pop-up card."""
+    """The URL names used by the map of one kind of contribution: clusters, detail page and pop-up card."""
 
     clusters: str
     page: str

@@ -1,6 +1,6 @@
-"""Debrief formats, after the World Health Organization's guide for after action reviews (2019).
+"""Debrief formats, based on the World Health Organization's guide for after action reviews (2019).
 
-The timings, the questions and the intra-action format are ours.
+The timings, the questions and the intra-action format (a review held during the crisis) are ours.
 """
 
 from collections.abc import Iterator, Sequence

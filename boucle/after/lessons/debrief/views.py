@@ -34,7 +34,7 @@ RENDERERS = {
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Show or save a crisis's debrief, with its figures, its lessons and its after-action report."""
+    """Show or save a crisis's debrief, with its statistics, its lessons and its after-action report."""
     ctx = get_room_context(request, number)
     situation, debrief = ctx.room.situation, queries.find_debrief(ctx.room.situation)
     activation = Activation.objects.filter(situation=situation).select_related("scenario__plan", "situation").first()

@@ -1,4 +1,4 @@
-"""Bar chart of a figure before and after a change."""
+"""Bar chart that compares an indicator's value before and after a change."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

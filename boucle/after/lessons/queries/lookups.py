@@ -99,7 +99,7 @@ def list_lessons_from_testimony(testimony: Testimony) -> list[Lesson]:
 
 
 def list_unpublished_rejections(testimony: Testimony) -> list[Move]:
-    """Return the latest refusal of each lesson that was drawn from the testimony, refused and not published.
+    """Return the latest refusal of each unpublished lesson that was drawn from the testimony and then refused.
 
     These lessons have no public page, so the reasons are shown to the testimony's author directly.
     """

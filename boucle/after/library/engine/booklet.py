@@ -78,7 +78,7 @@ def namespace_footnotes(text: str, prefix: str) -> str:
 
 
 def list_unreferenced_images(texts: Sequence[str], figures: Sequence[Figure]) -> list[str]:
-    """Return a Markdown image tag for each figure that none of the texts refers to."""
+    """Return a Markdown image tag for each image in `figures` that is not used in `texts`."""
     referenced = {int(match[2]) - 1 for text in texts for match in IMAGE_PATTERN.finditer(text)}
     return [
         f"![{escape_markdown(figure.description)}]({figure.name})"

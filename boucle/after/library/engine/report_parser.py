@@ -131,8 +131,9 @@ class ReportParser:
     def apply_date_heading(self, line: str) -> None:
         """Handle a heading that is only a date.
 
-        Directly under the title of an undated session, the heading dates that session. Anywhere else it dates the
-        sessions that follow. Before the first session, the heading is also copied to the preface.
+        - Directly under the title of an undated session, the date applies to that session.
+        - Anywhere else, the date applies to the sessions that follow.
+        - Before the first session, the heading is also copied to the preface.
         """
         if self.part == "introduction" and not self.date and not any(value for _number, value in self.body):
             session = self.report.sessions[-1]

@@ -50,7 +50,7 @@ class ReportForm(TextFileForm):
 class SessionForm(forms.Form):
     """Correct one session of a report.
 
-    `agreed` ticks the speakers who may be named, and `aside` the passages to leave out.
+    The `agreed` checkboxes select the speakers who may be named. The `aside` checkboxes select passages to leave out.
     """
 
     title = forms.CharField(label=gettext_lazy("Theme"), max_length=120)

@@ -1,4 +1,4 @@
-"""Views to submit, track, read and answer challenges (public objections to a figure in an inventory)."""
+"""Views to submit, track, read and answer challenges (public objections to a number in an inventory)."""
 
 from typing import Any
 
@@ -37,7 +37,7 @@ MAX_CHALLENGES_SHOWN = 200
 
 
 class ChallengeForm(GuardedForm):
-    """Challenge a figure. The fields for a replacement value depend on the figure, and are optional."""
+    """Dispute a number in an inventory. The form has optional fields to propose a replacement value."""
 
     text = forms.CharField(
         label=gettext_lazy("What you know"),
@@ -117,7 +117,7 @@ class AnswerForm(forms.Form):
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def create_challenge(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
-    """Challenge a public figure. `?figure=` names the figure, and `supplier=` selects a dependency."""
+    """Dispute a number in a public inventory. `?figure=` names the disputed field; `supplier=` selects a dependency."""
     inventory = access.get_readable_inventory(request, slug, is_whole=False)
     service = or_404(inventory_queries.find_service(inventory, code, is_whole=False))
     service.inventory = inventory
@@ -176,7 +176,7 @@ def follow_challenge(request: HttpRequest, secret: str) -> HttpResponseBase:
 
 @require_safe
 def challenge_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Show a published challenge to a public figure."""
+    """Show a published objection to a number in a public inventory."""
     challenge = _find_challenge(reference)
     if (
         challenge is None

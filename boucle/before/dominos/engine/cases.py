@@ -23,7 +23,7 @@ class SharedInput:
 
 
 def compute_costs(model: Model, lost: Sequence[Longs] | Longs, length: int, horizon: int, **how: Any) -> Floats:
-    """Return the person-hours lost for each row of `lost`, which lists services that are cut together."""
+    """Return the person-hours lost in each case. Each row of `lost` is one case: the services to cut together."""
     parts = list(_iter_chunks(np.asarray(lost, np.int64), model))
     found = parallel.parallel_map(_compute_chunk_costs, SharedInput(model, length, horizon), parts, **how)
     return np.concatenate([np.empty(0), *found])

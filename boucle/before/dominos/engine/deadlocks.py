@@ -17,7 +17,7 @@ from boucle.before.dominos.engine.state import State
 class Deadlock:
     """Services that wait for one another in a cycle (`loop`).
 
-    `held` counts the services in the cycle and the services that depend on them.
+    `held` is the number of services that stay down: those in the cycle, plus those that depend on the cycle.
     """
 
     loop: tuple[int, ...]
@@ -50,7 +50,7 @@ def _find_stuck(model: Model, is_down: Flags) -> Flags:
 
 
 def _pick_blockers(model: Model, stuck: Longs) -> Longs:
-    """Return, for each stuck service, the position in `stuck` of one supplier that it is waiting for."""
+    """For each service that cannot restart, pick one supplier that it waits for. Return the indexes in `stuck`."""
     position = np.full(len(model), -1, np.int64)
     position[stuck] = np.arange(len(stuck))
     edge_gate = np.repeat(np.arange(model.gates), np.diff(model.fed_from))

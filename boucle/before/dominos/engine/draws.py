@@ -1,7 +1,8 @@
-"""Monte Carlo simulation, which repeats the same outages with random autonomies (how long each reserve lasts).
+"""Monte Carlo simulation, which repeats the same outages with random durations of backup power and other reserves.
 
-Each gate (a group of suppliers with one reserve) has an autonomy that follows a triangular distribution: low, likely,
-high. Its backup fails to start with probability `failure`. Draw i is seeded from (seed, i) alone.
+A gate is a group of suppliers with one reserve. The reserve's duration (its "autonomy") follows a triangular
+distribution: low, likely, high. The backup fails to start with the probability in the gate's `failure` field. Draw i is
+seeded from (seed, i) alone.
 """
 
 from dataclasses import dataclass
@@ -60,7 +61,7 @@ class SharedInput:
 def draw(
     model: Model, outages: Outages, horizon: int, draws: int, seed: int, *, later: TimedChanges = NO_CHANGES, **how: Any
 ) -> Draws:
-    """Simulate the outages `draws` times with random autonomies. `later` holds the changes made during a run."""
+    """Simulate the outages `draws` times with random reserve durations. `later` holds the changes made mid-run."""
     count = min(draws, -(-draws * (len(model) + model.gates + 1) // MAX_BATCH_CELLS))
     parts = [range(draws * part // count, draws * (part + 1) // count) for part in range(count)]
     found = parallel.parallel_map(_run_draws, SharedInput(model, outages, horizon, seed, later), parts, **how)
@@ -94,7 +95,7 @@ def _run_draws(work: SharedInput, numbers: range) -> Draws:
 
 
 def _sample_batch(work: SharedInput, numbers: range) -> tuple[Ints, TimedChanges]:
-    """Sample every gate's autonomy for the draws in `numbers`, and repeat the mid-run changes for each draw."""
+    """Sample every reserve's duration for the draws in `numbers`, and repeat the mid-run changes for each draw."""
     model = work.model
     reserves, variates = (
         np.stack(arrays) for arrays in zip(*(sample_gates(model, work.seed, number) for number in numbers), strict=True)
@@ -104,7 +105,7 @@ def _sample_batch(work: SharedInput, numbers: range) -> tuple[Ints, TimedChanges
 
 
 def sample_autonomies(model: Model, seed: int, number: int) -> Ints:
-    """Return each gate's autonomy in draw `number`, in minutes."""
+    """Return how many minutes each gate's reserve lasts in the draw with this `number`."""
     reserves, variates = sample_gates(model, seed, number)
     return np.where(variates < model.failure, 0, reserves).astype(np.int32)
 
@@ -119,7 +120,7 @@ def sample_gates(model: Model, seed: int, number: int) -> tuple[Ints, Floats]:
 
 
 def _triangular_quantile(model: Model, level: Floats) -> Ints:
-    """Return the quantile at `level` of each gate's triangular distribution of autonomy, in whole minutes."""
+    """Return the quantile at `level` of each reserve's duration (a triangular distribution), in whole minutes."""
     low, middle, high = (values.astype(float) for values in (model.low, model.autonomy, model.high))
     rising, falling, width = middle - low, high - middle, high - low
     is_low = level * width < rising

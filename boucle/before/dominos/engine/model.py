@@ -107,7 +107,7 @@ class Model:
         return len(self.slack)
 
     def with_autonomy(self, autonomy: Ints) -> "Model":
-        """Return a copy with one fixed autonomy per gate, in minutes."""
+        """Return a copy in which each gate's reserve lasts a fixed number of minutes."""
         return replace(self, autonomy=autonomy, low=autonomy, high=autonomy)
 
 

@@ -26,8 +26,8 @@ def parallel_map(
 ) -> list[Result]:
     """Return `work(shared, task)` for each task, in order.
 
-    One worker runs in this process; None starts one process per CPU. `cluster` is a Dask client (`pip install
-    boucle[cluster]`).
+    With `workers=1`, run in this process. With `workers=None`, start one process per CPU. `cluster` is a Dask client
+    (`pip install boucle[cluster]`).
     """
     if cluster is not None:
         return _map_on_cluster(work, shared, tasks, cluster)

@@ -61,11 +61,11 @@ class State:
         return found
 
     def get_gate_values(self, values: NDArray[np.int32], gates: Longs) -> Ints:
-        """Return `values` at these gates. The array may cover every copy of the territory, or one shared by all."""
+        """Return the values of these gates. `values` is either per copy of the territory, or shared by all copies."""
         return values[gates] if len(values) == len(self.over) else values[gates // self.copies]
 
     def get_service_values(self, values: NDArray[Any], services: Longs) -> NDArray[Any]:
-        """Return the values of these services. `values` may hold one entry per copy, or one entry for all copies."""
+        """Return these services' values. `values` is either per copy of the territory, or shared by all copies."""
         return values[services] if len(values) == len(self.is_down) else values[services // self.copies]
 
     def list_fed_gates(self, services: Longs) -> tuple[Longs, Longs]:

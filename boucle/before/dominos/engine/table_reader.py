@@ -131,7 +131,8 @@ def _resolve_header(columns: Sequence[str], known: Mapping[str, str]) -> list[st
 def _resolve_durations(block: Block, column: str, header: str, problems: list[Problem]) -> Sequence[str]:
     """Return a duration column's cells, with the header's unit added to bare numbers.
 
-    A range becomes its pessimistic end. “4 à 6 h” is 4 h for a likely or minimum autonomy, and 6 h in other columns.
+    A range is replaced by its pessimistic end. “4 à 6 h” becomes 4 h for the likely or minimum duration of a reserve,
+    and 6 h in other columns.
     """
     header = MINIMUM.sub(" ", header, count=1) if column == "autonomy_min" else header
     cells, bounds, unit = block.get(column), {}, units.find_unit(header, is_duration=True)
@@ -161,7 +162,10 @@ def _format_decimal_hours(cell: str) -> str:
 
 
 def _resolve_clock_times(block: Block, problems: list[Problem]) -> dict[str, Sequence[str]]:
-    """Return the time columns with `18.30` as `18:30`. A file with only `18.5` or `18.25` keeps its decimal hours."""
+    """Return the start and end columns, with times such as `18.30` rewritten as `18:30`.
+
+    Return {} if the decimals all look like fractions of an hour, such as `18.5` or `18.25`.
+    """
     columns = {name: block.columns[name] for name in ("from", "to") if name in block.columns}
     distinct = {cell for column in columns.values() for cell in column}
     if not any(map(LIKE_CLOCK_TIME.fullmatch, distinct)):
@@ -177,7 +181,7 @@ def _resolve_clock_times(block: Block, problems: list[Problem]) -> dict[str, Seq
 
 
 def _list_time_notes(block: Block, column: str) -> Iterator[Problem]:
-    """Return a note for each time that may not be read as it was meant: `8.30` is 8 h 18, and `environ 8h` is 8 h."""
+    """Return a warning for each ambiguous time. For example, `8.30` is read as 8 h 18, and `environ 8h` as 8 h."""
     notes: dict[str, tuple[str, Mapping[str, Any]]] = {}
     for cell in set(block.columns[column]):
         if LIKE_CLOCK_TIME.fullmatch(cell):

@@ -1,9 +1,10 @@
 """Changes that take effect during a run, such as a generator delivered at 18:00.
 
-A new autonomy replaces the reserve with a full one. A new refill rate keeps the whole minutes that are left. A new
-restart time also applies to the services that are already waiting to restart. A new failure probability is compared
-with the random number already drawn for the gate: a working reserve continues, and a backup that now starts has a full
-reserve.
+- When a reserve gets a new duration, the reserve starts again from full.
+- When a reserve gets a new refill rate, the reserve keeps the whole minutes that it has left.
+- A new restart time also applies to the services that are already waiting to restart.
+- A new failure probability is compared with the random number already drawn for the backup. A working reserve
+  continues. A backup that now starts has a full reserve.
 """
 
 from dataclasses import dataclass
@@ -19,10 +20,13 @@ AUTONOMY, REFILL, FAILURE, RESTART = KINDS = (Change.AUTONOMY, Change.REFILL, Ch
 
 @dataclass(frozen=True)
 class TimedChanges:
-    """Mid-run changes as parallel arrays.
+    """Mid-run changes as parallel arrays. `what` is the type of change, as an index into KINDS.
 
-    `what` is an index into KINDS. `row` is a service for a restart, and a gate otherwise. `value` is a probability for
-    a failure, minutes per hour of autonomy restored for a refill, and minutes otherwise.
+    `row` is a service for a change of restart time, and a gate otherwise. The unit of `value` depends on the type:
+
+    - For a failure, it is a probability.
+    - For a refill, it is the minutes of supply needed to restore one hour of reserve.
+    - Otherwise it is minutes.
     """
 
     what: NDArray[np.int8]

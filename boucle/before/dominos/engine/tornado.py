@@ -1,7 +1,7 @@
-"""Sensitivity analysis: how much the cost of outages depends on each uncertain autonomy (duration of a reserve).
+"""Sensitivity analysis: how much the cost of outages depends on the uncertain duration of each kind of reserve.
 
-The outages are simulated with one family of reserves at its lowest autonomy, then at its highest. A family is the
-reserves of one service kind that is fed by one supplier kind, such as masts fed by feeders.
+The outages are simulated with one family of reserves at its shortest duration, then at its longest. A family is defined
+by a kind of service and a kind of supplier, such as the batteries of masts that are fed by power lines.
 """
 
 from dataclasses import dataclass
@@ -17,7 +17,7 @@ MAX_BATCH_GATES = 4_000_000  # over all copies run together
 
 @dataclass(frozen=True)
 class Bar:
-    """The person-hours lost with one family of gates at its lowest (`least`) and highest (`most`) autonomy."""
+    """The person-hours lost when one family of reserves lasts its shortest (`least`) and longest (`most`) time."""
 
     kind: int
     supplier_kind: int
@@ -30,7 +30,7 @@ class Bar:
 
 
 def tornado(model: Model, outages: Outages, horizon: int) -> list[Bar]:
-    """Return the bars of a tornado chart, one per family of gates whose autonomy is uncertain, widest first."""
+    """Return the bars of a tornado chart, widest first: one per family of reserves whose duration is uncertain."""
     kinds = model.services.kind
     count = len(kinds.names)
     supplier = model.suppliers[model.fed_from[:-1]]

@@ -94,7 +94,7 @@ def close_to_public(*, inventory: Inventory, user: User) -> Inventory:
 
 
 def _index_challenges(inventory: Inventory) -> None:
-    """Update the challenges' search index. A challenge is indexed only while the figure that it disputes is public."""
+    """Update the search index for challenges (objections to a number). Index one only while that number is public."""
     update.index_contributions(
         ids=list(Challenge.objects.filter(service__inventory=inventory).values_list("pk", flat=True))
     )
@@ -112,7 +112,7 @@ def bump_revision(inventory: Inventory) -> Inventory:
 def save_service(
     *, inventory: Inventory, user: User, code: str, figure_source: FigureSource | None = None, **fields: Any
 ) -> Service:
-    """Create or update the service with this code, recording changed figures in its history.
+    """Create or update the service with this code, and record the changed numeric values in its history.
 
     Raises NotAllowedError for invalid values.
     """
@@ -206,10 +206,10 @@ def validate_row(row: Service | Dependency) -> None:
 def record_provenance(
     row: Service | Dependency, previous: dict[str, str] | None, figure_source: FigureSource, user: User | None
 ) -> None:
-    """Record where each new or changed figure of a service or dependency comes from.
+    """Record the source of each new or changed numeric value of a service or dependency.
 
-    `previous` holds the figures before the change, or None for a new row. A figure that `figure_source` does not list
-    is recorded as a default value, with the confidence "assumed".
+    `previous` holds the values before the change, or None for a new row. If `figure_source` does not cover a field,
+    record that field's value as a default, with the confidence "assumed".
     """
     holder: dict[str, Any] = {"service": row} if isinstance(row, Service) else {"dependency": row}
     default_source = FigureSource(_("default value, no source available"), Confidence.ASSUMED)
@@ -235,10 +235,7 @@ def record_provenance(
 
 @transaction.atomic
 def delete_service(*, service: Service, user: User) -> None:
-    """Delete a service and every dependency that involves it.
-
-    Raises if one of its figures has been challenged.
-    """
+    """Delete a service and every dependency that involves it. Raises if somebody has disputed one of its values."""
     inventory = service.inventory
     rules.check_manage(inventory, user)
     if service.challenges.exists():

@@ -1,4 +1,4 @@
-"""A public challenge to a figure, and its answer."""
+"""A public objection to a number in an inventory, and the answer to that objection."""
 
 from django.conf import settings
 from django.db import models
@@ -17,10 +17,10 @@ class Fate(models.TextChoices):
 
 
 class Challenge(models.Model):
-    """An objection to a figure of a service or dependency. The reason is in `contribution.text`.
+    """An objection to a numeric value of a service or dependency. The reason is in `contribution.text`.
 
-    `value` is the proposed replacement, if any, in the same format as `Provenance.value`. `fate` records whether the
-    figure was changed. A challenge is kept if its dependency is deleted.
+    `value` is the proposed replacement, if any, in the same format as `Provenance.value`. `fate` says whether the
+    disputed value was changed. A challenge is kept if its dependency is deleted.
     """
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="challenge")

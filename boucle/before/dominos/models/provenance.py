@@ -1,4 +1,4 @@
-"""The source and history of each figure."""
+"""The source and history of each numeric value in an inventory."""
 
 from django.conf import settings
 from django.db import models
@@ -24,7 +24,7 @@ DEPENDENCY_FIGURES = (Figure.AUTONOMY, Figure.FAILURE, Figure.REFILL)
 
 
 class Provenance(models.Model):
-    """One value of a figure, with its source. A figure's latest row holds its current value."""
+    """One value of a numeric field, with its source. The latest row for a field holds the current value."""
 
     service = models.ForeignKey(Service, models.CASCADE, null=True, blank=True, related_name="provenances")
     dependency = models.ForeignKey(Dependency, models.CASCADE, null=True, blank=True, related_name="provenances")

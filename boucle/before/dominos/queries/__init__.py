@@ -1,1 +1,1 @@
-"""Shared formatting of times, amounts and sourced figures."""
+"""Shared formatting of times, amounts, and inventory values with their sources."""

@@ -1,4 +1,4 @@
-"""Serialise, parse and format the figures (people served, autonomy…) of a service or dependency, with sources."""
+"""Serialise, parse and format a service's or dependency's "figures": numbers such as people served or backup hours."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from boucle.before.dominos.queries import formatting
 
 @dataclass(frozen=True)
 class FigureSource:
-    """The source of a service's or dependency's figures. `figures` lists those that it covers; None means all."""
+    """The source of a service's or dependency's values. `figures` names the fields covered; None means all."""
 
     source: str
     confidence: str = Confidence.DECLARED
@@ -31,7 +31,7 @@ class SourcedFigure:
 
 
 def serialize_figures(row: Service | Dependency) -> dict[str, str]:
-    """Return the figures of a service or dependency as strings, in the format that Provenance stores."""
+    """Return the numeric values of a service or dependency as strings, in the format of `Provenance.value`."""
     if isinstance(row, Service):
         return {Figure.PEOPLE: str(row.people), Figure.RESTART: str(row.restart)}
     return {

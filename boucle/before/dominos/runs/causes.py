@@ -65,9 +65,9 @@ def explain_loss(run: Run, affected_services: list[AffectedService], code: str =
 
 
 def _find_side_branch(run: Run, affected_services: list[AffectedService], main: list[Step]) -> tuple[list[Step], int]:
-    """Find the costliest other loss whose chain of causes begins like `main`, then diverges.
+    """Find a second chain of failures that branches off the `main` chain. Prefer the one with the costliest loss.
 
-    Return its first steps after the fork, and the index in `main` of the last shared step. Return ([], 0) if none does.
+    Return (the branch's first steps, the index in `main` of the last shared step), or ([], 0) if there is no branch.
     """
     in_main = [step.service for step in main]
     others = sorted(

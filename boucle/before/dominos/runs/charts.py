@@ -1,4 +1,4 @@
-"""Charts of a simulated outage: its measures, losses by group, costliest services and uncertain autonomies."""
+"""Charts of a simulated outage: its measures, losses by group, costliest services and uncertain backup durations."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -66,7 +66,7 @@ def _compute_steps(schedule_run: Run, computation: Computed, client: Any) -> Ite
 
 
 def _compute_bands(schedule_run: Run, samples: draws.Draws) -> dict[str, Any]:
-    """Return 90% intervals for the total loss, the indirect loss, and the first failure time of each vital kind."""
+    """Return 90% intervals for the total loss, the indirect loss, and when each kind of vital service first fails."""
     low, high = np.quantile(samples.total, QUANTILES).tolist() if len(samples.total) else (0.0, 0.0)
     kinds = schedule_run.town.model.services.kind.names
     breaks = {

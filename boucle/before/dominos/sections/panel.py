@@ -1,4 +1,4 @@
-"""The panel that shows attached runs (simulated outages) on a plan section, with public figures only."""
+"""The panel that shows attached runs (simulated outages) on a plan section, with public data only."""
 
 from dataclasses import dataclass
 

@@ -68,7 +68,7 @@ def build_events(days: Sequence[tuple[int, date | None, str, str, str]]) -> list
 
 
 def find_busiest_window(events: Sequence[Event]) -> tuple[datetime, datetime]:
-    """Return the times of the first and last event of the 48 hours that hold the most events."""
+    """Find the 48-hour period with the most events, and return the times of its first and last event."""
     timestamps = sorted(event.at for event in events if event.at is not None)
     start = max(timestamps, key=lambda begin: (sum(begin <= at <= begin + MAX_WINDOW for at in timestamps), begin))
     return start, max(at for at in timestamps if at <= start + MAX_WINDOW)

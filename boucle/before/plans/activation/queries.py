@@ -34,7 +34,7 @@ ACTIVE_MEASURES = Q(is_retired=False) & ~Q(section__contribution__state__in=REMO
 
 @dataclass(frozen=True)
 class ScenarioHistory:
-    """What a scenario's earlier activations left behind. `last` is the latest of them, and `learnt` their lessons."""
+    """The outcome of a scenario's earlier activations. `last` is the latest activation; `learnt` holds the lessons."""
 
     last: Activation | None
     changes: list["ChangedSection"]  # since the last activation
@@ -165,7 +165,7 @@ def list_upcoming_exercises(plan: Plan, *, is_staff: bool) -> list[Exercise]:
 
 
 def list_overdue_exercises(plan: Plan) -> list[Exercise]:
-    """Return the exercises whose date has passed but that no milestone records as held."""
+    """Return the exercises whose date has passed, keeping only those dated after the last exercise actually held."""
     held = plan.milestones.filter(type=MilestoneType.EXERCISED).values_list("on", flat=True)
     last = max(held, default=date.min)
     return list(plan.exercises.filter(on__lt=clock.today(), on__gt=last).select_related("scenario"))

@@ -27,8 +27,9 @@ MAX_PHONE_LENGTH = 30
 class ListedPerson:
     """A person or a volunteer group listed in the plan.
 
-    They are responsible for a measure whose role is in `names`, or whose discipline is in `disciplines`. `entry_ids`
-    are their directory entries. `is_on_call_list` is true if they have a rank in the call order.
+    The person is responsible for each measure whose role is in `names`, or whose discipline is in `disciplines`.
+    `entry_ids` identifies the person's directory entries. `is_on_call_list` is true if the person has a rank in the
+    call order.
     """
 
     contact: Contact | None

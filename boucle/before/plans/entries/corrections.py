@@ -50,7 +50,7 @@ def find_correction(entry: Entry, form: Any, given: Mapping[str, str], *, is_sta
 def list_kept_notes(
     entry: Entry, form: Any, correction: Correction | None, mapped: Collection[str], parsed: ParsedRow
 ) -> list[str]:
-    """Return a note naming the stored values that the import keeps although the row lacks them or differs.
+    """Return a note that lists the stored values that are not in the imported row but are kept anyway.
 
     For example, an empty phone cell leaves the stored number in place. `mapped` lists the fields that have a column in
     the file.

@@ -19,7 +19,7 @@ MAX_RANKED = 30  # a longer list is an address book, not a crisis team to call o
 
 
 def index_contacts(people: Iterable[tuple[str, ContactDetails]]) -> Contacts:
-    """Index (job title, contact) pairs by the words of the title and of the name. A later pair wins."""
+    """Map the words of each job title, and of each name, to a contact. For a repeated key, keep the last contact."""
     return {
         frozenset(tokenize(label)): contact
         for function, contact in people
@@ -93,7 +93,7 @@ def correct_deputy(former: Person, new: ContactDetails, *, is_staff: bool) -> Co
 
 
 def list_principal_notes(person: Person, parsed: ParsedRow, people: Sequence[Person]) -> list[str]:
-    """Return a note if the row and the plan disagree on whom `person` stands in for."""
+    """Return a note if the imported row makes `person` the deputy of somebody other than in the plan."""
     principal = next((each for each in people if each.pk == person.stands_in_for_id), None)
     labels = (principal.function, getattr(principal.contact, "name", "")) if principal else ()
     if (words := set(tokenize(parsed.deputy_of))) and all(words != set(tokenize(each)) for each in labels):
@@ -154,10 +154,10 @@ def rank_in_file_order(drafts: list[EntryDraft], principals: Sequence[str]) -> b
 
 
 def rank_unlisted(people: Iterable[Person], taken: Collection[int]) -> dict[Person, int]:
-    """Return new call-order ranks for stored people to whom the imported file gives no rank.
+    """Return new call-order ranks for the stored people who have no rank in the imported file.
 
-    `taken` holds the ranks that the file uses. If it includes 1, these people come after everybody in the file.
-    Otherwise they keep their rank, and move down only as far as needed to avoid a rank in use.
+    `taken` holds the ranks used in the file. If rank 1 is taken, put these people after everybody in the file.
+    Otherwise move each person down only as far as needed to reach a free rank.
     """
     if not taken:
         return {each: each.rank for each in people if each.rank}

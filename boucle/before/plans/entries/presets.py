@@ -27,8 +27,8 @@ class PresetMessage:
 def list_preset_messages(territory: Territory) -> list[PresetMessage]:
     """Return the preset messages that a territory can use.
 
-    The messages of the plans that it owns or shares come first, drafts included. The public messages of enclosing
-    territories follow.
+    First come the messages of the territory's own and shared plans, drafts included. Then come the public messages of
+    enclosing territories.
     """
     own = Q(section__plan__territory=territory) | Q(section__plan__in=territory.shared_plans.values("pk"))
     ancestors = Within.objects.filter(inside=territory, distance__gt=0).values("outside")

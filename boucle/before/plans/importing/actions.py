@@ -47,9 +47,8 @@ def import_plan(
 ) -> ImportResult:
     """Create a plan of draft sections from a document, and attach the original file.
 
-    `contents` has one value per table: the entry type to import it as, or "" to keep it as text. Only staff can read
-    the imported text. With `prepares_public_text`, a section in which no personal data is found gets it as a draft
-    public text instead.
+    `contents` has one value per table: an entry type, or "" to keep the table as text. Only staff can read the imported
+    text. With `prepares_public_text`, text in which no personal data is found becomes a draft public text instead.
     """
     plan = actions.create_plan(territory=territory, user=user, name=name)
     if not Attachment.objects.filter(pk=original.pk, plan=None).update(plan=plan):

@@ -117,10 +117,10 @@ def _build_instruction_text(tasks: Iterable[PackTask], cards: Iterable[Card]) ->
 def _list_people_to_call(
     whole_plan: PlanContent, wanted: str, disciplines: set[str], text: str
 ) -> list[entries_queries.EntryRow]:
-    """Return the directory rows of the people whom the role `wanted` may need to call.
+    """Return the directory rows of the people whom a role may need to call. `wanted` is the role's name.
 
-    These are the people named in its instructions (`text`), its holders, their deputies, and the members of its
-    `disciplines`. The command discipline is left out, since the call chain already lists its members.
+    Include the people named in the role's instructions (`text`), the role's holders, the holders' deputies, and the
+    members of the role's `disciplines`. Leave out the command discipline, whose members are already in the call chain.
     """
     rows = [(row, row.entry) for row in _list_rows(whole_plan.sections, "person")]
     people = [(row, entry) for row, entry in rows if isinstance(entry, Person)]
@@ -168,11 +168,11 @@ def _is_first_word_in(name: str, text: str) -> bool:
 def _list_resource_sections(
     whole_plan: PlanContent, sections: Sequence[NumberedSection], disciplines: set[str], text: str
 ) -> list[NumberedSection]:
-    """Return the sections whose lists belong in a role's pack.
+    """Return the sections whose lists belong in a role's pack (its printable booklet).
 
-    Every pack gets the shelters, the lists in the role's own `sections`, and those that its `disciplines` need. It also
-    gets any list with a piece of equipment that `text`, the role's instructions, names. A role with no discipline gets
-    every equipment list.
+    - Always include the shelters, and any list in the role's own `sections`.
+    - Include the lists needed by the role's `disciplines`. Without a discipline, include every equipment list.
+    - Include a list if one of its pieces of equipment is mentioned in the role's instructions (`text`).
     """
     own = {content for discipline in disciplines for content in CONTENTS_BY_DISCIPLINE.get(discipline, ())}
     own |= {Content.REFUGES} if disciplines else {Content.REFUGES, Content.MEANS}

@@ -62,7 +62,7 @@ class PublishedVersion(NamedTuple):
 def list_published_versions(steps: Iterable[HistoryStep]) -> list[PublishedVersion]:
     """Return a section's published versions, oldest first, by replaying its history.
 
-    Each version's `why` is the note entered when it was published or, if there is none, when it was written.
+    A version's `why` field holds the note entered at publication, or else the note entered with the revision.
     """
     published_versions: list[PublishedVersion] = []
     last, note = 0, ""

@@ -25,7 +25,7 @@ def add_gauge_trigger(*, scenario: Scenario, user: User, station: str, station_n
 
 
 def name_station(*, station: str, name: str) -> None:
-    """Give a river gauge's name to the triggers that so far show only its code."""
+    """Set a river gauge's name on the triggers that still use the gauge's code as its name."""
     Trigger.objects.filter(station=station, station_name=station).update(station_name=name)
 
 

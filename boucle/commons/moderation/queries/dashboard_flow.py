@@ -1,4 +1,4 @@
-"""Count each day's submissions, publications and moderation backlog, for the dashboard."""
+"""Count the submissions, the publications and the moderation backlog for each day, for the dashboard."""
 
 from dataclasses import dataclass
 from datetime import date

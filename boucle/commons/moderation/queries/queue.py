@@ -140,9 +140,9 @@ def _match_assigned(user: User, scopes: Iterable[Scope] | None = None) -> Q:
 
 
 def _list_assigned_scopes(scopes: Iterable[Scope]) -> list[ScopeKey]:
-    """Return the (territory id, theme id) pairs whose items are assigned to the user who has these scopes.
+    """Return the (territory id, theme id) pairs for which a user with these `scopes` is the assigned moderator.
 
-    A deputy gets a pair's items only when all the regular referents for that pair are absent.
+    A deputy is assigned a pair only when all the regular referents for that pair are absent.
     """
     held = [scope for scope in scopes if scope.can_decide]
     as_deputy = {scope.territory_id for scope in held if scope.is_deputy}

@@ -1,4 +1,4 @@
-"""Compute a situation's moderation statistics, as the labelled figures (`Fact`) that its debrief shows."""
+"""Compute a situation's moderation statistics, as labelled numbers (`Fact` objects) for its debrief."""
 
 from dataclasses import dataclass
 

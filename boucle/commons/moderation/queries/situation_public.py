@@ -63,9 +63,9 @@ def list_latest(scope: Scope) -> list[LatestRow]:
 
 @dataclass(frozen=True)
 class ClosingSummary:
-    """The figures on a closed situation's page.
+    """The statistics on a closed situation's page.
 
-    `median` and `p90` are times from submission to first decision. They are None if there were too few decisions.
+    `median` and `p90` are times from submission to first decision. Both are None if there were too few decisions.
     """
 
     report: dict[str, Any]

@@ -1,4 +1,4 @@
-"""Aggregate queries on a territory's submissions, backlog and stuck items. No figure is broken down by person."""
+"""Aggregate queries on a territory's submissions, backlog and stuck items. Nothing is broken down by person."""
 
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -25,9 +25,9 @@ UNASSIGNED = Q(asked_territory__isnull=True)
 
 @dataclass(frozen=True)
 class Scope:
-    """Selects the contributions to count: those of a territory and its descendants.
+    """The contributions to count: those of a territory and its descendants.
 
-    With a `situation`, only that situation's contributions count. Without one, all count except exercises and tests.
+    With a `situation`, include only that situation's contributions. Otherwise include all but exercises and tests.
     """
 
     territory: Territory
@@ -53,7 +53,7 @@ def select_descendant_ids(territory: Territory) -> QuerySet[Within, Any]:
 
 
 def match_fiches(path: str = "") -> Q:
-    """Match contributions except private kinds (reports, needs, offers) and the crisis room's notices.
+    """Return a filter that excludes private kinds (reports, needs, offers) and the crisis room's notices.
 
     `path` is the lookup prefix that leads to the contribution, such as `"contribution__"`.
     """

@@ -30,7 +30,7 @@ MAX_SHORTAGES_SHOWN = 6  # the dispatchers' board shows a longer list
 @require_safe
 @login_required
 def dashboard(request: HttpRequest, slug: str) -> HttpResponse:
-    """Show a territory's decision times, stuck items, activity and gaps. No figure is broken down by person."""
+    """Show a territory's decision times, stuck items, activity and gaps. Nothing is broken down by person."""
     territory, user = situation_context.require_coordinator(request, slug)
     active = situations_queries.list_active_situations(territory)
     situation = _resolve_situation(request, territory, active)

@@ -133,7 +133,7 @@ def _build_item_context(item: moderation_item.Item, queue: moderation_queue.Queu
 
 
 def set_page_context(request: HttpRequest, user: User) -> None:
-    """Set the page's territory if it has none. The nearest open territory around the user's first scope is used."""
+    """If the page has no territory, use the user's first territory, or the nearest enclosing one that is public."""
     scope = accounts_queries.list_scopes(user).first()
     if scope is not None and getattr(request, "territory", None) is None:
         layout.set_page_context(request, territories_queries.find_nearest_open(scope.territory), None)

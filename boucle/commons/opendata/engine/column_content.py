@@ -57,8 +57,9 @@ def complete_mapping(
 def _find_schedule_columns(guessed: Mapping[str, str], cells: Mapping[str, Sequence[str]]) -> dict[str, str]:
     """Return {column: field} for the unmapped columns that hold opening days or times.
 
-    The field is "hours", except for a column that contains calendar dates. Such a column becomes the event's date if
-    its header is like “Jour” and no other column gives the date. Otherwise it stays unmapped.
+    - A column without calendar dates fills the "hours" field.
+    - A column with calendar dates fills the event's date, if its header is like “Jour” and no other column does so.
+    - Any other column with calendar dates stays unmapped.
     """
     parts = {column: schedules.classify_column(column)[0] for column in cells if column not in guessed}
     dated = [column for column in parts if any(DATE.search(cell) for cell in cells[column])]

@@ -118,7 +118,7 @@ def build_draft(cells: Mapping[str, str], mapping: Mapping[str, str], shared: Co
 
 
 def _find_town(address: str) -> re.Match[str] | None:
-    """Match an address that ends with a postal code and a town. In “1250 route de Lyon”, 1250 is no postal code."""
+    """Match an address that ends with a postal code and a town, but not a street address like “1250 route de Lyon”."""
     found = TOWN_IN_ADDRESS.fullmatch(address[:300])
     return found if found and not (not found[1] and synonyms.STREET.search(text.fold(found[3]))) else None
 

@@ -134,9 +134,9 @@ def _match_by_stems(source: set[str], themes: Sequence[ThemeNames]) -> str:
 
 
 def _score_stems(shared: Collection[str]) -> int:
-    """Score a set of shared stems.
+    """Score a set of shared stems, giving half weight to WEAK_STEMS.
 
-    WEAK_STEMS count half, so that "a loan of bicycles" matches the theme of bicycles rather than that of loans.
+    As a result, "a loan of bicycles" matches the theme of bicycles rather than the theme of loans.
     """
     return sum(1 if word in WEAK_STEMS else 2 for word in shared)
 

@@ -171,7 +171,7 @@ def find_personal_text(values: Iterable[str], country: str) -> list[str]:
 def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: str) -> list[str]:
     """Return the values in a row's form data that may identify an individual.
 
-    `is_person` says that the row describes a person. Its phone, email, address and position then always count.
+    If the row describes a person (`is_person`), always include the phone, email, address and position.
     """
     found = find_personal_text(data.values(), country) + _find_homes(data)
     if is_person_name(data["title"]):

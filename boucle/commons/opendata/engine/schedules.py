@@ -113,8 +113,8 @@ def _is_part_of_day(column: str) -> bool:
 def _adds_no_hours(column: str, cells: Mapping[str, str], columns: Sequence[str]) -> bool:
     """Return whether a cell can be ignored when joining the opening hours.
 
-    That is true of a no or a dash. It is also true of “fermé” in a column such as “Après-midi”, if other cells have
-    hours.
+    Ignore a cell that holds only “no” or a dash. Also ignore “fermé” (closed) in a column such as “Après-midi”, if
+    other cells have hours.
     """
     cell = cells[column]
     if _parse_tick(cell) is False or DASH.fullmatch(cell):

@@ -91,7 +91,8 @@ def get_record(contribution: Contribution) -> Record | None:
 def restrict_to_shareable(search_filter: filters.BaseFilter) -> filters.BaseFilter:
     """Restrict a filter to the rows whose authors agreed to open data.
 
-    A filter on several contribution kinds is left unchanged: `RecordLoader` drops its other rows while loading.
+    A filter on several contribution kinds is left unchanged. In that case, `RecordLoader` drops the rows without
+    consent while loading.
     """
     if not isinstance(search_filter, filters.Filter):
         return search_filter

@@ -73,9 +73,9 @@ def _find_earlier_source(run: ImportRun, name: str, drafts: Collection[Draft]) -
 
 
 def _may_be_same(draft: Draft, commune: str, address: str, description: str) -> bool:
-    """Return whether a row may describe a fiche that has the same title, and this commune, address and description.
+    """Return whether a row may describe an existing fiche with the same title. The other arguments are the fiche's.
 
-    The commune must agree. So must the address or the description, unless the fiche has no address.
+    The commune must match. If the fiche has an address, either the address or the description must match too.
     """
     # A short or generated description, such as “Eau potable”, fits many places.
     is_specific = len(description.split()) >= MIN_DESCRIPTION_WORDS and "text_made" not in draft.fixes

@@ -137,7 +137,8 @@ def list_search_facts(situation: Situation) -> list[Fact]:
 def _count_empty_searches(situation: Situation) -> dict[str, int | None]:
     """Count the zero-result searches made during the situation.
 
-    `all` is the number of searches, or None if there were none. `often` is the number of distinct frequent queries.
+    In the result, "all" is the number of searches, or None if there were none. "often" is the number of distinct
+    queries made at least MIN_SEARCHERS times.
     """
     last = timezone.localdate(situation.closed_at) if situation.closed_at else clock.today()
     days = (timezone.localdate(situation.activated_at), last)

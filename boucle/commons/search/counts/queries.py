@@ -1,4 +1,4 @@
-"""Query a territory's home page figures (totals, counts by theme, latest fiches) and its page cache revision."""
+"""Query a territory's home page data (totals, counts by theme, latest fiches) and its page cache revision."""
 
 from dataclasses import dataclass
 

@@ -80,7 +80,7 @@ def get_query_groups(search_filter: BaseFilter, after: Cursor | None) -> tuple[e
 def match_groups(
     search_filter: BaseFilter, groups: tuple[engine.StemGroup, ...], limit: int = COUNT_LIMIT, below: int = 0
 ) -> Matches:
-    """Return up to `limit` + 1 of the newest matches of the stem groups. If `below` is not 0, ids are lower than it."""
+    """Return up to `limit` + 1 of the newest matches of the stem groups. If `below` is set, read only lower ids."""
     words, phrases = [group for group in groups if group], excerpts.list_phrases(search_filter.q)
     limit = COUNT_LIMIT if phrases else limit
     full, rest = (

@@ -91,7 +91,10 @@ def _load_documents(ids: Sequence[int]) -> list[DocumentStems]:
 def rank_documents(
     groups: Sequence[engine.StemGroup], min_weight: float, documents: Iterable[DocumentStems]
 ) -> list[int]:
-    """Return the ids of the documents whose stems shared with `groups` weigh at least `min_weight`, best first."""
+    """Return the ids of the documents that are similar enough to the query stems in `groups`, best first.
+
+    Keep a document if the weights of the stems that it shares with the query add up to at least `min_weight`.
+    """
     weights = {word.stem: word.weight for group in groups for word in group}
     similar = [
         document
@@ -110,7 +113,7 @@ def _weigh_shared_stems(weights: Mapping[str, int], stems: str) -> int:
 def _extract_key_stems(text: str, *, include_unique_stems: bool = True) -> tuple[tuple[engine.StemGroup, ...], int]:
     """Return a text's most distinctive indexed stems by TF-IDF, rarest first, and a total weight.
 
-    The total is that of the text's most distinctive stems, indexed or not. If the text is itself indexed, pass
+    The total also includes the distinctive stems that are not in the index. If the text is itself indexed, pass
     `include_unique_stems=False` to ignore the stems that no other document has.
     """
     frequencies = Counter(engine.stem_text(text[:MAX_TEXT_LENGTH]).split())

@@ -33,8 +33,8 @@ class TextMatches:
 def find_text_matches(search_filter: GlobalFilter) -> TextMatches | None:
     """Run the full-text query. Return None if the filter has no search text.
 
-    If the user chose a kind, that kind is also searched alone. It then gets partial matches when it has few full
-    matches, even if other kinds have many.
+    If the user chose a kind of contribution, also search that kind alone. A kind with few full matches then gets
+    partial matches, even if other kinds have many full matches.
     """
     if not search_filter.q:
         return None

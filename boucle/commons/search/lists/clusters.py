@@ -40,9 +40,9 @@ def list_clusters(
 ) -> list[Cluster]:
     """Return one cluster per non-empty grid cell.
 
-    The area is the filter's box if it has id_, else `box`, else the whole territory. Cells are sized for `zoom`, and
-    enlarged if there would be more than MAX_CELLS. If `has_rows` is true, each cluster of one contribution also loads
-    that contribution's `row`.
+    The area is the filter's box if it has one, else `box`, else the whole territory. Cells are sized for `zoom`, and
+    enlarged if there would be more than MAX_CELLS. If `has_rows` is true, a cluster with a single contribution also
+    gets that contribution's list row.
     """
     viewport = search_filter.box or box or find_territory_box(search_filter.search_territory)
     if viewport is None:
@@ -108,10 +108,9 @@ def find_territory_box(territory: Territory) -> tiles.Box | None:
 
 
 def _count_cells(search_filter: Filter, bits: int, box: tiles.Box) -> list[Cell]:
-    """Count the rows in each map cell, within the search radius if there is id_.
+    """Count the rows in each map cell, within the search radius if there is one.
 
-    If there are too many rows to test one by one, only each cell's centre is tested. All of a cell's rows then count if
-    its centre is within the radius.
+    If there are too many rows to test one by one, keep or drop each whole cell according to where its centre lies.
     """
     if search_filter.point is None or search_filter.distance is None:
         return _count_cells_in_index(search_filter, bits, box)

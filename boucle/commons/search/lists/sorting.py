@@ -144,8 +144,8 @@ def _fetch_area_filtered(
 def count_matching(search_filter: BaseFilter) -> int:
     """Count the matching rows, up to COUNT_LIMIT + 1, which means "too many to count".
 
-    With a radius or a kind's own filter, at most MAX_ROWS_TO_COUNT rows are tested. If there are more and any of the
-    tested rows matched, the true count is unknown and the result is COUNT_LIMIT + 1.
+    With a radius or a filter specific to one kind, test at most MAX_ROWS_TO_COUNT rows. If that limit is reached and
+    any row matched, the true number is unknown: return COUNT_LIMIT + 1.
     """
     if _is_sql_only(search_filter):
         inner, parameters = build_candidates_sql(search_filter, "1", COUNT_LIMIT + 1)

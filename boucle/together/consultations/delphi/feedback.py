@@ -102,8 +102,8 @@ class Origin:
 class Lineage:
     """Where an item comes from, and the items derived from it (`children`).
 
-    `origins` are the codes (themes) and `parents` the earlier items that it was written from. `answers` counts the open
-    answers that carry those codes.
+    The item was written from the themes in `origins` and the earlier items in `parents`. `answers` is the number of
+    open answers labelled with those themes.
     """
 
     origins: tuple[Origin, ...]

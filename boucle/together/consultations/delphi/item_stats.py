@@ -13,7 +13,7 @@ from boucle.together.consultations.models import Item, Round
 
 @dataclass(frozen=True)
 class GroupStats:
-    """The quartiles of one set of answers. The figures are None if `is_hidden` is true.
+    """The quartiles of one set of answers. The quartiles are None if `is_hidden` is true.
 
     The set is a stakeholder group, or the low, best or high values of an estimate.
     """

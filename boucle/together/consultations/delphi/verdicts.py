@@ -23,8 +23,8 @@ DECISIVE_VERDICTS = (Verdict.AGREED, Verdict.REJECTED)
 class DropoutImpact:
     """The verdict that an item would get if the people who dropped out were counted.
 
-    `left` is their number, and `holds` is true if the verdict stays the same. If they are too few to stay anonymous,
-    `is_worst` is true: their real ratings are replaced by the rating that most opposes the verdict.
+    `left` is the number of dropouts. `holds` is true if the verdict stays the same. `is_worst` is true if the dropouts
+    are too few to stay anonymous. In that case, their ratings are replaced by the rating that most opposes the verdict.
     """
 
     left: int

@@ -34,7 +34,7 @@ class Item:
 
 @dataclass(frozen=True)
 class Estimate:
-    """The result of a three-point estimate (low, best, high). `item` treats the best guesses as ratings."""
+    """The result of a three-point estimate (low, best, high). `item` holds the statistics of the best guesses."""
 
     item: Item
     mean_width: float | None  # high − low, in the unit of the scale; None where nobody gave both

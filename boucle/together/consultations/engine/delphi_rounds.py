@@ -40,7 +40,7 @@ ItemAnswers = Mapping[str, Answer]  # by participant, for one item in one round
 def rounds(answers: Iterable[Answer], rule: Rule, seed: int | None = 0) -> dict[int, Round]:
     """Compute the results of every round, by round number. Raise TranslatableError for an answer off the scale.
 
-    If an answer is duplicated, the last one counts. `seed` seeds the bootstrap intervals, and None skips them.
+    If an answer is duplicated, keep the last one. `seed` seeds the bootstrap intervals; pass None to skip them.
     """
     by_round: defaultdict[int, defaultdict[str, dict[str, Answer]]] = defaultdict(lambda: defaultdict(dict))
     for answer in answers:

@@ -48,10 +48,10 @@ def compare_panels(before: Iterable[str], after: Iterable[str]) -> PanelChange:
 
 
 def dropout(before: AnswersByParticipant, after: AnswersByParticipant, method: str, minimum_cell: int = 1) -> Dropout:
-    """Compare the previous ratings of the people who answered an item again (stayers) and who did not (leavers).
+    """Compare the previous round's ratings of two cohorts: stayers, who answered the item again, and leavers.
 
-    "No opinion" counts as answering. `method` is the quantile method. If either cohort is not empty but has fewer than
-    `minimum_cell` people, the statistics of both are hidden.
+    Somebody who answers "no opinion" is a stayer. `method` is the quantile method. If either cohort is not empty but
+    has fewer than `minimum_cell` people, the statistics of both are hidden.
     """
     stayed = quantiles.sort_opinions(value for name, value in before.items() if name in after)
     left = quantiles.sort_opinions(value for name, value in before.items() if name not in after)

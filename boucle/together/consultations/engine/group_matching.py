@@ -49,7 +49,7 @@ def compute_profiles(counts: Counts, statements: Sequence[int]) -> list[dict[str
 
 
 def compute_similarity(named: Profile, group: Profile) -> float:
-    """Return the cosine similarity (-1 to 1), or 0 if too little of the named profile can be compared."""
+    """Return the cosine similarity (-1 to 1) of two voting profiles, or 0 if they share too few statements."""
     both = [(value, group[key]) for key, value in named.items() if key in group]
     shared_norm, total_norm = sum(a * a for a, _ in both), sum(a * a for a in named.values())
     group_norm = sum(b * b for _, b in both)

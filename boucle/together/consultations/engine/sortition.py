@@ -70,10 +70,10 @@ def replace(
     *,
     unavailable: Collection[str] = (),
 ) -> DrawnPanel:
-    """Draw replacements for the `gone` members, so that the whole panel meets the quotas again.
+    """Draw replacements for the members listed in `gone`, so that the whole panel meets the quotas again.
 
-    `unavailable` people are not drawn. The result's panel and probabilities cover only the replacements, but its
-    `absent` covers the whole new panel.
+    Never draw the people in `unavailable`. In the result, `panel` and `probabilities` cover only the replacements,
+    whereas `absent` (the quotas with no panellist) covers the whole new panel.
     """
     stay = sorted(set(panel) - set(gone))
     excluded = {*panel, *gone, *unavailable}

@@ -1,8 +1,8 @@
 """Measure how much people's answers change between two rounds.
 
-Only people with an opinion in both rounds count, so that dropping out is not mistaken for a change of mind (see
-`dropout`). `Stability.stable` uses the rule's thresholds and not the p-values, because a test on a small panel is
-rarely significant.
+Compare only the people who gave an opinion in both rounds, so that dropping out is not mistaken for a change of mind
+(see the `dropout` module). `Stability.stable` uses the rule's thresholds and not the p-values, because a test on a
+small panel is rarely significant.
 """
 
 from collections.abc import Mapping

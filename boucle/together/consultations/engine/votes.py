@@ -58,8 +58,8 @@ class Votes:
 def collect(participants: Ids, statements: Ids, values: Numbers, order: Numbers, *, asked: Iterable[Id] = ()) -> Votes:
     """Build the vote matrix from four equal-length columns: participant, statement, value (1, 0, -1) and timestamp.
 
-    Row order does not matter. A participant's latest vote on a statement counts. If two have the same timestamp, the
-    greater value counts. `asked` adds statements that may have no votes. Raise TranslatableError for unequal lengths,
+    Row order does not matter. Keep each participant's latest vote on a statement. If two votes have the same timestamp,
+    keep the greater value. `asked` adds statements that may have no votes. Raise TranslatableError for unequal lengths,
     an invalid value or a non-finite timestamp.
     """
     cast, timestamps = np.asarray(values), np.asarray(order)
@@ -91,7 +91,11 @@ def _validate_columns(values: NDArray[Any], timestamps: NDArray[Any]) -> None:
 
 
 def factorize(ids: Ids, more: Sequence[Id] = ()) -> tuple[list[Id], NDArray[np.int64]]:
-    """Return the sorted distinct ids of `ids` and `more`, and the index in that list of each element of `ids`."""
+    """Return (distinct ids, indexes).
+
+    The distinct ids come from both `ids` and `more`, and are sorted. The indexes give the position of each element of
+    `ids` among the distinct ids.
+    """
     array = np.asarray(ids)
     if len(ids) == 0 or more or array.dtype.kind not in "iu":
         return _factorize_generic(ids, more)

@@ -122,7 +122,7 @@ class ShownFeedback(models.Model):
 
 
 class Vote(models.Model):
-    """An append-only vote on a statement; a participant's latest one counts."""
+    """An append-only vote on a statement. A participant's latest vote supersedes their earlier ones."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="votes")
     voice = models.ForeignKey(Participant, models.CASCADE, related_name="votes")

@@ -35,9 +35,11 @@ SETTLE_DELAY = timedelta(minutes=1)  # by this long after the close, every vote 
 class OpinionMap:
     """Everything that the map's page shows.
 
-    Array rows follow `participants`, which holds pseudonyms. Array columns follow `statements`, which holds item
-    numbers. `counts` has each person's latest vote by group and statement, and `totals` by statement alone. `events`
-    also counts the votes that were later changed.
+    Arrays have one row per pseudonym in `participants`, and one column per item number in `statements`.
+
+    - `counts` has the numbers of votes by group and statement, using each person's latest vote.
+    - `totals` has the same numbers by statement alone.
+    - `events` also includes the votes that were later changed.
     """
 
     last: int  # id of the last vote counted

@@ -40,14 +40,15 @@ class Matcher:
         return next((each for stored, each in self.panel[row.name] if stored == row), None)
 
     def list_unlisted_namesakes(self, row: Identity) -> list[Panellist]:
-        """Return the panellists who have this row's name, but whose stored email or group is in no row of that name."""
+        """Return the panellists who have this row's name, but whose details match no imported row with that name."""
         return [each for stored, each in self.panel[row.name] if stored not in self.rows[row.name]]
 
     def is_correction(self, row: Identity) -> bool:
         """Return whether a row can safely be taken as new details for an existing panellist.
 
-        The name must belong to one panellist and one person in the list. The stored email address must be in no row,
-        and the row must not leave the panellist without one.
+        - The name must belong to exactly one panellist, and to exactly one person in the imported list.
+        - The panellist's stored email address must not appear in the list.
+        - If the panellist has an email address, the row must have one too.
         """
         stored = [identity for identity, _panellist in self.panel[row.name]]
         if len(stored) != 1 or len(self.rows[row.name]) != 1:

@@ -79,7 +79,7 @@ def _build_turnout_line(group: Group | None, row: Counts) -> TurnoutLine:
 
 
 def _count_respondents(consultation: Consultation, round_: Round | None) -> tuple[int, int]:
-    """Return how many participants have an answer that counts in the round, and how many answered on paper."""
+    """Return how many participants submitted an answer in the round, and how many of them did so on paper."""
     participants = consultation.voices.all()
     if consultation.method == Method.OPINIONS:
         # One index lookup per participant is faster than scanning all votes.

@@ -15,7 +15,7 @@ from boucle.together.consultations.queries import lookups
 
 @dataclass(frozen=True)
 class FacilitatorStep:
-    """The facilitator's suggested next step. `route` names its page, and is empty if there is nothing to do."""
+    """The facilitator's suggested next step. `route` is its page's URL name, or "" if there is nothing to do."""
 
     title: str
     text: str

@@ -36,7 +36,7 @@ def validate_rule(method: Method, rule: Any) -> dict[str, Any]:
 
 
 def _drop_nulls(rule: dict[str, Any]) -> dict[str, Any]:
-    """Remove null values at any depth. Validation treats them as absent, and the pages expect them to be."""
+    """Remove the keys whose value is null, at any depth. Validation ignores such keys, and the pages expect none."""
     return {
         name: _drop_nulls(value) if isinstance(value, dict) else value
         for name, value in rule.items()

@@ -18,7 +18,7 @@ def _filter_by_role(rows: Rows, value: str) -> Rows:
 
 
 def _filter_by_theme(side: Side, rows: Rows, value: str) -> Rows:
-    """Filter actors by theme. They may know it (`sait=eau`), seek it (`cherche=eau`) or offer it (`offre=eau`)."""
+    """Keep the actors who know (`sait=eau`), seek (`cherche=eau`) or offer (`offre=eau`) the given theme."""
     return rows.filter(Exists(Subject.objects.filter(actor=OuterRef("pk"), side=side, theme__slug=value)))
 
 

@@ -1,4 +1,4 @@
-"""The fields of a project sheet, after the SMARTIES criteria.
+"""The fields of a project sheet, based on the SMARTIES criteria.
 
 The acronym stands for specific, measurable, adapted, realistic, time-bound, individualised, equitable and
 solidarity-based.

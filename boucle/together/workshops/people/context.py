@@ -60,9 +60,9 @@ def _find_seat(board: Board, participant: Participant) -> Table | None:
 
 
 def _list_scopes(board: Board, step: Step | None) -> list[str]:
-    """Return the scopes, such as `step-3` or `table-12`, whose live "reload" events must reload this step's page.
+    """Return the names under which this step's page listens for live "reload" events, such as `step-3` or `table-12`.
 
-    They include `cards-N` for each earlier step N that provides this step's cards.
+    Include `cards-N` for each earlier step N from which this step takes its cards.
     """
     if step is None:
         return []

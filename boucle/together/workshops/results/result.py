@@ -131,9 +131,9 @@ class StepResult:
 
     @cached_property
     def comparisons(self) -> list["StepResult"]:
-        """The results of the parallel tables that a plenary summary step shows separately.
+        """The results of the tables (small groups) to show one by one in the plenary's summary step.
 
-        They are the closed votes on two axes, and the comparison grids that are not merged into one (see `grids`).
+        Include each closed vote on two axes, and each comparison grid that is not in the `grids` property.
         """
         results = [StepResult(self.board, step) for table in self.tables for step in table.steps]
         merged = [grid.step for grid in self.grids]
@@ -146,7 +146,7 @@ class StepResult:
 
     @cached_property
     def grids(self) -> list["StepResult"]:
-        """The comparison grids of the parallel tables that a plenary summary step merges into one.
+        """The comparison grids of the tables (small groups), to show as one merged grid in the plenary's summary step.
 
         Grids are merged if they have the same criteria. The list is empty unless at least two grids qualify.
         """

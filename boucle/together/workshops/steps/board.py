@@ -169,7 +169,7 @@ class Board:
         return self._counts[step.pk]
 
     def find_ballot_card(self, step: Step, card_id: int) -> Card | None:
-        """Return the card if it is on the step's ballot, or else its group if that is on the ballot, or else None."""
+        """Return the card if it is on the step's ballot. Otherwise return its group if on the ballot, or else None."""
         ballot, card = self.list_inputs(step), self.cards.get(card_id)
         while card is not None and card not in ballot:
             card = None if card.is_aside else self.cards.get(card.group_id or 0)

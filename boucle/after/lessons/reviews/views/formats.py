@@ -164,7 +164,7 @@ def _get_format_or_404(request: HttpRequest, slug: str, name: str) -> tuple[Terr
 def _list_readable_events(request: HttpRequest, place: Territory) -> list[Situation]:
     """Return the events whose statistics the user may read.
 
-    A user who does not manage `place` gets only the events of the territories that they do manage.
+    A manager of `place` gets every event. Other users get only the events of the territories that they manage.
     """
     if not request.user.is_authenticated:
         return []

@@ -130,9 +130,9 @@ def publish_lesson(*, lesson: Lesson, user: User) -> Lesson:
 
 @transaction.atomic
 def publish_error(*, lesson: Lesson, user: User, words: str, is_error: bool = True) -> Lesson:
-    """Publish a lesson and list it in the public register of errors, with `words` as its text there.
+    """Publish a lesson and list it in the public register of errors.
 
-    If `is_error` is false, remove the lesson from the register instead.
+    `words` is the text to show in the register. If `is_error` is false, remove the lesson from the register instead.
     """
     content = {"is_error": is_error, "error_words": text.clean(words)}
     if is_error and not content["error_words"]:

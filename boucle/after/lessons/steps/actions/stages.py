@@ -105,8 +105,8 @@ def check_correction_reason(lesson: Lesson, why: str) -> None:
 def check_can_mark_done(lesson: Lesson) -> None:
     """Raise NotAllowedError unless the lesson can be marked as done.
 
-    At least one task must be done, no task may be open, and a change must be recorded. If the lesson was reopened, only
-    the work since then counts.
+    At least one task must be done, no task may be open, and a change must be recorded. For a reopened lesson, ignore
+    the work from before the reopening.
     """
     check_transition(lesson, Stage.DONE)
     tasks = Task.objects.filter(origin=lesson.contribution_id)

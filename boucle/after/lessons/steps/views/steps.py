@@ -199,7 +199,7 @@ def create_decision(request: HttpRequest, reference: str) -> HttpResponseBase:
 @require_http_methods(["GET", "HEAD", "POST"])
 @base.private_login_required
 def create_task(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Create a task for a lesson, with its assignee, due date and means."""
+    """Create a task for a lesson, with its assignee, due date and resources."""
     lesson, _user = base.get_managed_lesson(request, reference)
     people = lookups.list_possible_owners(lesson.contribution.territory)
     form = TaskForm(form_actions.get_post_data(request), people=people, initial={"key": uuid4()})

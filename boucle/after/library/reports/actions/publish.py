@@ -154,8 +154,8 @@ class SessionPublisher:
     def create_session(self, top: Contribution) -> None:
         """Create the session's article, and one article for each of its pieces (passages).
 
-        `top` is the article of the whole report. It becomes the pieces' parent if the session's article was imported
-        earlier and has since been erased.
+        The pieces normally belong to the session's article. If that article was imported earlier and then erased,
+        attach the pieces to `top`, the article of the whole report.
         """
         created = self.create_article(self.planned.article, session=top.reference)
         if fields.get_article(created) is None:

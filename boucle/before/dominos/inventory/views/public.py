@@ -1,4 +1,4 @@
-"""Public views of inventories, their services and their figures."""
+"""Public views of inventories and their services."""
 
 from typing import Any
 
@@ -56,7 +56,10 @@ def inventory_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def list_black_start_deadlocks(town: queries.Town) -> list[tuple[list[str], int]]:
-    """Return the cycles that could not restart after a total blackout, as (service names, services held down)."""
+    """Return up to ten cycles of services that could not restart after a total blackout.
+
+    Each is a pair: the names of the services in the cycle, and the total number of services that stay down.
+    """
     return [
         ([town.services[row].name for row in deadlock.loop], deadlock.held)
         for deadlock in deadlocks.black_start(town.model)[:10]
@@ -78,7 +81,7 @@ def service_list(request: HttpRequest, slug: str, is_whole: bool) -> HttpRespons
 
 @require_safe
 def service_detail(request: HttpRequest, slug: str, code: str, is_whole: bool) -> HttpResponseBase:
-    """Show a service's figures, sources, dependencies and challenges."""
+    """Show a service's numeric values with their sources, its dependencies, and the public's objections."""
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
     service = or_404(queries.find_service(inventory, code, is_whole=is_whole))
     return access.render_reader_page(

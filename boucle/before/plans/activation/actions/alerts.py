@@ -131,7 +131,8 @@ def _send_alert(
 ) -> OutgoingEmail:
     """Queue the activation email for one recipient.
 
-    Task details may be staff-only, so they go in `once`, the part of the context that is erased after sending.
+    `context` holds the template's public values. `once` holds its private values, which are erased after sending. Task
+    details are added to the private values, because they may be staff-only.
     """
     task_lines = [messages_actions.build_task_context(task) for task in own_tasks]
     (recipient_key,) = (f"{kind}:{row.pk}" for kind, row in to.items())

@@ -47,10 +47,10 @@ def list_mobiles(recipient: Recipient, country: str) -> list[str]:
 
 
 def arrange_deputies(listed: Sequence[tuple[ListedPerson, Recipient]], *, at: datetime) -> None:
-    """Decide who is called at once, and who is called only as a deputy, from the plan's on-call periods at `at`.
+    """Decide who is called at once, and who is called only as a deputy.
 
-    This sets `stands_in_for`, `call_at` and the "off duty" answer on the recipients, which the caller saves. A person
-    who is off duty is still called if nobody can replace them.
+    The decision follows the plan's on-call periods at the time `at`. A person who is off duty is still called if nobody
+    can replace them. The recipients' `stands_in_for`, `call_at` and `answer` fields are changed but not saved.
     """
     by_entry = {pk: recipient for person, recipient in listed for pk in person.entry_ids}
     for person, recipient in listed:

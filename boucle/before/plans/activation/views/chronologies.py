@@ -104,7 +104,10 @@ def _import_chronology(scenario: Scenario, user: User, cleaned: dict[str, Any], 
 
 
 def _warn_about_earlier_injects(scenario: Scenario, timed_events: list[tuple[int, engine.Event]]) -> list[str]:
-    """Name the scenario's injects that the file does not contain, because the file may be meant to correct them."""
+    """Return a warning that lists the scenario's existing injects (fictional events) missing from the file.
+
+    The import keeps those injects, although the user may have meant to replace them.
+    """
     in_file = {(each.minutes, each.title, each.text) for each in build_injects(scenario, timed_events)}
     titles = [
         _("“%(words)s”") % {"words": each.title}

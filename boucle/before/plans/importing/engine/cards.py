@@ -32,7 +32,7 @@ class CardDraft:
 
 
 def find_cards(chapters: Sequence[Chapter]) -> dict[Chapter, CardDraft | None]:
-    """Map each chapter that looks like an action card to its draft, or to None if its role or content is unclear."""
+    """Return a draft card for each chapter that looks like an action card, or None where role or content is unclear."""
     found: dict[Chapter, CardDraft | None] = {}
     above: list[str] = []
     for chapter in chapters:

@@ -46,8 +46,8 @@ def guess_content(table: Table, heading: str) -> str:
 def map_columns(columns: list[str], content: str) -> dict[str, str]:
     """Map each column to an entry field, or to "".
 
-    Each entry type has one required field (`KEY_FIELDS`). If no header matches it, it takes the first column that is
-    unmapped or holds an organisation or a place, or else the first column.
+    Each entry type has one required field (`KEY_FIELDS`). If no header matches that field, use the first column that is
+    unmapped or holds an organisation or a place. Failing that, use the table's first column.
     """
     mapping = entries_engine.guess_column_mapping(columns, content)
     for field, pattern in (("contact_phone", PHONE_HEADER), ("contact_name", NAME_HEADER)):

@@ -21,10 +21,11 @@ from boucle.together.consultations.queries import lookups
 def record_attendance(round_: Round, code: str, *, is_again: bool = False) -> None:
     """Record that the panellist who owns the access code took part in the round. Call this inside a transaction.
 
-    Raise NotAllowedError if the round has closed meanwhile, because attendance is anonymized only at the close.
+    Raise NotAllowedError in two cases:
 
-    `is_again` means that an earlier record is expected, as when a ballot is resubmitted. Otherwise an earlier record
-    raises NotAllowedError, because the panellist must have answered with another code.
+    - The round has closed meanwhile. A record added after the close would never be anonymized.
+    - The panellist is already recorded, so must have answered with another code. Pass `is_again` to allow this, as when
+      a ballot is resubmitted.
     """
     validators.require_open_round(Round.objects.select_for_update(no_key=True).get(pk=round_.pk))
     panellist = lookups.find_panellist_by_code(code)

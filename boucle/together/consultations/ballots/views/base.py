@@ -118,8 +118,8 @@ def render_overview(
 def is_late_newcomer(participant: Participant, round_: Round) -> bool:
     """Return whether an invited person seems to be answering for the first time, after a Delphi's first round.
 
-    The person may in fact have answered with an earlier access code. That cannot happen if the consultation has a
-    `link_key`, because all of a person's emailed codes then lead to one participant: the result is then False.
+    The person may in fact have answered with an earlier access code. Return False if the consultation has a `link_key`,
+    the secret that ties all of a person's emailed codes to one participant.
     """
     consultation = participant.consultation
     if consultation.method != Method.DELPHI or consultation.access == Access.PUBLIC or round_.number == 1:

@@ -104,8 +104,8 @@ def enter_code(request: HttpRequest) -> HttpResponseBase:
 def participant_home(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Show what the participant has to do now.
 
-    If the round has one question and it is unanswered, redirect to it, unless the overview has more to show. That is
-    the case with an introduction, with a link to propose statements, and for somebody who missed the first round.
+    If the round has a single, unanswered question, redirect to that question. Show the overview instead if the round
+    has an introduction, if statements can be proposed, or if the participant missed the first round.
     """
     round_ = lookups.find_open_round(participant.consultation)
     if round_ is None or participant.consultation.has_ended or participant.consultation.method == Method.OPINIONS:

@@ -209,10 +209,7 @@ def ungroup_card(*, card: Card, user: rules.Leader) -> None:
 
 
 def find_earlier_card(step: Step, card_id: int) -> Card | None:
-    """Return the card if it belongs to another step that has begun or that comes before `step`.
-
-    Otherwise return None.
-    """
+    """Return the card with this id, or None unless it belongs to an earlier step or to another step already begun."""
     if not card_id:
         return None
     earlier = Q(step__began_at__isnull=False) | Q(step__table=step.table_id, step__position__lt=step.position)

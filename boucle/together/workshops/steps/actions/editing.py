@@ -124,8 +124,8 @@ def update_step(*, step: Step, user: User, **fields: Any) -> Step:
 def _update_lanes(step: Step, lanes: list[str]) -> None:
     """Rename or reorder a step's columns, keeping each card in its column.
 
-    In a step of model sheets, the columns are comparison criteria, so the grid steps with the same criteria are updated
-    too. In a role assignment step, the columns are roles, so the players' roles are updated.
+    - If the step describes planning models, the columns are criteria. Also update the grids with the same criteria.
+    - If the step assigns roles, the columns are roles. Also update each player's role.
     """
     moves = _match_lanes(step.lanes, lanes)
     if step.way == StepType.ROLES:
