@@ -98,8 +98,8 @@ def prepare_data_dir() -> Path:
 def _get_default_data_dir() -> Path:
     """Return the default data directory: `var/` in a source checkout, otherwise the system's data directory.
 
-    Older versions used `var/` outside checkouts too. If `var/` holds such a database it is still used, and `boucle
-    doctor` advises moving it.
+    Older versions used `var/` outside checkouts too. If `var/` still holds a database, keep using that folder. `boucle
+    doctor` then advises moving the data.
     """
     local_dir = ROOT / "var"
     return local_dir if _is_checkout() or (local_dir / "boucle.sqlite3").exists() else get_system_data_dir()

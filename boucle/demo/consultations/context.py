@@ -61,7 +61,7 @@ def sample_score(rng: Random, mean: float, spread: float) -> int:
 
 
 def sample_next_score(rng: Random, score: int, towards: float, pull: float) -> int:
-    """With probability `pull`, move a score one or two points closer to the target score `towards`."""
+    """Move `score` one or two points closer to `towards`, with the probability `pull`."""
     if score == towards or rng.random() > pull:
         return score
     step = min(abs(towards - score), rng.choice((1, 1, 2)))

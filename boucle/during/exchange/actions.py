@@ -86,9 +86,9 @@ def flag_circle_note(*, note: CircleNote) -> None:
 
 @transaction.atomic
 def forward_circle_reply(*, note: CircleNote) -> None:
-    """Copy a reply in a circle to the urgent need created from its thread, and notify staff again.
+    """Copy a reply posted in a circle to the thread's urgent need, and notify staff again.
 
-    Does nothing if the thread has no open need.
+    Do nothing if no open need was created from that thread.
     """
     need = Need.objects.filter(circle_notes__replies=note, stage__in=OPEN_STAGES).first()
     if need is not None:
@@ -165,7 +165,7 @@ def select_requester_calls(need: Need) -> QuerySet[Notification]:
 def claim_callee(*, callee: Callee, user: User) -> None:
     """Make the user responsible for the callee, and snooze the reminders to staff.
 
-    If the same person is in other campaigns with the same outcome and urgency, those entries are claimed too.
+    Also claim the same person's entries in other campaigns, if those entries have the same outcome and urgency.
     """
     snooze = URGENT_SNOOZE if callee.is_urgent else SNOOZE
     same_status_ids = [

@@ -74,9 +74,9 @@ def get_room_context(request: HttpRequest, number: int) -> RoomContext:
 
 
 def get_watched_territory(slug: str) -> Territory:
-    """Return the territory for a public page.
+    """Return the territory for a public page, or raise Http404.
 
-    Raises Http404 unless the territory has had a situation, is open to the public, or lies inside an open territory.
+    The territory must be open to the public, lie inside an open territory, or have had a situation.
     """
     place = territories_queries.find_by_slug(slug)
     if place is None or not (

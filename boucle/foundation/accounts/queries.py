@@ -212,7 +212,7 @@ def find_invitation(secret: str) -> Invitation | None:
 
 
 def is_fallback_secret(secret: str) -> bool:
-    """Return whether the secret has the form that `build_fallback_link` gives it, rather than the emailed form."""
+    """Return whether an invitation's secret looks like one from `build_fallback_link`, rather than from an email."""
     return bool(re.fullmatch(r"[0-9]{1,18}\.\w+", secret))
 
 

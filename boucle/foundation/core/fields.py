@@ -73,8 +73,8 @@ class URLField(forms.URLField):
 class PhoneField(LineField):
     """Validates one or more phone numbers and returns them as written. An unchanged initial value is accepted.
 
-    A number without a calling code is read in the form's `phone_country` or, if the form has none, in France or
-    Belgium. `allows_short` also accepts short numbers such as 112 or 3114.
+    A number without a calling code is assumed to be in the country given by the form's `phone_country` attribute. The
+    default is France or Belgium. With `allows_short`, also accept short numbers such as 112 or 3114.
     """
 
     widget = forms.TextInput(attrs={"type": "tel"})

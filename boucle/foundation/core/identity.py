@@ -58,8 +58,8 @@ class Identity:
 def score_match(one: Identity, other: Identity) -> int:
     """Return 0 for two different people, and otherwise a score that grows with the evidence.
 
-    A shared email address or phone is not enough if the names conflict, because colleagues may share one. People with
-    the same name count as different if both their email addresses and their mobile numbers differ.
+    A shared email address or phone is not enough if the names conflict, because colleagues may share one. Treat two
+    people with the same name as different if both their email addresses and their mobile numbers differ.
     """
     if not one.keys & other.keys:
         return 0

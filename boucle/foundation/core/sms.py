@@ -83,9 +83,10 @@ def _count_code_units(char: str, is_ucs2: bool) -> int:
 
 
 def _count_segments(widths: list[int], single: int, part: int) -> int:
-    """Count the SMS needed for characters of these widths. A character is never split between two SMS.
+    """Count the SMS needed to send a text. `widths` holds the size of each character.
 
-    `single` is the capacity of an SMS sent alone, and `part` that of each SMS of a longer message.
+    `single` is the capacity of a one-part SMS. `part` is the capacity of each part of a longer message. A character is
+    never split between two parts.
     """
     if sum(widths) <= single:
         return 1 if widths else 0

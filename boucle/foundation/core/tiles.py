@@ -20,7 +20,7 @@ class Box(NamedTuple):
 
 
 def to_column_row(lat: float, lon: float, zoom: int = ZOOM) -> tuple[int, int]:
-    """Return the column and row of the web-map tile that contains a point. They count from the north-west."""
+    """Return the column and row of the web-map tile that contains a point. Tile (0, 0) is in the north-west."""
     side = 1 << zoom
     lat = max(-LAT_LIMIT, min(LAT_LIMIT, lat))
     x = (lon + 180.0) / 360.0 * side

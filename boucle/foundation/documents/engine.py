@@ -195,7 +195,7 @@ def _sanitize_html(rendered: str, tags: set[str]) -> str:
 
 
 def build_qr_path(url: str) -> tuple[int, str]:
-    """Return a QR code's width in modules, including its quiet zone, and its SVG path (ISO/IEC 18004, level M)."""
+    """Return a QR code's width in squares, margin included, and its SVG path (ISO/IEC 18004, error correction M)."""
     buffer = io.BytesIO()
     segno.make(url, error="m", micro=False).save(buffer, kind="svg", border=4, xmldecl=False, svgns=False)
     root = ElementTree.fromstring(buffer.getvalue())

@@ -33,7 +33,10 @@ CSRF_FAILED = "boucle.csrf_failed"  # in `request.META`; no header can set this 
 
 @dataclass(frozen=True)
 class Visitor:
-    """The client of a request. `network` is its hashed network, and `sent` counts that network's forms this hour."""
+    """The client of a request.
+
+    `network` is a hash of the client's network. `sent` is the number of forms sent from that network this hour.
+    """
 
     network: str
     sent: int

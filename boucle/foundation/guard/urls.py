@@ -1,4 +1,4 @@
-"""Route of the proof-of-work challenge."""
+"""The URL from which a browser gets a proof-of-work challenge (an anti-spam puzzle)."""
 
 from django.urls import path
 

@@ -170,7 +170,7 @@ def get_version(contribution: Contribution) -> int:
 
 
 def get_open_question(contribution: Contribution) -> str:
-    """Return the question with which a moderator last returned the contribution, or "" if it has moved on."""
+    """Return the moderator's question if the last transition returned the contribution to its author, or else ""."""
     last = get_last_transition(contribution)
     return last.note if last is not None and last.verb == Verb.RETURN else ""
 

@@ -68,7 +68,7 @@ def find_role(
     """Return the first of the `allowed` roles that `by` has.
 
     Roles are tried in this order: system, author, coordinator, referent. A coordinator or referent must also have
-    `right`. `posts` saves a query: it maps each right to the result of `queries.get_user_posts`.
+    `right`. To avoid a query, pass `posts`, which maps each right to the result of `queries.get_user_posts`.
     """
     if Role.SYSTEM in allowed and by.is_system:
         return Role.SYSTEM

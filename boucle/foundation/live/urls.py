@@ -1,4 +1,4 @@
-"""Route of live polling."""
+"""The URL that open pages poll for live updates."""
 
 from django.urls import path
 

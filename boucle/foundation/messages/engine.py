@@ -60,9 +60,9 @@ def compute_retry_delay(attempts: int) -> timedelta | None:
 def classify_smtp_error(step: str, code: int, reply: str) -> ErrorClassification:
     """Classify an SMTP error reply.
 
-    The enhanced status (RFC 3463) is used if there is one, and otherwise the code and the step (RFC 5321, 4.2.3). Only
-    mailbox and message errors can be permanent. Server, policy and quota errors are retried, because an administrator
-    can fix them.
+    Use the reply's enhanced status code (RFC 3463) if there is one. Otherwise use `code` and `step`, the stage of the
+    SMTP session (RFC 5321, 4.2.3). Only mailbox and message errors can be permanent. Server, policy and quota errors
+    are retried, because an administrator can fix them.
     """
     if step == STEP_CONNECT or code == SERVICE_CLOSING:
         return ErrorClassification(ErrorType.CONNECTION, step == STEP_CONNECT)

@@ -32,7 +32,7 @@ class Failure(models.Model):
 
 
 class StoredSetting(models.Model):
-    """A value saved by the set-up pages. A setting has the name of its environment variable."""
+    """A setting saved on the set-up pages. `name` is the name of the matching environment variable."""
 
     name = models.CharField(max_length=60, primary_key=True)
     value = models.TextField()

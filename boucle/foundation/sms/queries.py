@@ -19,7 +19,7 @@ WARNING_SHARE = 0.8  # of the daily limit
 
 @dataclass(frozen=True)
 class Usage:
-    """Today's billed SMS; a long message counts as several."""
+    """The number of SMS billed today, and the daily limit. A long message is billed as several SMS."""
 
     used: int
     limit: int  # 0 if there is no limit, or if it is lifted for today

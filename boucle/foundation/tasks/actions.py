@@ -143,8 +143,9 @@ def finish_task(*, task: Task, by: User, evidence: str = "") -> Task:
 def _amend_evidence(task: Task, by: User, evidence: str) -> Task:
     """Add evidence to a finished task.
 
-    Evidence from the member who finished the task replaces the old evidence. Evidence from anybody else is appended.
-    Evidence that waited offline while a newer note was saved goes into the task's history only.
+    - If `by` finished the task, replace the old evidence.
+    - If somebody else finished the task, append to the old evidence.
+    - If a newer note was saved while this evidence was queued offline, add the evidence only to the task's history.
     """
     is_outdated = task.evidence and task.steps.filter(at__gt=_get_action_time(task)).exclude(note="").exists()
     if not is_outdated:
@@ -255,7 +256,7 @@ def assign_to_contact(*, tasks: Sequence[Task], contact: Contact) -> None:
 def update_status_as_contact(*, task: Task, contact: Contact, target: TaskStatus, evidence: str = "") -> Task:
     """Start or finish a task on behalf of an assigned contact.
 
-    If the task is done or already has the status `target`, its status stays and `evidence` is added to its history.
+    If the task is done or already has the status `target`, only add `evidence` to the task's history.
     """
     locked = _lock_task(task)
     rules.check_assigned_contact(locked, contact)

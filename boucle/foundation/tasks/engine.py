@@ -1,4 +1,4 @@
-"""Pure lateness rules and counts over tasks."""
+"""Decide whether a task is late, and count tasks by status, without database access."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -23,10 +23,10 @@ class TaskLike(Protocol):
 
 @dataclass(frozen=True)
 class TaskCounts:
-    """Task counts at a given time. `total` is done + dropped + under_way + to_do.
+    """The number of tasks in each status at a given time.
 
-    A done task counts in `on_time` or `late_done`. `late_open` counts the open tasks that are overdue. A task without a
-    deadline is never late.
+    `total` is the sum of `done`, `dropped`, `under_way` and `to_do`. `done` is split into `on_time` and `late_done`.
+    `late_open` is the number of open tasks that are overdue. A task without a deadline is never late.
     """
 
     total: int = 0

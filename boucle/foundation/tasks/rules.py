@@ -1,7 +1,7 @@
 """Permissions on tasks.
 
-A task's owner and the territory's coordinators may act on it. If the task has a role, two more groups may: members who
-can see every theme of the territory, and users accepted by one of `registry.ROLE_CHECKS`.
+A task's owner and the territory's coordinators may act on the task. If the task has a role, any member who can see
+every theme of the territory may act on it too. So may any user who passes one of the checks in `registry.ROLE_CHECKS`.
 """
 
 from django.utils.translation import gettext as _

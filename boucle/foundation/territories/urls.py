@@ -1,4 +1,4 @@
-"""Routes of place suggestions, address matches and basemap tiles."""
+"""URLs that serve place suggestions, address matches and basemap tiles."""
 
 from django.urls import path, re_path
 

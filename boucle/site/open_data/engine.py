@@ -35,8 +35,9 @@ class Row(NamedTuple):
 class Selection:
     """Which rows to read from a dataset.
 
-    Every dataset must apply `after` (start after the row at this position) and `id` (only the row with this id). `box`
-    and `size` are hints that let a large dataset use its indexes; a small dataset may ignore them.
+    - `after`: start after the row at this position. Every dataset must apply this.
+    - `id`: read only the row with this id. Every dataset must apply this too.
+    - `box` and `size`: hints that let a large dataset use its indexes. A small dataset may ignore them.
     """
 
     after: Position = ()

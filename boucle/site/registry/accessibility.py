@@ -22,7 +22,7 @@ class Conformity(NamedTuple):
 
 
 def get_conformity() -> Conformity:
-    """Parse BOUCLE_AUDIT; an unreadable value counts as no audit."""
+    """Parse the BOUCLE_AUDIT setting. If it is unreadable, assume that there was no audit."""
     match = AUDIT_PATTERN.fullmatch(str(settings.BOUCLE["AUDIT"]).strip())
     rate = int(match[1]) if match and match[2] else None
     if match is None or rate is None or rate > FULL_PERCENT:

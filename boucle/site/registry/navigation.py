@@ -79,7 +79,10 @@ def build_home_url(territory: Territory | None) -> str:
 
 
 def build_links(entries: Iterable[Entry], territory: Territory | None, package: str = "") -> list[NavLink]:
-    """Build a menu's links, and mark as current the link whose entry covers `package`, the current view's module."""
+    """Build a menu's links.
+
+    `package` is the current view's module. Mark a link as current if that module is inside the link's package.
+    """
     found = [(entry, _build_entry_url(entry, territory)) for entry in entries]
     return [
         NavLink(entry.label, url, bool(entry.package) and package.startswith(entry.package))

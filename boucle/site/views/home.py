@@ -33,7 +33,7 @@ MAX_SEARCH_LENGTH = 200
 
 @require_safe
 def site_home(request: HttpRequest) -> HttpResponse:
-    """Show the home page of the only open territory. With several, show a list; with none, show set-up help."""
+    """Show the only open territory's home page, a list if several are open, or set-up help if none is open."""
     open_territories = list(territories_queries.list_open_territories())
     if not open_territories:
         return render(request, "site/start.html")

@@ -24,9 +24,9 @@ Key = tuple[str, Any]  # model label, primary key
 
 @dataclass
 class Change:
-    """One row, before (`old`) and after (`new`) the laptop's use.
+    """One row, before (`old`) and after (`new`) the laptop was used.
 
-    `old` is None for a new row, `new` for a deleted row.
+    `old` is None if the row was created. `new` is None if the row was deleted.
     """
 
     model: Any

@@ -126,8 +126,8 @@ def _check_revision(data: QueryDict, need: Need) -> None:
 def _propose_match(data: QueryDict, need: Need, user: User) -> None:
     """Propose the chosen volunteer for the need.
 
-    Until a dispatcher has reviewed the need, it may be more sensitive than it seems. If the volunteer is not verified
-    enough for that worst case, the dispatcher must first confirm what the request involves.
+    A need that no dispatcher has reviewed may be more sensitive than it seems. So the dispatcher must first confirm
+    what the request involves, unless the volunteer's verification level is high enough for any request.
     """
     offer = _get_offer(data)
     if get_required_trust(need) <= offer.trust < get_safe_trust(need):

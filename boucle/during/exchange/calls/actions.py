@@ -119,10 +119,10 @@ def record_call(
 ) -> Callee:
     """Record the outcome of a call or a visit, and schedule the next call.
 
-    `heard` is the caller's note. `hours` is the delay until the next call; 0 means the default. `has_answered` means
-    that the person picked up and asked to be called back. `knows_emergency` means that the caller's page showed this
-    callee's emergency; if it did not, the emergency stays open. `seen` holds the `Callee.version` of the same person's
-    entries in other campaigns, as the page showed them; a request for help made there since then stays open.
+    - `heard` is the caller's note. `hours` is the delay until the next call, or 0 for the default.
+    - `has_answered` is true if the person picked up and asked to be called back.
+    - `knows_emergency` is true if the caller's page showed this callee's emergency. If not, the emergency stays open.
+    - `seen` identifies the person's entries in other campaigns that the page showed: see `_propagate_safe_outcome`.
     """
     campaign = Campaign.objects.select_for_update().get(pk=callee.campaign_id)
     locked, now = Callee.objects.get(pk=callee.pk), clock.acted_at()
@@ -209,7 +209,8 @@ def _set_outcome_and_escalate(callee: Callee, outcome: Outcome, *, is_unanswered
 def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
     """End the campaign. `handed_to` names whoever takes over the people who were not reached.
 
-    Raise NotAllowedError if an emergency or a visit is pending, or if `handed_to` is needed and empty.
+    Raise NotAllowedError if an emergency or a visit is pending. Also raise it if some people were not reached and
+    `handed_to` is empty.
     """
     locked = Campaign.objects.select_for_update().get(pk=campaign.pk)
     if locked.ended_at is not None:

@@ -41,7 +41,7 @@ class Offers(NamedTuple):
     """Arrays with one row per offer.
 
     `theme` and `moments` (time slots) are bitmasks. `trust` is the volunteer's verification level. `helped` is the
-    number of people that they help now, and `free` is how many more they can help.
+    number of people whom the volunteer is helping now. `free` is how many more people the volunteer can help.
     """
 
     lat: np.ndarray
@@ -150,10 +150,13 @@ def match_all(needs: Needs, offers: Offers, nearest: int = NEAREST_OFFERS) -> Pa
 
 
 def expand_to_slots(pairs: Pairs, offers: Offers, count: int) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
-    """Split each offer into one slot per person that it can help. An offer's nth slot costs n times the first.
+    """Split each offer into slots, one per person whom the volunteer can help.
 
-    `count` is the number of needs. Return three arrays: each need's candidate slots, their costs (padded with
-    infinity), and each slot's offer.
+    An offer's second slot costs twice as much as its first, its third slot three times as much, and so on. `count` is
+    the number of needs. Return three arrays:
+    - The candidate slots of each need.
+    - The cost of each candidate slot, padded with infinity.
+    - The offer to which each slot belongs.
     """
     asked_by = np.bincount(pairs.offer, minlength=len(offers.lat))
     places = np.minimum(np.minimum(offers.free, MAX_SLOTS), asked_by).astype(np.int64)

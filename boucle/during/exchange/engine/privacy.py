@@ -25,8 +25,8 @@ _COMMON = re.compile(
 def find_private_detail(text: str, *, identity: str, public: str) -> str:
     """Return the first private detail found in `text`, or "". All arguments must be lower-case and unaccented.
 
-    `identity` holds the requester's names and street, whose words are private. `public` holds the words that may be
-    shown anyway, such as the commune's name.
+    Each word of `identity` (the requester's names and street) is treated as private. The words of `public`, such as the
+    commune's name, may be shown anyway.
     """
     if found := _PRIVATE.search(text):
         return found.group()

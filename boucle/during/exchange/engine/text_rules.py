@@ -72,6 +72,6 @@ def is_for_today(text: str) -> bool:
 def asks_for_payment(text: str) -> bool:
     """Return whether the text asks for money.
 
-    Declining payment ("sans rémunération") or offering to pay ("je peux avancer 20 €") does not count.
+    Return False for a text that declines payment ("sans rémunération") or offers to pay ("je peux avancer 20 €").
     """
     return any(not _FREE.search(text[: found.start()]) for found in _PRICE.finditer(text))

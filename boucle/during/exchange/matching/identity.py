@@ -20,9 +20,9 @@ def list_identifiers(contribution: Contribution) -> set[str]:
 
 
 def list_legacy_identifiers(contribution: Contribution) -> set[str]:
-    """Return the author's phone number as earlier releases wrongly normalised it.
+    """Return the wrong spellings that earlier releases would have given to the author's phone number.
 
-    Those releases stored hashes of these forms for suspended volunteers, who must still be recognised.
+    Those releases stored hashes of such spellings for suspended volunteers, who must still be recognised.
     """
     contact, country = find_author_contact(contribution), contribution.territory.country
     if contact is None:

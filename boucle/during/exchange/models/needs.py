@@ -158,7 +158,7 @@ class Need(models.Model):
 
     @property
     def deadline(self) -> datetime:
-        """The time by which staff must act. An emergency shortens it to URGENT_DEADLINE after the alarm."""
+        """The time by which staff must act. For an emergency, this is at most URGENT_DEADLINE after it was flagged."""
         return min(self.due_at, self.urgent_since + URGENT_DEADLINE) if self.urgent_since else self.next_due_at
 
     @property

@@ -41,13 +41,12 @@ def submit_need(
     alarm: str = "",
     needs_review: bool = False,
 ) -> lifecycle_actions.ProposalResult:
-    """Create a need, and match it at once if the territory allows. A duplicate returns the existing need instead.
+    """Create a need, and match it at once if the territory's rules allow. For a duplicate, return the existing need.
 
-    `is_by_agent` means that staff entered the need for a caller. `alarm` is any text in which the form detected danger.
-    `needs_review` marks possible spam.
-
-    `follow` turns the need's secret into the path of its private page, for the emailed receipt. If `follow` is None, no
-    receipt is sent.
+    - `is_by_agent` is true if staff entered the need for a caller.
+    - `alarm` is any text in which the form detected danger. `needs_review` marks possible spam.
+    - `follow` is a function that returns the path of the need's private page, given its secret. The emailed receipt
+      links to that page. If `follow` is None, no receipt is sent.
     """
     alarm = alarm or (content["text"] if detector.may_be_in_danger(content["text"]) else "")
     with transaction.atomic():

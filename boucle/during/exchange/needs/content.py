@@ -25,8 +25,9 @@ def serialize_need(contribution: Contribution) -> dict[str, Any]:
 def compute_deadline(day: date | None, time_of_day: time | None) -> datetime:
     """Return a need's deadline from the day and time that the requester gave.
 
-    With neither, it is in 24 hours. With only a time, it is the next occurrence of that time. With only a day, it is
-    18:00 that day, postponed until 23:59 at the latest to leave staff an hour.
+    - No day and no time: 24 hours from now.
+    - Only a time: the next occurrence of that time.
+    - Only a day: 18:00 on that day, or later if needed to leave staff an hour, but never after 23:59.
     """
     if day is None:
         if time_of_day is None:

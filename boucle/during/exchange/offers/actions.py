@@ -37,7 +37,10 @@ def create_offer(
     form_key: UUID | None = None,
     follow: Callable[[str], str],
 ) -> lifecycle_actions.ProposalResult:
-    """Create an offer and email a receipt. `follow` turns the offer's secret into the path of its private page."""
+    """Create an offer and email a receipt.
+
+    `follow` is a function that returns the path of the offer's private page, given its secret.
+    """
     result = lifecycle_actions.propose(
         kind="offer",
         territory=territory,

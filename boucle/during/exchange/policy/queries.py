@@ -33,9 +33,10 @@ def find_help_phone(territory: Territory) -> str:
 
 
 def list_sensitivities(need: Need) -> list[Sensitivity]:
-    """Return what makes a need sensitive, judging by its theme, the requester's answer and its text.
+    """Return the sensitive aspects of a need, such as children or money.
 
-    Once a dispatcher has reviewed the need, only the theme and that review count.
+    Before a dispatcher's review, use the theme, the requester's answer and the text. After the review, use only the
+    theme and the dispatcher's answer.
     """
     theme, sensitivities = need.contribution.theme, set(need.reviewed_cares)
     if not need.are_cares_reviewed:

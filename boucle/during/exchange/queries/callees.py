@@ -45,7 +45,8 @@ def select_callees_to_reach() -> QuerySet[Callee]:
 def select_other_open_calls(callee: Callee) -> QuerySet[Callee]:
     """Select the same person's open entries in other campaigns.
 
-    For a real campaign, only real campaigns count. For an exercise, only that exercise's campaigns count.
+    If `callee` is in a real campaign, search only real campaigns. If `callee` is in an exercise, search only the
+    campaigns of that exercise.
     """
     exercise = Callee.objects.filter(pk=callee.pk).annotate(exercise=EXERCISE_ID).values("exercise")
     calls = select_callees().alias(exercise=EXERCISE_ID).exclude(pk=callee.pk)

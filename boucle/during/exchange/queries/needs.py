@@ -51,9 +51,12 @@ def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
 
 
 def get_unattended_since(need: Need) -> datetime | None:
-    """Return the time at which the need last began to require staff attention, or None if it requires none.
+    """Return since when the need has been waiting for staff's attention, or None if it is not waiting.
 
-    Attention is required after a new event, as the deadline approaches, and a few hours after staff last read the need.
+    A need starts waiting again at each of these times:
+    - When something new happens to it.
+    - When its deadline approaches.
+    - A few hours after staff last read it.
     """
     acknowledged = need.acknowledged_at
     warnings = [] if need.stage == Stage.GOING else [need.due_at - EARLY_WARNING, need.due_at - DEADLINE_WARNING]

@@ -92,7 +92,7 @@ def save_person(*, person: RegisteredPerson, listed: ListedPerson, user: User) -
 
 @transaction.atomic
 def remove_person(*, person: RegisteredPerson, user: User) -> None:
-    """Delete a register entry. Raise NotAllowedError if a running campaign of welfare calls has yet to reach them."""
+    """Delete a register entry. Raise NotAllowedError if welfare calls to this person are still under way."""
     if _select_running_calls().filter(contact=person.contact).exclude(outcome__in=SAFE_OUTCOMES).exists():
         raise NotAllowedError(_("A campaign has still to reach this person: record the outcome there first."))
     log_access(territory=person.territory, user=user, action=Access.REMOVE, contacts=[person.contact])
@@ -151,8 +151,8 @@ def _update_person(
 ) -> ImportedRow:
     """Merge an imported row into a register entry and save the entry.
 
-    `first_source` is the position, such as “line 4”, of an earlier row of this file that matched the same entry. It is
-    None if there was no such row.
+    If an earlier row of the same file matched this entry, `first_source` says where that row is, such as “line 4”.
+    Otherwise `first_source` is None.
     """
     stored = to_listed_person(person)
     if first_source is None:
@@ -186,10 +186,10 @@ def _list_absent(merged: ListedPerson, listed: ListedPerson, country: str) -> tu
 
 
 def _merge_addresses(merged: ListedPerson, stored: str, new: str, stored_on: date | None) -> ListedPerson:
-    """Return `merged` with one address, chosen between `stored` and `new`. A differing one is added to the remarks.
+    """Return `merged` with either the `stored` or the `new` address. If they differ, add the other to the remarks.
 
-    `stored_on` is the date of the stored address, and the new address then wins. `stored_on` is None if both addresses
-    come from the same file, and the first one then wins.
+    - If `stored_on` (the date of the stored address) is given, use the new address.
+    - If `stored_on` is None, both addresses come from the same file. Use `stored`, which came first.
     """
     if not (stored and new) or matching.parse_home(stored).is_same(matching.parse_home(new)):
         return replace(merged, address=max(stored or new, new, key=lambda each: len(matching.parse_home(each).flat)))

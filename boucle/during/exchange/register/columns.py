@@ -79,9 +79,10 @@ def classify_header(header: str) -> str:
 def classify_columns(columns: Sequence[str]) -> dict[str, str]:
     """Map each column to its role: a key of COLUMN_ROLES, or "third_party" if it describes somebody else.
 
-    A third party is typically the emergency contact. A second name column gets that role, and so does a "Nom" or "Tél."
-    column repeated after "Personne à prévenir". If the second name comes after a phone or street column, all later
-    name, phone and address columns get it too.
+    A third party is typically the emergency contact. These columns get the role "third_party":
+    - A second name column.
+    - A "Nom" or "Tél." column that is repeated after a header such as "Personne à prévenir".
+    - Every later name, phone and address column, if the second name column follows a phone or street column.
     """
     roles: dict[str, str] = {}
     taken: set[str] = set()  # roles that now describe a third party
@@ -145,11 +146,12 @@ def guess_name_column(
 def guess_phone_columns(
     roles: Mapping[str, str], rows: Sequence[Mapping[str, str]], chosen: Container[str], is_phone: Callable[[str], bool]
 ) -> dict[str, str]:
-    """Return `roles` (column → kind of data), giving the phone role to unknown columns that mostly hold numbers.
+    """Return `roles` (column → kind of data), with the role "phone" for unknown columns full of phone numbers.
 
-    Three kinds of column are left alone. The first is a column in `chosen`, whose role the user set. The second comes
-    after a column about a third party, whose number it may hold. The third is an extra phone column, unless its header
-    is like “Numéro”.
+    Leave a column unchanged in any of these cases:
+    - The column is in `chosen`, which means that the user set its role.
+    - The column follows one about a third party, so the numbers may belong to that person.
+    - There is already a phone column, and this column's header is not a word such as “Numéro”.
     """
     guessed = dict(roles)
     for column, role in roles.items():

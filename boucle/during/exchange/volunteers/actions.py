@@ -39,7 +39,7 @@ def set_trust(*, offer: Offer, user: User, trust: TrustLevel) -> Offer:
 def suspend_pending_review(*, offer: Offer) -> None:
     """Suspend a reported volunteer until a dispatcher decides.
 
-    Their proposals are cancelled. Their agreed matches are put on hold and flagged for staff.
+    Cancel the volunteer's proposed matches. Put the agreed matches on hold, and flag them for staff.
     """
     offers = select_offers_by_same_author(offer)
     others = list(_select_active_matches(offers).filter(is_reported=False, offer__suspended_at=None))

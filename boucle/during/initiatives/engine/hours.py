@@ -24,8 +24,8 @@ Interval = tuple[datetime, datetime, str]  # start, end, comment such as "by app
 class OpenState:
     """Whether a place is open at a given time, when that will change, and its later opening hours that day.
 
-    `unknown_comment` is None if the hours are certain. If the current or next opening is uncertain, it is the rule's
-    comment, such as "by appointment", or "" if the rule has none.
+    `unknown_comment` is None if the current or next opening is certain. Otherwise it holds the comment written in the
+    opening hours, such as "by appointment", or "" if there is no comment.
     """
 
     is_open: bool

@@ -39,10 +39,10 @@ def normalise(expression: str) -> str:
 
 
 def _preserve_meaning(text: str, normalised: str) -> str:
-    """Return `normalised`, the library's version of `text`, unless the library changed the meaning.
+    """Return `normalised` (`text` as rewritten by opening-hours-py), unless that library changed the meaning.
 
-    The library mishandles `open` before a comment, and holidays that fall on given weekdays. In those cases `text` is
-    returned. Hours that run past midnight are rewritten, because the next day's rule would otherwise cut them short.
+    - If `open` comes before a comment, or a holiday is tied to a weekday, return `text`: the library mishandles both.
+    - If the hours run past midnight, rewrite them so that the next day's rule does not cut them short.
     """
     if re.search(r'\bopen\s*"', text) or semantics.HOLIDAY_ON_WEEKDAY.search(text):
         return text

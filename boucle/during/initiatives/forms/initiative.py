@@ -130,7 +130,10 @@ class InitiativeForm(PlaceForm, HoursForm):
         return self.should_expand("organisation", "public_email", "public_url")
 
     def should_expand(self, *names: str) -> bool:
-        """Return whether to show these fields unfolded: one has a value or an error, or the situation asks for it."""
+        """Return whether to show these fields unfolded.
+
+        Unfold them if any field has a value or an error, or is in the situation's `asked_fields`.
+        """
         asked_fields = set(self.situation.asked_fields) if self.situation else set()
         known = [name for name in names if name in self.fields]
         return bool(asked_fields & set(known)) or any(self[name].value() or self[name].errors for name in known)

@@ -1,1 +1,1 @@
-"""Reads of initiatives: content, formatted hours, filters and page data."""
+"""Queries on initiatives: content, formatted hours, filters and page data."""

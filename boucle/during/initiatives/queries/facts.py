@@ -42,7 +42,7 @@ def _select_ever_published(situation: Situation) -> QuerySet[Initiative]:
 
 
 def _count_uncovered_themes(situation: Situation, initiatives: QuerySet[Initiative]) -> int:
-    """Count the situation's themes in which no fiche offers help. Fiches in a subtheme count for its parent."""
+    """Count the situation's themes for which no fiche offers help, in the theme itself or in a subtheme."""
     covered = set(initiatives.filter(OFFERS_HELP).values_list("contribution__theme", flat=True).distinct())
     return sum(
         not covered & {theme.pk for theme in branch.list_themes()}

@@ -148,6 +148,6 @@ def _build_author_history_line(contribution: Contribution, transition: Transitio
 
 
 def find_closure_report_time(contribution: Contribution) -> datetime | None:
-    """Return when a visitor last reported the place as closed today. Handled reports are ignored."""
+    """Return the time of today's latest unhandled report that the place is closed, or None."""
     reports = contribution.reports.filter(is_closed_today=True, handled_at=None, at__date=clock.today())
     return reports.values_list("at", flat=True).first()

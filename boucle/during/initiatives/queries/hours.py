@@ -148,7 +148,7 @@ def _format_span(each: Span) -> str:
 
 
 def build_week_table(hours: str, day: date, country: str = "FR") -> list[DayRow]:
-    """Return one row per day for the week of `day`, from Monday. Add a row for school holidays if they have hours."""
+    """Return one row per day for the week of `day`, plus a row for any special hours during school holidays."""
     monday = day - timedelta(days=day.weekday())
     week = initiatives_hours.list_spans_by_day(hours, monday, country)
     usual = initiatives_hours.list_spans_by_day(hours, monday, None) if "PH" in hours else week
@@ -174,8 +174,8 @@ def _format_school_holidays(hours: str, day: date) -> list[str]:
 def format_uniform_week(rows: list[DayRow], state: OpenBadge | None) -> str:
     """Return one label for the whole week, such as "Day and night", or "" if a table of days is needed.
 
-    A table is needed if the days differ or have opening times. If every day is closed, the label is the text of the
-    badge `state`, which gives the next opening.
+    A table is needed if the days differ or have opening times. If every day is closed, return the full text of `state`,
+    because that text gives the next opening.
     """
     status = {row.words for row in rows}
     if len(status) != 1 or rows[0].has_times:

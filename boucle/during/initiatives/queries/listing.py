@@ -92,9 +92,9 @@ def format_heading(search_filter: filters.Filter) -> str:
 
 @dataclass(frozen=True)
 class OriginLabels:
-    """Labels for the point that distances are measured from.
+    """Labels for the starting point of distances.
 
-    `name` labels the point on the map. `after` is the text shown after a distance, such as "from you".
+    `name` is the point's label on the map. `after` is the text that follows a distance, such as "from you".
     """
 
     name: str

@@ -63,7 +63,8 @@ def log_override(
 ) -> LogEntry:
     """Log that a user approved their own draft, although a second person should normally do so.
 
-    The entry is a decision, so it is listed as open until the caller logs another entry that settles (resolves) it.
+    The log entry is a decision, so it stays open until a later entry resolves it. To resolve an earlier entry, pass
+    that entry as `settles`.
     """
     draft = entries.EntryDraft(
         text, kind=EntryKind.DECISION, sender=str(user), reason=reason, settles=settles, is_follow_up=True

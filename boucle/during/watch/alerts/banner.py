@@ -85,7 +85,10 @@ def _select_recently_closed(place: Territory) -> QuerySet[Situation]:
 
 @territories_queries.cache_by_revision
 def _get_recent_ends(place: Territory) -> tuple[tuple[PublicAlert, ...], tuple[Situation, ...]]:
-    """Return (recent alert cancellations, recently closed crises). Skip a crisis that continues under its name."""
+    """Return (recent alert cancellations, recently closed crises).
+
+    Skip a closed crisis if its territory has a running situation with the same name.
+    """
     cancels = queries.select_public(place).filter(_match_recent_cancel())
     namesakes = Situation.objects.running().filter(territory=OuterRef("territory"), name=OuterRef("name"))
     return tuple(cancels), tuple(_select_recently_closed(place).exclude(Exists(namesakes)).distinct())

@@ -74,7 +74,10 @@ class AlertText:
 
 @dataclass(frozen=True)
 class LocalizedAlert:
-    """An alert with its texts, the reader's language first. `is_lapsed`: it expired but was never lifted."""
+    """An alert with its texts, the reader's language first.
+
+    `is_lapsed` is true if the alert expired without being lifted.
+    """
 
     alert: PublicAlert
     is_lapsed: bool = False

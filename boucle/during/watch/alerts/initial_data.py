@@ -104,7 +104,10 @@ def build_preset_initial(room: Room, message: PresetMessage) -> dict[str, Any]:
 
 
 def _split_message(text: str, suffix: str) -> dict[str, str]:
-    """Split a preset message into the form's headline and steps fields. `suffix` is "" or a language, as in "_nl"."""
+    """Split a preset message into the form's headline and instructions.
+
+    `suffix` is appended to both field names: "_nl" for the Dutch fields, for example, or "" for the main language.
+    """
     sentences = SENTENCE_BREAK.split(text.strip())
     cut = min(HEADLINE_SENTENCES, len(sentences) - 1)  # the form requires at least one step
     return {f"headline{suffix}": " ".join(sentences[:cut]), f"steps{suffix}": "\n".join(sentences[cut:])}

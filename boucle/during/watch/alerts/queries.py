@@ -107,7 +107,7 @@ def list_shown(territory: Territory) -> list[PublicAlert]:
 
 
 def is_contradicted(cancel: PublicAlert, shown: Iterable[PublicAlert]) -> bool:
-    """Return whether `cancel` lifts an alert although `shown` still contains an update of that same alert."""
+    """Return whether `shown` still contains an update of the alert that `cancel` lifts."""
     return cancel.type == CapMessageType.CANCEL and any(
         find_first_version(each) == find_first_version(cancel)
         for each in shown
@@ -137,7 +137,7 @@ def _match_possibly_outdated() -> Q:
 def has_other_danger(end: PublicAlert) -> bool:
     """Return whether any danger remains after the cancellation `end`.
 
-    Another alert, an official warning and another real crisis all count as dangers.
+    Look for another alert, another real crisis, or an official warning that is more than minor.
     """
     territory = end.room.situation.territory
     alerts = [each for each in list_shown(territory) if each.pk != end.follows_id]

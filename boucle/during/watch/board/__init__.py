@@ -1,1 +1,1 @@
-"""The room's wall dashboard, and the figures for the debrief."""
+"""The room's wall dashboard, and the statistics for the debrief."""

@@ -22,7 +22,7 @@ BIN_MINUTES = (10, 30, 60, 180, 360, 720, 1440)  # candidate bin widths
 class Delay:
     """The median and longest time taken by one step, such as verifying a signal or answering a question.
 
-    `count` items have completed the step, and `pending_count` have not.
+    `count` is the number of items that have completed the step. `pending_count` is the number that have not.
     """
 
     name: Any
@@ -78,7 +78,7 @@ def _get_question_times(room: Room) -> tuple[dict[int, datetime], dict[int, date
 def _get_logging_times(room: Room) -> tuple[dict[int, datetime], dict[int, datetime]]:
     """Return two maps by entry id: when each event happened, and when it was logged.
 
-    Only entries written by a member count. Corrections and entries linked to a signal are left out.
+    Include only the entries written by a member. Leave out corrections and entries linked to a signal.
     """
     entries = (
         room.entries.exclude(written_by=None)

@@ -199,7 +199,7 @@ def _list_need_places(room: Room, shortages: list[board_queries.Shortage]) -> li
 
 
 def list_published_coordinates(room: Room) -> list[Point]:
-    """Return the positions of the situation's published contributions, such as help points, without notices."""
+    """Return the positions of the situation's published contributions, such as help points. Leave out notices."""
     rows = Contribution.objects.filter(situation=room.situation, state=State.PUBLISHED, lat__isnull=False)
     open_rows = rows.exclude(registry.match_hidden()).exclude(kind="notice").order_by(F("verified_at").desc(), "-pk")
     points = open_rows.values_list("lat", "lon")[:MAX_HELP_POINTS]

@@ -32,7 +32,7 @@ class Classification:
     is_borderline: bool = False  # the danger detector nearly flagged it
 
     def as_emergency(self) -> "Classification":
-        """Return a copy with the highest urgency. An offer or noise becomes a request."""
+        """Return a copy with the highest urgency. If the category is "offer" or "noise", change it to "request"."""
         category = (
             MessageCategory.REQUEST if self.reading in (MessageCategory.OFFER, MessageCategory.NOISE) else self.reading
         )

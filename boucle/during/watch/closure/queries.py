@@ -35,9 +35,9 @@ class Inventory:
 
     @property
     def staying_groups(self) -> list[ItemGroup]:
-        """Return the groups of items that will stay open after closing.
+        """Return the groups of items that will stay open after the situation closes.
 
-        Shelters are left out if the closing page offers to close them all.
+        Leave out the shelters if the closing page offers to close them all.
         """
         return [group for group in self.staying if group.kind != "shelter" or group.count > len(self.shelters)]
 

@@ -30,7 +30,8 @@ def _build_choice_field(label: Any, choices: list[tuple[Any, Any]]) -> forms.Cho
 class LogFilter(forms.Form):
     """The log's query parameters.
 
-    `tick` selects the entries that a role has yet to acknowledge. `before` is the pagination cursor.
+    The `tick` parameter holds a role, and selects the entries that this role has not yet acknowledged. The `before`
+    parameter is the pagination cursor.
     """
 
     kind = _build_choice_field(pgettext_lazy("log", "Kind"), EntryKind.choices)

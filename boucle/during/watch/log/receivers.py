@@ -27,7 +27,7 @@ def log_danger(*, situation: Situation | None, summary: str, **kwargs: Any) -> N
 def log_action(*, situation: Situation, text: str, user: User | None, **kwargs: Any) -> None:
     """Write another app's action to the log, unless the situation is closed.
 
-    The user is recorded as the sender rather than the author, because they may not have access to the room.
+    Record the user as the entry's sender rather than its author, because the user may not have access to the room.
     """
     room = actions.lock_room(actions.get_or_create_room(situation))
     if not room.situation.is_closed:

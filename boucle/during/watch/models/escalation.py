@@ -27,10 +27,9 @@ class Escalation(models.Model):
         return self.key
 
     def still_applies_to(self, item: OpenItem) -> bool:
-        """Return whether this escalation still applies.
+        """Return False if staff must be notified about the item again from the start.
 
-        It does not if the item has since become urgent, or has a later `unattended_since`: notifications then start
-        again.
+        That is the case if the item has become urgent, or if `item.unattended_since` has moved to a later time.
         """
         is_newer = item.unattended_since is not None and item.unattended_since > self.unattended_since
         return not is_newer and self.is_urgent >= item.is_urgent

@@ -11,8 +11,9 @@ from boucle.foundation.tasks.models import Task
 class Resource(models.Model):
     """A piece of equipment or a team that a crisis can use.
 
-    A resource listed in a plan (`means` for equipment, `reserve` for a team) gets its row on first use. Real crises
-    share that row, so its `room` is null. A resource used in an exercise or added by hand belongs to one room.
+    - If the resource is listed in a plan, this row is created on first use. The `means` field points to the plan's
+      equipment, or the `reserve` field to the plan's team. All real crises share the row, so `room` is null.
+    - If the resource is used in an exercise or added by hand, the row belongs to one room.
     """
 
     room = models.ForeignKey(Room, models.CASCADE, null=True, blank=True, related_name="resources")

@@ -36,8 +36,8 @@ def list_alerts(sites: list[NeighbourSite]) -> list[sources_queries.LocalizedAle
 def select_requests(territory: Territory, room: Room | None) -> QuerySet[ResourceRequest]:
     """Select a territory's resource requests.
 
-    With `room`, keep that room's requests and the requests that have no room yet. An exercise never gets a real
-    request, nor a real crisis an exercise request.
+    With `room`, keep that room's requests and the requests that have no room yet. Never mix the requests of exercises
+    with those of real crises.
     """
     requests = ResourceRequest.objects.filter(neighbour__territory=territory)
     if room is not None:

@@ -1,4 +1,4 @@
-"""Merge concurrent edits, attribute authorship and rank changes in figures."""
+"""Merge concurrent edits of a situation report, work out who wrote a text, and rank the numbers that changed."""
 
 import hashlib
 from collections.abc import Mapping, Sequence

@@ -309,7 +309,8 @@ def compare_figures(report: SituationReport, last: SituationReport | None) -> li
 def _subtract(figure: Figure, before: Figure | None) -> float | None:
     """Return a figure's change since the last report, or None if the two values cannot be compared.
 
-    A figure absent from the last report counts as zero, unless it is a count of people.
+    If the figure was not in the last report (`before` is None), compare with zero. For a number of people, return None
+    instead.
     """
     if before is None:
         return None if figure.group == PEOPLE else figure.value

@@ -55,8 +55,10 @@ def is_publication(entry: LogEntry) -> bool:
 def can_share_title(signal: Signal, origins: Iterable[str] = PUBLIC_ORIGINS) -> bool:
     """Return whether the title of a signal (a group of messages about one event) may be shown outside the room.
 
-    The signal must not be a request for help, its title must hold no personal data, and all its messages must come from
-    `origins`.
+    All of these must be true:
+    - The signal is not a request for help.
+    - The title holds no personal data.
+    - Every message of the signal comes from one of `origins`.
     """
     is_personal = signal.reading == MessageCategory.REQUEST or find_private_details(signal.title)
     return not is_personal and not signal.messages.exclude(origin__in=origins).exists()

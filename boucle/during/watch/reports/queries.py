@@ -77,9 +77,9 @@ def format_member(room: Room, user: User, at: datetime) -> str:
 
 
 def list_suggested_entries(report: SituationReport) -> list[LogEntry]:
-    """Return the log entries of the report's period that it does not quote yet, oldest first.
+    """Return the log entries that were written during the report's period and are not quoted yet, oldest first.
 
-    If there are too many, decisions, urgent entries, confirmations and publications take priority over other notes.
+    If there are too many, prefer decisions, urgent entries, confirmations and publications to other notes.
     """
     full_text = "\n".join(each.text for each in sections.load_texts(report).values())
     is_notable = Q(kind=EntryKind.DECISION) | Q(priority=Priority.URGENT) | Q(direction=Direction.OUT)
@@ -98,9 +98,9 @@ def list_suggested_entries(report: SituationReport) -> list[LogEntry]:
 
 
 def _keep_latest_per_signal(entries: list[LogEntry]) -> list[LogEntry]:
-    """Replace the log entries about each signal (a reported event) with the latest one, which has its status.
+    """Keep only the latest log entry about each signal (a reported event), because that entry gives the status.
 
-    Decisions and publications are always kept.
+    Always keep decisions and publications.
     """
     plain = LogEntry.objects.filter(signal__in={each.signal_id for each in entries} - {None}, strike=None)
     plain = plain.exclude(kind=EntryKind.DECISION).exclude(privacy.IS_PUBLICATION).select_related("signal")

@@ -64,10 +64,11 @@ def _lock_stock(room: Room, stock: Stock) -> Stock:
 
 @transaction.atomic
 def commit(*, room: Room, user: User, stock: Stock, draft: CommitmentDraft) -> list[Commitment]:
-    """Commit units of a resource, or mark them out of service. Raises NotAllowedError if too few are available.
+    """Commit units of a resource, or mark them out of service. Raise NotAllowedError if too few are available.
 
-    Returns the earlier commitments that may be duplicates, so that the view can warn the user. They have the same task
-    and place or, if the resource's quantity is unknown, any task and place.
+    Return the earlier commitments that may be duplicates, so that the view can warn the user:
+    - If the resource's quantity is known, return the commitments with the same task and place.
+    - If the quantity is unknown, return all the current commitments.
     """
     rules.check_enter(room, user)
     room = actions.lock_room(room)

@@ -77,7 +77,8 @@ ALLOWED_VALUES = {
 class QueuePage:
     """One page of the triage queue.
 
-    `counts` gives the number of signals per category, ignoring the category filter. `count` covers all pages.
+    `counts` is the number of signals in each category, ignoring the category filter. `count` is the number of signals
+    on all pages.
     """
 
     rows: list[Signal] = field(default_factory=list)

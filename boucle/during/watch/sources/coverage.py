@@ -1,6 +1,6 @@
 """Check that a territory's sources of official warnings are being polled successfully.
 
-Pages need this check before they say that there is no warning.
+A page may say that there is no warning only if this check passes.
 """
 
 from dataclasses import dataclass

@@ -80,10 +80,10 @@ def list_alerts_in_force(territory: Territory) -> list[LocalizedAlert]:
 def list_warnings(territory: Territory) -> list[ExternalAlert]:
     """Return the official warnings in force for a territory.
 
-    They come from the sources of this territory, of its ancestors and of its descendants. An ancestor's warning is
-    listed only if its area may touch this territory.
+    Use the sources of this territory, of its ancestors and of its descendants. Keep an ancestor's warning only if its
+    area may touch this territory.
 
-    Orange and red warnings come before the others. In each of the two groups, neighbouring areas come last.
+    Orange and red warnings come first, then the others. Within each group, warnings for neighbouring areas come last.
     """
     found = select_warnings(territory).order_by("is_inside", "pk")
     distinct = {(each.sender, each.subject or each.identifier): each for each in found}

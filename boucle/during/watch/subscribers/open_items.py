@@ -1,4 +1,4 @@
-"""Open items for the alerts that still have people to phone."""
+"""Add an alert to staff's to-do list (the open items) while some of its subscribers must still be phoned."""
 
 from datetime import timedelta
 from typing import Any

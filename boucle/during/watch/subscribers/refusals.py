@@ -16,8 +16,8 @@ Listed = Sequence[tuple[ListedPerson, Row]]
 class Refusals:
     """The refusals of alerts found in one imported file.
 
-    `listed` holds the file's ordinary rows. `former` holds the people listed as having left or died: they are not
-    enrolled, but somebody else, such as a spouse, can still be enrolled with the same phone number.
+    `listed` holds the file's ordinary rows. `former` holds the people who have left or died, and who must not be
+    enrolled. Somebody else, such as a spouse, can still be enrolled with such a person's phone number.
     """
 
     def __init__(self, listed: Listed, former: Listed) -> None:

@@ -130,7 +130,8 @@ def _apply_consent(row: Row, answers: dict[str, str]) -> None:
 def describe_column(header: str, default: str) -> str:
     """Return the import preview's label for a column, such as "their email address".
 
-    `default` is the label from `exchange.register.parser`. It is refined only if it is the catch-all "a remark".
+    `default` is the label from `exchange.register.parser`. Look for a more precise label only if `default` is the
+    catch-all "a remark".
     """
     column = _normalize(header)
     if default != _("a remark") or columns.THIRD_PARTY.search(column):

@@ -85,17 +85,17 @@ def list_field_deliveries(task: Task, reader: User) -> list[tuple[Contact, Outgo
 
 @register.inclusion_tag("watch/shelters/callees.html")
 def sheltered_callees(campaign: Campaign, shown: Callee | Iterable[Callee]) -> dict[str, dict[Callee, Household]]:
-    """Show which people on this page of a welfare call list are not known to be safe but seem to be in a shelter."""
+    """Show the people on a welfare call list who seem to be in a shelter. Skip those already known to be safe."""
     callees = [shown] if isinstance(shown, Callee) else shown
     return {"stays": vulnerable.find_current_stays((each for each in callees if not each.is_safe), campaign.territory)}
 
 
 @register.simple_tag
 def last_override_reason(room: Room, user: User) -> str:
-    """Return the text that prefills the reason when a user approves their own alert.
+    """Return the reason to prefill when a user approves their own alert.
 
-    It is the user's latest such reason in this crisis. Failing that, it is "No other member can approve" if that is
-    true, and otherwise "".
+    Reuse the last reason that the user gave in this crisis. If there is none, return "No other member can approve" when
+    the user is the only approver, and "" otherwise.
     """
     alerts = PublicAlert.objects.filter(room=room, approved_by=user).exclude(override_reason="").order_by("-sent_at")
     last = alerts.values_list("override_reason", flat=True).first()

@@ -1,4 +1,4 @@
-"""Routes for shelters and resources."""
+"""URLs of the pages about shelters and resources."""
 
 from django.urls import URLPattern, path
 

@@ -1,4 +1,4 @@
-"""Routes for the operational map and its zones."""
+"""URLs of the operational map and its zones."""
 
 from django.urls import URLPattern, path
 

@@ -40,9 +40,10 @@ NAMED_STREET = re.compile(
 
 
 def matches(act: Act, title: str, name: str = "") -> bool:
-    """Return whether a task's title describes this act: it must contain one of the act's verbs and one of its nouns.
+    """Return whether a task's title describes `act`, such as opening a shelter.
 
-    The words are in `PATTERNS`. `name` is the shelter or street concerned; a title that contains it needs no noun.
+    The title must contain one of the verbs that `PATTERNS` lists for the act. The title must also contain either one of
+    the listed nouns or `name`, which is the name of the shelter or street.
     """
     verb, noun = PATTERNS[act]
     folded = fold(title)

@@ -101,9 +101,9 @@ class Impact:
 
     @cached_property
     def subscribers(self) -> Group[str]:
-        """The distinct numbers, emails and devices subscribed to alerts.
+        """The distinct phone numbers, email addresses and devices that are subscribed to alerts.
 
-        One that is subscribed for several street addresses is inside the zone if any of those addresses is.
+        A subscriber with several street addresses is inside the zone if any of those addresses is inside.
         """
         related = Q(territory__in=_select_inside([self.territory])) | Q(territory__in=_select_around([self.territory]))
         rows = AlertSubscriber.objects.filter(related, confirmed_at__isnull=False).order_by()

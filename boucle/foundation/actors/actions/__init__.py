@@ -1,1 +1,1 @@
-"""Writes of actors, ties and meetings."""
+"""Actions that create and change actors, ties and meetings."""

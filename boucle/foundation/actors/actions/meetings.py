@@ -21,9 +21,9 @@ def request_meeting(
 ) -> Meeting:
     """Create a meeting request and email it, without disclosing either actor's address.
 
-    `words` is the asker's message. `answer` builds the response page's path from a secret. A repeated `form_key`
-    returns the same request. Raise NotAllowedError if a request between the two actors is pending. An actor may ask
-    another only once, until the old request is purged.
+    `words` is the asker's message. `answer` is a function that returns the response page's path, given a secret. If
+    `form_key` was already used, return the existing request. Raise NotAllowedError if a request between the two actors
+    is pending. An actor cannot ask the same actor again until the old request has been purged.
     """
     existing = Meeting.objects.filter(form_key=form_key, asker=asker).first()
     if existing is not None:

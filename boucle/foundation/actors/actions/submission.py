@@ -24,7 +24,7 @@ def submit_actor(
 ) -> lifecycle_actions.ProposalResult:
     """Submit an actor for moderation, outside any situation, and email a receipt.
 
-    `follow` builds the private page's path from a secret.
+    `follow` is a function that returns the path of the actor's private page, given its secret.
     """
     proposed = lifecycle_actions.propose(
         kind="actor", territory=territory, content=content, by=by, contact=contact, form_key=form_key

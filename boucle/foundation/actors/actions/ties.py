@@ -20,8 +20,9 @@ CLOSED_STATUSES = (RequestStatus.DECLINED, RequestStatus.ENDED, RequestStatus.EX
 def request_tie(*, asker: Actor, asked: Actor, by: Principal, answer: PathBuilder, theme: Theme | None = None) -> Tie:
     """Create a tie and ask the other actor to confirm it.
 
-    `answer` builds the response page's path from a secret. Raise NotAllowedError if a tie between the two actors is
-    pending or accepted. An actor may ask another only once, until the old request is purged.
+    `answer` is a function that returns the response page's path, given a secret. Raise NotAllowedError if a tie between
+    the two actors is pending or accepted. An actor cannot ask the same actor again until the old request has been
+    purged.
     """
     rules.check_request(asker, asked, by, Tie)
     if Tie.objects.filter(asker=asker, asked=asked, answer__in=CLOSED_STATUSES).exists():

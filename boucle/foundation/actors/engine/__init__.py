@@ -1,1 +1,1 @@
-"""Pure matching of actors."""
+"""Compute which actors match, without database access."""

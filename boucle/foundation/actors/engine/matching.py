@@ -1,7 +1,8 @@
 """Score how well two actors match. The score is the same in both directions.
 
-A theme counts most if one actor seeks it and the other offers or knows it. Up to three shared themes also count. Being
-nearby adds a bonus, and so does pairing a researcher with a practitioner. Actors with no theme in common never match.
+A theme scores highest if one actor seeks it and the other offers or knows it. Up to three shared themes add points.
+Being nearby adds a bonus, and so does pairing a researcher with a practitioner. Actors with no theme in common never
+match.
 """
 
 from collections.abc import Iterable

@@ -19,7 +19,7 @@ BODY_TAG = re.compile(rb"<body[^>]*>")
 
 
 def find_page(pages: Mapping[CacheKey, CachedPage], key: CacheKey, revisions: Mapping[int, int]) -> CachedPage | None:
-    """Return the newest usable HTML page for this URL and language, ignoring the Accept header it was cached under.
+    """Return the newest usable HTML page cached for this URL and language, whatever the request's Accept header was.
 
     `revisions` holds each territory's last known revision. Data files and fragments are never returned, because they
     have no place for the outage banner.

@@ -34,8 +34,8 @@ routes: list[FastRoute] = []
 def register_fast_route(path: str, parameter: str, view: Callable[..., HttpResponseBase]) -> None:
     """Serve a view without Django's middleware, which halves the response time of a list.
 
-    The route applies if the path matches the regular expression `path` and the query string contains `parameter`. The
-    view must mark its response as public. If it does not, or if it fails, the request is run again through Django.
+    The view is used if the URL's path matches the regular expression `path` and the query string contains `parameter`.
+    If the view fails, or does not mark its response as public, the request is run again through Django.
     """
     routes.append(FastRoute(re.compile(path), parameter, view))
 

@@ -117,7 +117,10 @@ def _stack(vectors: Sequence[tuple[np.ndarray, np.ndarray]]) -> sparse.csr_matri
 
 
 def _cross_validate(corpus: Corpus, features: np.ndarray, fit: _Fit, floors: np.ndarray) -> np.ndarray:
-    """Score each message with a classifier fitted on the other files. `floors` is each passage's minimum score."""
+    """Score the messages of each training file with a classifier fitted on the other files.
+
+    `floors` holds the minimum score of each passage.
+    """
     scores = np.full(len(corpus.is_grave), -np.inf)
     for name in np.unique(corpus.files):
         is_held_out = corpus.files[corpus.owners] == name

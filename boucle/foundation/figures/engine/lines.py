@@ -15,9 +15,10 @@ Mark = tuple[float, str]  # a position and its label
 
 @dataclass(frozen=True)
 class LineChart:
-    """A line chart. x runs from 0 to 1, and y from the first value of `ticks` to the last.
+    """A line chart. x values go from 0 to 1. y values go from the first value of `ticks` to the last.
 
-    `dates` label the x axis. `ticks` label the y axis, and `thresholds` are dashed horizontal lines.
+    `dates` holds the labels of the x axis, and `ticks` holds those of the y axis. Each of the `thresholds` is drawn as
+    a dashed horizontal line.
     """
 
     runs: Sequence[Sequence[tuple[float, float]]]  # each run is an unbroken series of (x, y) points

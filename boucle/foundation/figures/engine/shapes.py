@@ -45,7 +45,7 @@ def serialize(element: Element) -> str:
 def compute_ticks(top: float, about: int = 3) -> list[float]:
     """Return axis ticks from 0 to at least `top`.
 
-    There are roughly `about` steps, and each is 1, 2 or 5 times a power of ten.
+    `about` is the approximate number of steps. The step is 1, 2 or 5 times a power of ten.
     """
     if top <= 0:
         return [0.0, 1.0]

@@ -78,7 +78,7 @@ MAX_ABBREVIATION_LENGTH = 3
 def find_kind(value: str, names: Mapping[str, str]) -> str:
     """Return the code of the kind that the text starts with, or "". `names` is a table such as PLACE_ALIASES.
 
-    A short alias, such as an abbreviation, counts only if it is the whole text.
+    A short alias, such as an abbreviation, must be the whole text to match.
     """
     if value in names:
         return value

@@ -77,8 +77,9 @@ def parse_number(
 
     If the separator is unknown, `1.200` is read as 1200 when `is_whole` is true and as 1.2 otherwise, with a note.
 
-    `units` maps each accepted unit to its multiplier. If it is given, any other unit, or a bound such as `plus de 30`,
-    makes the cell unclear. If it is omitted, words after the number are dropped, so the caller must show the note.
+    `units` maps each accepted unit to its multiplier:
+    - With `units`, the result is marked as unclear if the cell has another unit, or a bound such as `plus de 30`.
+    - Without `units`, words after the number are dropped, so the caller must show the result's note.
     """
     normalized = _normalize_cell(cell)
     if normalized in EMPTY_VALUES:

@@ -54,9 +54,9 @@ def _resolve_ditto_marks(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row
 
 
 def _get_previous_weekday_cell(row: Row, column: str) -> str:
-    """Return the cell that a ditto mark repeats in a weekday column: under “Mardi”, the row's “Lundi” cell.
+    """Return the previous weekday's cell in the same row: a ditto mark under “Mardi” repeats the “Lundi” cell.
 
-    Return "" for other columns, and for a mark that refers to the row above, such as “ci-dessus”.
+    Return "" if the column is not a weekday, or if the mark refers to the row above, as “ci-dessus” does.
     """
     days = [each for each in row.cells if WEEKDAY.search(text.fold(each))]
     if column not in days[1:] or re.search("dessus|↑", row.cells[column]):

@@ -15,9 +15,11 @@ HEADING_NOTE = _("Line %(line)s is read as a heading, not as a row: â€œ%(said)sâ
 def apply_headings(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
     """Remove the section headings from the rows, and set `heading` on the rows below each one.
 
-    A candidate is a row with a single cell, above a fuller row. It is a heading if it is in capitals or has marks such
-    as `--` or `:`. Unstyled candidates are headings too if there are several and the list starts with one. A row that
-    arrives with `heading` already set is the title of a second table, and also counts as a heading.
+    A heading is a row with a single cell, above a fuller row. One of these must also be true:
+    - The cell is in capitals, or has marks such as `--` or `:`.
+    - The list starts with such a row, and has several.
+
+    A row whose `heading` is already set is the title of a second table. Treat that row as a heading too.
     """
     rest = iter(rows)
     sample = list(islice(rest, SAMPLE_ROWS))

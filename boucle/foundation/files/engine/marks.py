@@ -63,9 +63,9 @@ def report_marks(
 
 
 def report_merged_numbers(lines: Iterable[Line], notes: list[Note]) -> Iterator[Line]:
-    """Yield every line, then add a note listing the lines whose number comes from a merged cell above.
+    """Yield every line, then add a note that lists the lines in which a numeric cell is merged with the cell above.
 
-    That number is repeated on each line, although it may be the total for all of them.
+    The merged value is repeated on each of those lines, although it may be the total for all of them.
     """
     found = []
     for line in lines:

@@ -219,7 +219,7 @@ def _extract_single_file(file: BinaryIO) -> BinaryIO | None:
 
 
 class ExtractedFile(io.BytesIO):
-    """A file extracted from an archive. Its type tells the reader not to extract again if it is itself an archive."""
+    """A file extracted from an archive. The reader checks for this class, so that it never unpacks a nested archive."""
 
     name = ""
 

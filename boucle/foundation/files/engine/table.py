@@ -56,13 +56,14 @@ class Line:
 
 @dataclass(frozen=True)
 class Row:
-    """A row's non-empty cells by column name. `line` is its line number, or its position in map data.
+    """A row's non-empty cells by column name.
 
-    `problem` is "quote" (unclosed quote), "cells" (too many cells), "json" (truncated line), "table" (under a
-    second header, with other columns), "empty" or "".
-    `heading` is the nearest section heading above the row.
-    `is_withdrawn` is true if the row is hidden or struck through in its workbook.
-    `merged` names the columns whose value repeats a merged cell above.
+    - `line` is the row's line number, or its position in map data.
+    - `problem` is "quote" (unclosed quote), "cells" (too many cells), "json" (truncated line), "table" (under a second
+      header, with other columns), "empty" or "".
+    - `heading` is the nearest section heading above the row.
+    - `is_withdrawn` is true if the row is hidden or struck through in its workbook.
+    - `merged` lists the columns in which the row's cell is merged with the cell above.
     """
 
     line: int

@@ -53,8 +53,8 @@ def restore(
 ) -> Contribution:
     """Restore a contribution that was archived, withdrawn or rejected.
 
-    An archived contribution is published again, and the others go back to moderation. Raise NotAllowedError if it is
-    archived but was never published.
+    - An archived contribution is published again. Raise NotAllowedError if it had never been published.
+    - A withdrawn or rejected contribution goes back to moderation.
     """
     locked = record.lock(contribution, seen=seen)
     move, role = rules.check_move(locked, Verb.RESTORE, by)

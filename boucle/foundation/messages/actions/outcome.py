@@ -70,9 +70,9 @@ def mark_sent(email: OutgoingEmail) -> None:
 def handle_failure(email: OutgoingEmail, failure: DeliveryFailure) -> None:
     """Record a failed attempt and schedule a retry.
 
-    After a permanent error or two days of retries, stop trying but keep the content. If the connection failed, postpone
-    the whole queue and raise MailServerDownError. The exception is a connection lost midway while the server recently
-    accepted other emails: only this email is then retried.
+    - After a permanent error or two days of retries, stop trying but keep the email's content.
+    - If the connection was lost midway but the server recently accepted other emails, retry only this email.
+    - After any other connection failure, postpone the whole queue and raise MailServerDownError.
     """
     if (
         failure.error_type == ErrorType.CONNECTION

@@ -47,7 +47,10 @@ def _build_dedupe_key(user: User, day: str) -> str:
 
 @transaction.atomic
 def _enqueue_reminder(user: User, tasks: list[Task], day: str) -> OutgoingEmail:
-    """Queue one owner's reminder. Task titles may be confidential, so they go in `once`, erased after sending."""
+    """Queue an email that reminds a user of their overdue tasks.
+
+    Task titles may be confidential, so they go in the email's `once` field, which is erased after sending.
+    """
     listed = [_serialize_task(task) for task in tasks[:MAX_LISTED_TASKS]]
     return enqueue_email(
         template=Template.LATE_TASKS,

@@ -88,9 +88,9 @@ def compute_sleep() -> float:
 
 
 def _claim_run(name: str, interval: timedelta, last: datetime | None) -> bool:
-    """Claim a due run with a conditional update, so that only one worker gets it.
+    """Claim a task that is due, with a conditional UPDATE so that only one worker runs it.
 
-    A task whose last run is in the future counts as due, because that time came from a wrong clock.
+    If the task's last run is in the future, treat the task as due: that time came from a wrong clock.
     """
     now = clock.now()
     if last is None:

@@ -60,8 +60,8 @@ _originals: dict[str, Any] = {}  # the original values of the overridden Django 
 def is_locked(name: str) -> bool:
     """Return whether a setting cannot be changed in the browser.
 
-    A setting is locked if the environment or `boucle.env` sets it. A secret set that way also locks the settings that
-    say where it is sent: the SMTP password locks the SMTP host, for example.
+    A setting is locked if the environment or `boucle.env` sets it. Locking a secret also locks the server to which the
+    secret is sent. For example, locking the SMTP password locks the SMTP host.
     """
     names = [name, *(secret for secret, destinations in DESTINATIONS.items() if name in destinations)]
     return any(os.environ.get(each, "").strip() for each in names)

@@ -1,4 +1,4 @@
-"""Writes of themes, templates and situations."""
+"""Actions that create and change themes, templates and situations."""
 
 from boucle.foundation.situations.actions.defaults import LoadResult, load_templates, load_themes
 from boucle.foundation.situations.actions.situation import (

@@ -93,7 +93,8 @@ def _clean_value(name: str, value: Any) -> Any:
 def update_texts(*, situation: Situation, seen: str = "", **fields: Unpack[queries.SituationFields]) -> Situation:
     """Update a situation's texts, themes and delays. Fail if the situation is closed or a value is invalid.
 
-    `seen` is the `rules.get_version` that the user's form showed. Fail too if the texts have been saved since.
+    `seen` is the value of `rules.get_version` when the user opened the form. Also fail if somebody has saved the texts
+    since then.
     """
     locked = lock_situation(situation)
     rules.check_situation_open(locked)

@@ -34,8 +34,9 @@ def enqueue_many(
 ) -> None:
     """Queue the same text for up to 1,000 mobile numbers, in E.164.
 
-    `batch` names this sending, such as "alert:12", and each number gets at most one SMS per batch. A number that
-    replied STOP gets a failed row instead. Set `ignores_opt_out` to send a code that the number's owner asked for.
+    `batch` is a name for this group of messages, such as "alert:12". Each number gets at most one SMS per batch. If a
+    number has replied STOP, its SMS is saved as failed instead of being sent. Set `ignores_opt_out` to send a code that
+    the number's owner asked for.
     """
     text, now = prepare_text(text, territory), clock.now()
     opted_out = (

@@ -1,4 +1,4 @@
-"""Writes of territories, borders and revisions."""
+"""Actions that save territories and borders, and invalidate their cached pages."""
 
 from boucle.foundation.territories.actions.administration import (
     InvalidBasinError,

@@ -150,7 +150,7 @@ def _sync_names(wanted: dict[str, Place], ids: dict[str, int]) -> None:
 
 
 def _list_search_names(place: Place) -> set[tuple[str, str]]:
-    """Return the `(postal code, normalized name)` pairs to index for a place. Other names get no postal code."""
+    """Return the `(postal code, normalized name)` pairs to index. A place's alternative names get "" as their code."""
     name = names.fold(place.name)
     others = {names.fold(other) for other in place.other_names} | {names.strip_article(name)}
     others |= {names.strip_article(other) for other in others}

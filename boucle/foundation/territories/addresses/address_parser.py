@@ -100,7 +100,8 @@ def parse_address(line: str) -> ParsedAddress:
 def _is_suffix(follows: list[str]) -> bool:
     """Return whether the word after a house number is its suffix, as in `12 bis` and `12 b rue Haute`.
 
-    A single letter counts only if a street type, a comma or nothing follows. In `12 b constant`, the `b` is an initial.
+    A single letter is a suffix only before a street type, a comma or the end of the address. In `12 b constant`, the
+    `b` is an initial.
     """
     if follows[0] in LATIN_SUFFIXES:
         return True
@@ -115,8 +116,8 @@ def _is_suffix(follows: list[str]) -> bool:
 def _is_postal_code(match: re.Match[str], folded: str) -> bool:
     """Return whether a number in an address may be a postal code.
 
-    Any five-digit number may be one. A four-digit number may be one only after a word that is not a month, because it
-    could be a year.
+    Accept any five-digit number. A four-digit number could be a year, so accept it only after a word that is not a
+    month.
     """
     if len(match[1]) == 5:
         return True

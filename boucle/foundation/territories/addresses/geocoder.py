@@ -78,7 +78,11 @@ class StreetMatch(NamedTuple):
 
 @dataclass(frozen=True)
 class CommuneHints:
-    """The communes that the input refers to, by name (`named`, with the words used) or by postal code (`coded`)."""
+    """The communes that an address mentions.
+
+    `named` maps the id of each commune found by name to the words that matched. `coded` holds the ids of the communes
+    found by postal code.
+    """
 
     named: dict[int, tuple[str, ...]]
     coded: frozenset[int]

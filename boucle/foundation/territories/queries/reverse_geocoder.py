@@ -59,7 +59,10 @@ def contains_point(territory: Territory, lat: float, lon: float) -> bool:
 
 
 def estimate_reach(radius: float | None) -> float:
-    """Return how far from its centre a commune may extend, in metres. `radius` is that of a disc of the same area."""
+    """Return how far from its centre a commune may extend, in metres.
+
+    `radius` is the radius of a disc with the same area as the commune.
+    """
     return REACH_FACTOR * max(radius or DEFAULT_RADIUS_METRES, MIN_RADIUS_METRES)
 
 

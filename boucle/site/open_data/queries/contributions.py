@@ -37,9 +37,11 @@ def list_fields(kind: str) -> list[Field]:
 def iter_rows(kind: str, territory: Territory, selection: Selection) -> Iterator[Row]:
     """Yield the published contributions of one kind as dataset rows, most recently verified first.
 
-    When the selection has a bounding box, the rows without coordinates follow the rows inside the box.
-    `selection.after` shows where to resume: two numbers (rank, id) among the rows in the box, or one number (id) among
-    the others.
+    If the selection has a bounding box, yield the rows inside the box, then the rows without coordinates.
+
+    `selection.after` is the position from which to resume:
+    - (rank, id) resumes among the rows inside the box.
+    - (id,) resumes among the rows without coordinates.
     """
     everything = Filter(territory, kind=kind)
     if selection.id:

@@ -131,7 +131,7 @@ def _save_conflicts(receipt: Receipt, merge: rows.Merge, refused: list[Change]) 
 
 
 def _extend_earlier_conflict(receipt: Receipt, group: list[Change]) -> bool:
-    """If the row `group[0]` has an open conflict, put the laptop's latest version in it and return True."""
+    """If the row changed by `group[0]` already has an open conflict, add `group` to that conflict and return True."""
     latest = group[0]
     for conflict in Conflict.objects.filter(receipt__takeover=receipt.takeover, settled_at=None):
         earlier = changes.parse_change(conflict.changes[0])

@@ -176,7 +176,8 @@ def resume() -> None:
 def return_to_standby(*, returned: State) -> None:
     """Switch to standby after the site has received the journals, and delete the files no longer needed.
 
-    `returned` is the laptop's state when the journals were sent. Do nothing if the laptop has been active since.
+    `returned` is the laptop's state when the journals were sent. Do nothing if the laptop has become active again after
+    that.
     """
     with state.lock("mode"):
         current = state.load()

@@ -131,7 +131,11 @@ def _load_rows(path: str, defaults: dict[str, int], notes: list[str]) -> list[di
 
 
 def _name_columns(columns: list[str]) -> dict[str, str]:
-    """Map each header to its standard name. Of several with the same name, only the standard or first one is read."""
+    """Map each header to its standard column name.
+
+    If several headers map to one name, prefer the header that is not an alias, then the first. The other headers get a
+    name that starts with "#", so their columns are ignored.
+    """
     names: dict[str, str] = {}
     for column in sorted(columns, key=lambda each: normalize_header(each) in COLUMN_ALIASES):
         name = COLUMN_ALIASES.get(normalize_header(column), normalize_header(column))

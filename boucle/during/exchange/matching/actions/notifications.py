@@ -49,7 +49,7 @@ def send_receipt(*, contribution: Contribution, path: str) -> None:
 def notify_match(match: Match, event: Event, *, to_helper: bool, mark: str = "", text: str = "") -> None:
     """Notify one side of a match. `text` defaults to the event's standard message.
 
-    `mark` is part of the deduplication key: a side is notified only once for each event and `mark`.
+    Each side is notified of an event only once. To send the same event again, pass a different `mark`.
     """
     recipient = match.offer.contribution if to_helper else match.need.contribution
     body = text or wording.format_notification(match, event, to_helper=to_helper)
@@ -75,8 +75,7 @@ def notify_resumed(match: Match, *, to_helper: bool) -> None:
 def ask_outcome(match: Match, *, to_helper: bool) -> None:
     """Ask one side whether the help took place.
 
-    The question is sent once per deadline. It is also sent again after each pause of the match, because pausing cancels
-    it.
+    Ask once per deadline. Ask again after each pause of the match, because a pause cancels the question.
     """
     holds = match.notifications.filter(event=Event.PAUSED).count()
     mark = str(match.need.due_at.date()) + (f"+{holds}" if holds else "")
@@ -134,8 +133,9 @@ def dismiss_callbacks(need: Need, *, for_helper: bool, events: tuple[Event, ...]
 def dismiss_after_closing(need: Need) -> None:
     """Dismiss the pending notifications to the requester of a need that was just closed or withdrawn.
 
-    Safety warnings are kept. So is the notice that the volunteer will not come, if the need ended as referred or unmet,
-    or if that volunteer is suspended.
+    Always keep safety warnings. Also keep the notice that the volunteer will not come, in two cases:
+    - The need ended as referred or unmet.
+    - Both sides had agreed to the match, and the volunteer is now suspended.
     """
     dismiss_callbacks(need, for_helper=False)
     cancellations = need.notifications.filter(is_for_helper=False, event=Event.ENDED, called_at=None, is_obsolete=False)
@@ -175,7 +175,7 @@ def record_call(*, need: Need, ids: list[int], user: User, is_reached: bool, att
     """Record one call or visit by staff to deliver the notifications in `ids`.
 
     A requester's unanswered calls are counted across all of their needs. `attempts_seen` is the number of unanswered
-    calls that the page showed. It ensures that a form submitted twice counts once.
+    calls that the page showed. With that number, a form submitted twice records only one call.
     """
     need = lock_need(need)
     calls = need.notifications.filter(pk__in=ids)

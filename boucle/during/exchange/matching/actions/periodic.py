@@ -74,9 +74,9 @@ def _remind_or_expire(match: Match) -> bool:
 
 
 def _follow_up(match: Match) -> bool:
-    """Remind the volunteer, ask whether the help took place, or end an unconfirmed match, as its dates require.
+    """Take the step that is due: remind the volunteer, ask whether help was given, or end an unconfirmed match.
 
-    Return True if the outcome was asked or the match ended.
+    Return True if the question was asked or the match was ended.
     """
     now, due_at = clock.now(), match.need.due_at
     mark = str(due_at.date())

@@ -22,7 +22,7 @@ def report_match(*, match: Match, is_helper: bool, text: str = "") -> Match:
     """Report a problem with a match, and put the match on hold. `is_helper` is true if the volunteer is reporting.
 
     A reported volunteer gets no new match until a dispatcher has decided. Raise NotAllowedError if the two sides never
-    agreed to the match. Even then, staff are alerted if the text suggests an emergency.
+    agreed to the match. If `text` suggests an emergency, alert staff first, even when that error is raised.
     """
     description = core_text.clean(text)[:MAX_REPORT_LENGTH]
     if description and detector.may_be_in_danger(description):

@@ -183,9 +183,9 @@ def _schedule_next_visit(need: Need) -> None:
 
 
 def end_match(match: Match, reason: str) -> Match:
-    """End a match that gave no help, and put its need back to waiting.
+    """End a match in which no help was given, and set its need back to "waiting".
 
-    The need is flagged for staff, and each side that had agreed is notified. The caller must have called `lock_match`.
+    Flag the need for staff, and notify each side that had agreed. Call `lock_match` first.
     """
     match.standing, match.ended_at, match.reason = MatchStatus.ENDED, clock.now(), reason
     match.save()

@@ -83,7 +83,8 @@ def create_alert(
 ) -> PublicAlert:
     """Create a draft alert, visible only in the room.
 
-    With `follows`, the draft updates or cancels that alert. Raises NotAllowedError if it is already superseded.
+    `follows` is an earlier alert that the draft updates or, with `is_end`, cancels. Raise NotAllowedError if that
+    earlier alert has already been replaced.
     """
     rules.check_enter(room, user)
     locked = actions.lock_room(room)
@@ -126,11 +127,12 @@ def approve_alert(
     override_reason: str = "",
     accepted_shelter_ids: Collection[int] = (),
 ) -> PublicAlert:
-    """Approve a draft alert, which publishes it except in an exercise.
+    """Approve a draft alert. Outside an exercise, this publishes the alert.
 
-    A user who approves their own draft must give an `override_reason`, which is logged. Raises NotAllowedError if that
-    reason is missing, if the draft changed since the page was opened, if it has expired, or if it names a full or
-    closed shelter that is not in `accepted_shelter_ids`.
+    Raise NotAllowedError in any of these cases:
+    - The user wrote the draft and gives no `override_reason`. That reason goes in the log.
+    - The draft has expired, or has changed since the page was opened.
+    - The draft names a full or closed shelter that is not in `accepted_shelter_ids`.
     """
     rules.check_publish(alert.room, user)
     sent = PublicAlert.objects.filter(pk=alert.pk, sent_at__isnull=False).first()
@@ -195,7 +197,7 @@ def _request_approval(alert: PublicAlert) -> PublicAlert:
 def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
     """Log that the alert was published, and resolve the reminders about the alert that it replaces.
 
-    A first alert is also recorded as evidence on the task of alerting the public.
+    If the alert is new, rather than an update or a cancellation, also note it on the task of alerting the public.
     """
     settled = queries.find_reminder(alert.follows) if alert.follows else None
     if alert.override_reason:
@@ -298,7 +300,7 @@ def _check_situation_allows_alert(room: Room, follows: PublicAlert | None) -> No
 
 
 def _check_is_latest(followed: PublicAlert) -> None:
-    """Raise NotAllowedError if the alert is a draft, a cancellation, or already has a published successor."""
+    """Raise NotAllowedError if the alert is a draft, is a cancellation, or has already been updated or ended."""
     if followed.sent_at is None or followed.type == CapMessageType.CANCEL:
         raise NotAllowedError(_("Only an alert that is sent can be updated or ended."))
     if followed.followed_by.filter(sent_at__isnull=False).exists():

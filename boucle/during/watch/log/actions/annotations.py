@@ -58,7 +58,7 @@ def strike_entry(
 
 @transaction.atomic
 def restore_strike(*, entry: LogEntry, user: User, reason: str, correction: LogEntry | None) -> None:
-    """Strike out an entry because an imported log file says that it was struck out. Does nothing if it already is."""
+    """Strike out an entry that an imported log file shows as struck out. Do nothing if the entry is already struck."""
     room = _lock_open_room(entry.room, user)
     if Strike.objects.filter(entry=entry).exists():
         return

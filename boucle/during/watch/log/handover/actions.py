@@ -17,8 +17,8 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 def take_over_role(*, room: Room, user: User, role: str, seat: Seat | None) -> LogEntry | None:
     """Give a role to the user, and log the items that are open at the handover.
 
-    `seat` is the previous holder's tenure of the role, which ends now; pass None if the role is vacant. Returns the log
-    entry, or None if the user already holds the role. Raises NotAllowedError if another member took the role first.
+    `seat` is the row that links the previous holder to the role, or None if the role is vacant. Return the log entry,
+    or None if the user already holds the role. Raise NotAllowedError if another member took the role first.
     """
     locked = actions.lock_room(room)
     previous = locked.seats.select_related("user").filter(pk=seat.pk).first() if seat else None

@@ -1,4 +1,4 @@
-"""List the tasks and the fiches (published or proposed contributions) that a situation report's figures count."""
+"""Pages that list the tasks and the fiches (contributions) behind a number in a situation report."""
 
 from datetime import datetime
 

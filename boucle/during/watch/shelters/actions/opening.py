@@ -127,7 +127,7 @@ def _publish_and_log(shelter: Shelter, text: str, user: User) -> None:
 
 @transaction.atomic
 def update_shelter(*, shelter: Shelter, user: User, draft: ShelterDraft, point: tuple[float, float] | None) -> None:
-    """Save the shelter's details. Without `point`, the address gives the location."""
+    """Save the shelter's details. If `point` is None, geocode the address."""
     rules.check_publish(shelter.room, user)
     locked = register.lock_shelter(shelter)
     before = dict(vars(locked))
@@ -148,8 +148,8 @@ def update_shelter(*, shelter: Shelter, user: User, draft: ShelterDraft, point: 
 def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destination: Shelter | None = None) -> None:
     """Close the shelter and transfer its occupants to `destination`.
 
-    Without a destination, the occupants are checked out. As a confirmation, `departing` must then equal the number of
-    occupants.
+    Without a destination, check the occupants out. The user must then confirm their number: raise NotAllowedError
+    unless `departing` equals the number of occupants.
     """
     rules.check_publish(shelter.room, user)
     for each in sorted(filter(None, [shelter, destination]), key=lambda each: each.room_id):

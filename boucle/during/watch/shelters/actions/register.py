@@ -191,7 +191,10 @@ def mark_needs_met(*, household: Household, user: User | None) -> None:
 
 
 def _end_signal(household: Household, user: User) -> None:
-    """End the emergency that the household's note raised in the room, unless it has other messages or an open task."""
+    """End the signal (the reported emergency) that was created from the household's note.
+
+    Do nothing if the signal has other messages or an open task.
+    """
     signals = household.shelter.room.signals.filter(messages__external_id=queries.build_note_message_id(household))
     signal = signals.first()
     if signal is not None and signal.messages.count() == 1 and not signal.tasks.open().exists():

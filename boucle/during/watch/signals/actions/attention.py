@@ -30,8 +30,8 @@ FIELDS = ("urgency", "reading", "is_sorted", "ended_at", "rung", "unread_since",
 def apply_new_information(signal: Signal, suggested: Classification, origin: str) -> None:
     """Update a signal after a new message: mark it unread, reopen it, and set when to notify staff.
 
-    `suggested` is the classifier's result for the message, and may raise the urgency. The caller must save the signal's
-    `FIELDS`.
+    `suggested` is the classifier's result for the message, and may raise the urgency. The caller must then save the
+    signal. This module's `FIELDS` constant lists the fields to save.
     """
     now = clock.now()
     is_waiting = signal.unread_since is not None and signal.attention_at is not None

@@ -25,10 +25,10 @@ MAX_INDEXED_MESSAGES = 200  # per signal, for matching later messages
 
 @transaction.atomic
 def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
-    """Merge two signals and return the one that remains: `signal`, unless only `other` is confirmed or denied.
+    """Merge two signals and return the one that remains.
 
-    Raises NotAllowedError if one signal is confirmed and the other denied, or if a colleague is verifying the signal
-    that would disappear.
+    Normally `signal` remains. If only `other` has a verdict (confirmed or denied), `other` remains. Raise
+    NotAllowedError if the two verdicts differ, or if a colleague is verifying the signal that would disappear.
     """
     target, absorbed = lock_signal(signal, user), lock_signal(other, user)
     if target.pk == absorbed.pk or target.room_id != absorbed.room_id:

@@ -67,9 +67,9 @@ def _share_only_a_street(first: TextFeatures, second: TextFeatures) -> bool:
 
 
 def _may_be_another_household(first: TextFeatures, second: TextFeatures) -> bool:
-    """Return whether two messages, at least one of them urgent, may come from different homes.
+    """Return whether two messages may come from different homes. Return False if neither message is urgent.
 
-    They count as one home only if they have the same full address or nearly the same coordinates.
+    Treat the homes as the same only if the messages have the same full address or nearly the same coordinates.
     """
     if not (first.is_urgent or second.is_urgent):
         return False

@@ -70,7 +70,7 @@ def extract_features(
 def _extract_place_names(text: str) -> list[str]:
     """Return the normalised words of the place names that follow a keyword such as "rue" or "pont".
 
-    Only capitalised words are taken. If no keyword is followed by one, the first word after each keyword is taken.
+    Take only capitalised words. If there are none, take the first word after each keyword.
     """
     content_words = [
         (folded, word.istitle()) for word in WORD.findall(text) if (folded := core_text.fold(word)) not in STOP_WORDS

@@ -49,9 +49,9 @@ def submit_observation(
 ) -> lifecycle_actions.ProposalResult:
     """Store a report and send it to a crisis room. Raises NotAllowedError if no room can receive it.
 
-    `author` identifies a repeat author who left no phone or email. `follow` turns the report's secret into the path of
-    its private page. `home` is the territory whose form was used. `crisis` is the id of the situation that the author
-    chose.
+    - `author` identifies a repeat author who left no phone or email.
+    - `follow` is a function that returns the path of the report's private page, given its secret.
+    - `home` is the territory whose form was used. `crisis` is the id of the situation that the author chose.
     """
     situation = _choose_situation(territory, home or territory, content, crisis)
     content = {**content, "topic": classifier.classify_texts([content["text"]])[0].topic}
@@ -84,9 +84,10 @@ def _choose_situation(territory: Territory, home: Territory, content: dict[str, 
 def find_receiving_situation(territory: Territory, home: Territory) -> Situation | None:
     """Return the situation that should receive a report about `territory`, or None.
 
-    The current situation of `territory` comes first. Otherwise, look in the territories that enclose `territory` or lie
-    inside `home` (the territory whose form was used). There, an open situation is preferred to one that has just
-    closed.
+    `home` is the territory whose form was used. Try these in order:
+    - The current situation of `territory`.
+    - An open situation in a territory that encloses `territory` or lies inside `home`.
+    - A situation that has just closed in one of those territories.
     """
     if current := situations_queries.get_current_situation(territory):
         return current
@@ -124,7 +125,8 @@ def _list_covering_situations(territory_id: int) -> QuerySet[Situation]:
 def is_crisis_only_elsewhere(territory: Territory, home: Territory) -> bool:
     """Return whether a report about `territory` would go to a crisis that does not cover that territory.
 
-    The result is False if no member is responsible for `territory`, because nobody else would then read the report.
+    Return False if no member is responsible for `territory`. In that case, only the staff of the other crisis can read
+    the report.
     """
     situation = find_receiving_situation(territory, home)
     if situation is None or territory == home or territories_queries.is_within(territory.pk, situation.territory_id):

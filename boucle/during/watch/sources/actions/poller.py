@@ -219,9 +219,9 @@ def _record_failure(sources: Sequence[Source], failure: FetchError) -> None:
 
 
 def _invalidate_public_pages(source: Source, *, is_current: bool) -> None:
-    """Invalidate the public pages if this poll changed whether the official warnings are up to date.
+    """Invalidate the public pages if the source's official warnings have just become current, or just become stale.
 
-    `source` holds the values from before the poll. `is_current` is the state after it.
+    `source` holds the values from before the poll. `is_current` is the state after the poll.
     """
     if source.variety in WARNING_SOURCE_TYPES and coverage.is_current(source) != is_current:
         external_alerts.invalidate_pages([source.territory_id])

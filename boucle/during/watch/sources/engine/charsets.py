@@ -11,7 +11,7 @@ LEGACY_ALIASES = {"iso-8859-1": "cp1252", "latin-1": "cp1252", "us-ascii": "cp12
 
 
 def decode_body(content: bytes, content_type: str = "") -> str:
-    """Decode a body using a detected UTF encoding, or else the document's declaration, or else Content-Type."""
+    """Decode a body. Try a detected UTF encoding, then the encoding declared in the document, then `content_type`."""
     found = encodings.detect(io.BytesIO(content))
     if not found.name.startswith("utf-"):
         in_document = DECLARED_CHARSET.search(content[:1024])

@@ -53,9 +53,9 @@ def list_plan_warnings(plan: Plan) -> list[ExternalAlert]:
 
 
 def match_warnings(trigger: Trigger, warnings: Sequence[ExternalAlert]) -> list[Match]:
-    """Return one Match per `cause` (see `build_match`) among the warnings that meet the trigger.
+    """Return one Match per phenomenon, such as a flood, among the warnings that meet the trigger.
 
-    If several warnings have the same cause, the Match describes the most severe one.
+    If several warnings have the same `Match.cause`, keep the most severe warning.
     """
     matches = {}
     for warning in sorted(warnings, key=lambda each: LEVELS.get(each.severity, 0)):
@@ -116,10 +116,10 @@ def list_triggers(scenario: Scenario) -> list[tuple[Trigger, bool]]:
 
 
 def select_proposals() -> QuerySet[Any]:
-    """Return all proposals, annotated with the real activations of their scenario. Exercises do not count.
+    """Return all proposals, with two annotations that say whether their scenario was activated in a real crisis.
 
-    `was_running` is true if the scenario was already running when it was proposed. `is_activated` is true if it was
-    running then or was started later.
+    - `was_running` is true if the scenario was already running at the time of the proposal.
+    - `is_activated` is true if the scenario was running at that time or was started later.
     """
     since = OuterRef("raised_at")
     activations = Activation.objects.filter(

@@ -1,4 +1,4 @@
-"""Queue an approved alert for its subscribers, and keep up to date the list of those whom staff must phone."""
+"""Queue an approved alert for its subscribers, and maintain the list of subscribers whom staff must phone."""
 
 import hashlib
 from collections import defaultdict

@@ -143,8 +143,8 @@ def _report_existing_subscriptions(
 ) -> None:
     """Warn that a person who is not being enrolled already has subscriptions to some of `destinations`.
 
-    `withdrawn` holds the numbers and emails that the person clearly refuses. A subscription to one of these is marked
-    for removal only if staff enrolled it under this person's name alone.
+    `withdrawn` holds the numbers and email addresses at which the person clearly refuses alerts. Mark a subscription
+    for removal only if its destination is in `withdrawn`, and staff enrolled it under this person's name alone.
     """
     removed, remaining = set(), set()
     for each in queries.select_subscribers(territory).filter(destination__in=destinations):

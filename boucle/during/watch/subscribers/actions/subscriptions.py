@@ -111,7 +111,7 @@ def _send_code(subscriber: AlertSubscriber) -> None:
 def confirm_code(*, subscriber: AlertSubscriber, code: str) -> None:
     """Confirm a subscription, or raise NotAllowedError if the code is wrong.
 
-    Each attempt is counted before it is checked, so that parallel guesses count too.
+    Count each attempt before checking the code, so that parallel guesses cannot exceed the limit on attempts.
     """
     row = AlertSubscriber.objects.filter(pk=subscriber.pk)
     if not row.filter(wrong_codes__lt=MAX_WRONG_CODES).update(wrong_codes=F("wrong_codes") + 1):

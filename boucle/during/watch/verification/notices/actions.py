@@ -178,7 +178,10 @@ def retract_notices(*, signal: Signal, user: User, role: str = "") -> int:
 
 
 def invalidate_public_pages(signal: Signal) -> None:
-    """Invalidate the cached pages of a signal's denials, which say whether the rumour is being checked again."""
+    """Invalidate the cached pages of the notices that deny this signal.
+
+    Those pages show whether staff are checking the rumour again.
+    """
     if territory_ids := list(signal.notices.filter(is_denial=True).values_list("contribution__territory", flat=True)):
         territories_actions.bump_revisions(territory_ids=territory_ids)
 

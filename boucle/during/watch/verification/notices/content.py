@@ -68,8 +68,9 @@ def format_field(name: str, value: Any) -> str | None:
 def check_verb(contribution: Contribution, verb: str) -> None:
     """Refuse to publish or restore a notice that staff have not verified. `verb` is the lifecycle action.
 
-    A denial needs its signal (the reported event) to be denied. Any other notice needs its signal to be confirmed,
-    unless it announces a zone in force.
+    - A notice that announces a zone in force is always allowed.
+    - A denial is allowed only if its signal (the reported event) is denied.
+    - Any other notice is allowed only if its signal is confirmed.
     """
     if verb not in (Verb.PUBLISH, Verb.RESTORE) or Zone.objects.filter(notice=contribution.pk, ended_at=None).exists():
         return

@@ -25,8 +25,9 @@ SAME_REQUEST = timedelta(seconds=10)
 def list_opposite_notices(signal: Signal, user: User | None = None) -> dict[Notice, bool]:
     """Return {notice: whether its text resembles the signal} for the notices that state the opposite verdict.
 
-    Every denial is included, because comparing words can miss a contradiction. Other notices are included only if they
-    resemble the signal. With `user`, only the notices that this user may withdraw are included.
+    - If the signal is denied, keep only the confirmations that resemble the signal.
+    - Otherwise keep every denial, because comparing words can miss a contradiction.
+    - With `user`, keep only the notices that this user may withdraw.
     """
     is_denied = signal.rung == VerificationLevel.DENIED
     notices = _select_overlapping(signal.room.situation).filter(is_denial=not is_denied).exclude(signal=signal)

@@ -171,8 +171,8 @@ def _build_initial(signal: Signal, notice: Notice | None) -> dict[str, Any]:
 def _suggest_fact(signal: Signal) -> str:
     """Return a suggested title for the notice of a confirmed event, or "".
 
-    The signal's title is used only if staff rewrote it, since otherwise it quotes a private message. Failing that, if
-    the event was once publicly denied, the rumour quoted in that denial is used.
+    Use the signal's title only if staff rewrote it, because the original title quotes a private message. Otherwise, if
+    staff once denied the event publicly, use the rumour as their denial quoted it.
     """
     texts = signal.messages.values_list("text", flat=True)
     if not any(similarity_index.build_title(text) == signal.title for text in texts):
