@@ -174,9 +174,9 @@ def test_a_figure_absent_from_the_files_gets_no_source(made: Inventory) -> None:
     result = {(one.service_id is None, one.figure): one for one in Provenance.objects.exclude(service__code="a")}
     sure = {key: (one.confidence, one.source == "fichier.csv") for key, one in result.items()}
     assert sure == {
-        (False, "people"): ("declared", True),
+        (False, "people"): ("assumed", True),
         (False, "restart"): ("assumed", False),
-        (True, "autonomy"): ("declared", True),
+        (True, "autonomy"): ("assumed", True),
         (True, "failure"): ("assumed", False),
         (True, "refill"): ("assumed", False),
     }

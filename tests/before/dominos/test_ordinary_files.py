@@ -213,3 +213,14 @@ def test_an_empty_autonomy_keeps_the_stored_one(made: Inventory) -> None:
     contents = read(made, "", needs)
     assert contents.needs[0].fields["likely"] == 180 and "keeps its stored figures" in str(contents.problems)
     assert read(made, "", f"{needs}0").needs[0].fields["likely"] == 0
+
+
+def test_sectors_a_date_column_and_figures_without_a_confidence(made: Inventory) -> None:
+    services = (
+        "Nom;Type\nPoste Nord;électricité\nChâteau d’eau;eau\nEHPAD Joly;santé\nAntenne Sud;télécom\nLe Clos;santé"
+    )
+    needs = "Service;Dépend de;Autonomie (h)\nEHPAD Joly;Poste Nord;2"
+    contents = read(made, services, needs, "Événement;Date;Service;Début;Fin\nEssai;12/01/2027;Poste Nord;18h;20h")
+    assert [one.kind for one in contents.services] == ["substation", "reservoir", "care_home", "mast", "other"]
+    assert contents.services[2].is_vital and not any(one.is_open for one in contents.services)
+    assert contents.needs[0].source.confidence == "assumed" and contents.schedules[0].day == date(2027, 1, 12)

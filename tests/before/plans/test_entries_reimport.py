@@ -2,7 +2,10 @@
 
 import io
 
-from boucle.before.plans.entries import engine, importer
+from django.template.loader import render_to_string
+from django.utils import translation
+
+from boucle.before.plans.entries import engine, importer, queries
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Means, Refuge
 from boucle.foundation.files.engine import csv_text
@@ -158,3 +161,29 @@ def test_a_merged_quantity_counts_once_and_a_repeated_row_quotes_its_own(db):
 def test_a_shelters_beds_and_generator_are_recognised():
     mapping = engine.guess_column_mapping(["Nom", "Capacité hébergement", "Autonomie groupe"], "refuges")
     assert list(mapping.values()) == ["name", "beds", "hours_without_power"]
+
+
+def test_a_total_says_that_it_is_incomplete(db):
+    section = plan_entries.section(Content.REFUGES)
+    run_import(section, "Salle;Places;Lits\nGymnase;400;120\nFoyer;à voir;40")
+    entries = queries.list_entries(section, is_staff=True)
+    with translation.override("en"):
+        page = render_to_string("plans/entries/lines.html", {"section": section, "entries": entries})
+    assert [total[1:] for total in entries.totals] == [(400, 1), (160, 0)]
+    assert page.count("incomplete total: 1 row") == 1
+
+
+def test_a_directory_reports_departures_and_successors_without_a_rank(db):
+    section, header = plan_entries.section(Content.DIRECTORY), "Fonction;Nom;Portable;Domicile;Observations\n"
+    rows = "Maire;Ida Roux;06 39 98 00 01;04 65 71 00 01;\nDGS;Luc Hay;06 39 98 00 02;liste rouge;retraité depuis mars"
+    first, second = run_import(section, header + rows).rows
+    assert "retraité depuis mars" in second.sentence and not first.sentence
+    assert "04 65 71 00 01" in section.persons.get(function="Maire").contact.phone
+    notes = run_import(section, f"{header}DGS;Eva Joz;06 39 98 00 03;;", is_dry_run=True).notes
+    assert "Eva Joz" in notes[0] and "DGS (Luc Hay)" in notes[0]
+
+
+def test_pitches_are_not_counted_as_people(db):
+    section = plan_entries.section(Content.STAKES)
+    run_import(section, "Nom;Effectif\nEHPAD;85\nCamping;40 emplacements")
+    assert queries.list_entries(section, is_staff=True).totals[0][1:] == (85, 1)

@@ -263,6 +263,7 @@ Thé de midi;Manger;Oyonnax;FERMÉ depuis novembre;;;
     fiche = Contribution.objects.get()
     assert fiche.title == "Épicerie du pont" and "pot" not in fiche.text
     assert run.report.count("Ligne non importée") == 4
+    assert "indique «\xa0FERMÉ\xa0»" in run.report and "novembre" not in run.report
 
 
 def test_a_second_header_may_swap_the_columns(load):

@@ -3,6 +3,7 @@
 import io
 
 import xlsxwriter
+from django.utils import translation
 
 from boucle.during.exchange.register import parser, refusals
 
@@ -66,3 +67,11 @@ def test_bare_ditto_marks_a_care_home_and_a_neighbours_number_are_read():
     anna, marc, jean = parsed.people
     assert (marc.address, marc.phones) == (anna.address, anna.phones) and "04 65 71 00 02" in jean.remarks
     assert any(each.startswith("Jean") for each in parsed.warnings) and "(voisine)" in parsed.call_warnings[0]
+
+
+def test_a_number_set_aside_is_reported_with_the_numbers_that_remain() -> None:
+    content = "Nom;Téléphone\nRoux;0465710001 (ne répond plus, appeler sa fille 0639980001)\nGil;0639980002 (fils)"
+    with translation.override("en"):
+        first, second = parser.parse_register(io.BytesIO(content.encode()), "list.csv").call_warnings
+    assert "does not answer" in first and first.endswith("Numbers to call: 0465710001.")
+    assert second.endswith("has no number to call.")

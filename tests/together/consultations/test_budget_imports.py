@@ -9,6 +9,7 @@ from PIL import Image
 from boucle.together.consultations.budget import results, spreadsheets
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Ballot, PaperImport
+from boucle.together.consultations.panel import imports as panel_imports
 from tests import scenes
 from tests.factories import consultations
 from tests.together.consultations.test_facilitate import client_for, consultation_url
@@ -109,6 +110,14 @@ def test_the_cost_with_tax_is_preferred() -> None:
     assert spreadsheets.guess_project_mapping(["Titre", "Coût HT", "Coût TTC"])["Coût TTC"] == "cost"
 
 
+def test_the_estimate_is_preferred_to_the_request() -> None:
+    assert spreadsheets.guess_project_mapping(["Titre", "Montant demandé", "Coût estimé"])["Coût estimé"] == "cost"
+
+
+def test_mel_is_an_email_column() -> None:
+    assert panel_imports.match_columns(["Nom", "Mél"])["email"] == "Mél"
+
+
 def test_cents_are_rounded_up_and_a_cost_without_tax_is_reported(row):
     page = upload(row, "projects_import", "Titre;Coût\nVerger;8 500,50 €\nRampe;2 000 € HT\nBanc;900 € TTC").text
     assert list(row.items.values_list("cost", flat=True)) == [8501, 2000, 900]
@@ -190,3 +199,42 @@ def test_a_panel_list_rejects_refusals_and_quotes_other_remarks(row):
     page = client_for(row.facilitator).post(consultation_url(row, "panel_list"), {"file": file})
     assert [each.is_new for each in page.context["rows"]] == [False, False, True]
     assert "Réponse : on verra" in page.text
+
+
+def preview_ballots(row, content):
+    file = SimpleUploadedFile("liste.csv", content.encode())
+    return client_for(row.facilitator).post(consultation_url(row, "paper_import"), {"file": file})
+
+
+def test_renumbered_projects_are_reported(row):
+    assert "numbers: Verger (7 → 1), Fontaine (8 → 2)" in upload(row, "projects_import", PROJECTS).text
+    assert "file’s numbers" not in upload(row, "projects_import", "N°;Titre;Coût\n1;Verger;5").text
+
+
+def test_project_numbers_are_explained_and_not_guessed_if_one_is_unknown(opened):
+    page = preview_ballots(opened, "Bulletin;1;3;4\n1;x;;\n2;;x;")
+    assert "3 → Abri à vélos" in page.text and list(page.context["form"].get_mapping().values())[1:] == ["unknown"] * 3
+    assert "project of each column: 1, 3, 4." in page.text
+    page = preview_ballots(opened, "N°;Voix\n3;2")
+    assert "3 → Abri à vélos" in page.text and "number of valid ballots" in page.text
+    assert "3 → Abri à vélos" not in preview_ballots(opened, "N°;Verger\n3;x").text
+
+
+def test_rows_that_stand_for_several_ballots_are_refused(opened):
+    content = "N°;Verger;Fontaine;Nombre de bulletins\n1;x;;12\n2;;x;5"
+    assert "a number of ballots for each row" in upload(opened, "paper_import", content, column_3="").text
+    assert not Ballot.objects.exists()
+
+
+def test_titles_under_choice_columns_are_explained(opened):
+    for content in ("N°;Choix 1;Choix 2\n1;Fontaine;Verger\n2;;", "Choix 1;Choix 2\nFontaine;Verger\nVerger;"):
+        assert "Make one column per project" in preview_ballots(opened, content).text
+
+
+def test_only_real_remarks_are_quoted(opened):
+    page = preview_ballots(opened, "N°;Bureau;Verger;Remarque\n1;Bureau 1;x;\n2;2;x;taché").text
+    assert page.count("is counted, and says") == 1 and "says “Remarque : taché”" in page
+    assert "number of valid ballots" not in page
+    totals = "N°;Projet;Bureau 1;École;Total\n1;Verger;2;1;3"
+    assert "is counted, and says" not in upload(opened, "paper_import", totals, count=3).text
+    assert count(opened)["Verger"] == 3

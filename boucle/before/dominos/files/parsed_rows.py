@@ -103,7 +103,7 @@ class ParsedFiles:
 def parse_source(name: str, cell: dict[str, str], figures: Collection[str]) -> FigureSource:
     raw = cell.get("confidence", "")
     confidence = parse_choice(
-        Confidence.values, find_kind(raw, CONFIDENCE_SYNONYMS) or raw or Confidence.DECLARED, INVALID_CONFIDENCE
+        Confidence.values, find_kind(raw, CONFIDENCE_SYNONYMS) or raw or Confidence.ASSUMED, INVALID_CONFIDENCE
     )
     dated_on = dates.parse_date(cell.get("date", ""))
     if dated_on.is_unclear:

@@ -8,8 +8,8 @@ from django.utils.translation import gettext as _
 from boucle.before.dominos.engine import cells, reading, table_reader
 from boucle.before.dominos.engine.model import Services
 from boucle.before.dominos.engine.table_reader import Problem
-from boucle.before.dominos.enums import Kind, Vulnerability
-from boucle.before.dominos.files import parsed_rows, schedule_parser
+from boucle.before.dominos.enums import VITAL_KINDS, Kind, Vulnerability
+from boucle.before.dominos.files import parsed_rows, schedule_parser, sectors
 from boucle.before.dominos.files.parsed_rows import (
     SOURCE_ALIASES,
     ParsedFiles,
@@ -44,6 +44,9 @@ SAME_NAME = errors.gettext_noop(
 UNKNOWN_KIND = errors.gettext_noop(
     "“%(value)s” is not a listed service type: it is imported as “other” and stays confidential until you select its "
     "type."
+)
+GUESSED_KIND = errors.gettext_noop(
+    "“%(value)s” is a sector: the type “%(kind)s” is a guess from the name, to be checked. The service is confidential."
 )
 UNKNOWN_VULNERABILITY = errors.gettext_noop("“%(value)s” is not a listed vulnerability.")
 UNKNOWN_COMMUNE = errors.gettext_noop("“%(value)s” is not a commune in this territory.")
@@ -150,8 +153,7 @@ def _parse_service_row(
     former, before = (figures.serialize_figures(service), _get_comparable_values(service)) if service else (None, None)
     fields = _parse_service_fields(arrays, row, cell, places)
     if (kind := _get_label(arrays, "kind", row)) and kind not in Kind.values:
-        fields["is_open"] = False
-        file_contents.problems.append(("services", Problem(line, UNKNOWN_KIND, {"value": kind}, is_kept=True)))
+        file_contents.problems.append(("services", _replace_unknown_kind(kind, fields, cell, line)))
     if mark := _find_private_mark(cell):
         fields["is_open"] = False
         file_contents.problems.append(("services", Problem(line, MARKED_PRIVATE, {"id": code, "value": mark}, True)))
@@ -174,6 +176,17 @@ def _parse_service_row(
     service.by_rule = ""
     file_contents.sources[code] = source
     file_contents.services.append(service)
+
+
+def _replace_unknown_kind(kind: str, fields: dict[str, Any], cell: dict[str, str], line: int) -> Problem:
+    """Make a service private, guess its type if the file gives its sector, and return a warning."""
+    fields["is_open"] = False
+    if not (guess := sectors.guess_kind(kind, cell.get("name") or cell.get("id", ""))):
+        return Problem(line, UNKNOWN_KIND, {"value": kind}, is_kept=True)
+    fields["kind"] = guess
+    if not cell.get("vital"):
+        fields["is_vital"] = guess in VITAL_KINDS
+    return Problem(line, GUESSED_KIND, {"value": kind, "kind": str(Kind(guess).label)}, is_kept=True)
 
 
 def _list_kept(service: Service, fields: dict[str, Any], cell: dict[str, str], line: int) -> list[Problem]:

@@ -20,6 +20,7 @@ HEADER_ALIASES = {
     "horaire": "event",
     "schedule": "event",
     "jour": "day",
+    "date": "day",
     "saison": "season",
 }
 COLUMNS = ("event", "day", "season", "tranche", "service", "from", "to")

@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping, Sequence
 from itertools import takewhile
 
-from boucle.foundation.files.engine.headers import is_private_header, normalize_header
+from boucle.foundation.files.engine.headers import EMAIL_HEADERS, is_private_header, normalize_header
 
 NAME_HEADERS = "nom|name|intitule|libelle|designation|denomination"
 SITE_HEADERS = "etablissement|nom de l'etablissement|structure|raison sociale|site|nom du site|batiment|enseigne"
@@ -24,6 +24,7 @@ OTHER_PHONE_WORDS = frozenset("suppleant suppleante remplacant conjoint fax".spl
 DEPUTY_WORDS = frozenset("suppleant suppleante suppleants remplacant remplacante adjoint adjointe deputy".split())
 DEPUTY_FIELDS = {"deputy_name": "deputy_phone", "second_deputy_name": "second_deputy_phone"}
 FULL_PHONE_NUMBER = re.compile(r"(\+3[23]\s?|0)?[1-9]([\s./-]?\d){8}|0[1-9]([\s./-]?\d){7}")
+NO_PHONE = re.compile(r"(sur )?liste rouge|neant|aucun|non|nc|non communique|inconnu|pas de \w+|")
 DATED_QUANTITY = re.compile(r"(?:quantite|qte|nombre|nb|stock|quantity) (?:en )?(20\d\d)")
 POSITION_WORDS = (frozenset({"lat", "latitude", "y"}), frozenset({"lon", "long", "lng", "longitude", "x"}))
 SYSTEM_WORDS = frozenset("coord coordonnee coordonnees gps wgs wgs84 84 lambert lambert93 l93 93 72 2008".split())
@@ -36,8 +37,7 @@ CONTACT_HEADERS = {
     "|directeur|directrice|directeur/trice|chef d'etablissement|gerant|exploitant",
     "contact_phone": "portable|mobile|telephone prive|tel portable|telephone portable|tel mobile|telephone du contact"
     "|gsm|portable perso|portable personnel|tel perso",
-    "contact_email": "courriel|email|e-mail|mail|adresse mail|mail pro|email pro|courriel pro|mail professionnel"
-    "|courriel professionnel|mail perso|email perso|courriel perso|mail personnel|courriel personnel",
+    "contact_email": "|".join(EMAIL_HEADERS),
 }
 
 # Accepted headers by content type and field, separated by "|". The first one found in the file is used.
@@ -183,10 +183,11 @@ def _reassign_deputy_phones(mapping: Mapping[str, str]) -> dict[str, str]:
 
 
 def _holds_phones(column: str, cells: Sequence[str]) -> bool:
-    """Return whether every cell is a phone number.
+    """Return whether every cell is a phone number, apart from those that say why there is none.
 
     Nine digits could also be a company number, so a leading 0 or +, or a “domicile” header, is required.
     """
+    cells = [cell for cell in cells if not NO_PHONE.fullmatch(normalize_header(cell))]
     has_clue = any(cell.startswith(("0", "+")) or "domicile" in _list_words(column) for cell in cells)
     return has_clue and all(FULL_PHONE_NUMBER.fullmatch(cell.partition("(")[0].strip()) for cell in cells)
 

@@ -57,7 +57,7 @@ def import_entries(
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
     report.notes += directory_import.queue_deputy_copies(row_importer.corrections, row_importer.existing.values())
     report.notes += row_importer.move_unlisted(drafts)
-    report.notes += row_importer.list_missing_entry_notes()
+    report.notes += row_importer.list_successor_notes(drafts) + row_importer.list_missing_entry_notes()
     if type_.model is Person and "rank" not in mapping.values() and not section.persons.exclude(rank=None).exists():
         report.is_ranked_by_row = directory_import.rank_in_file_order(drafts, row_importer.principals)
     _save_rows(row_importer, drafts, user, report)

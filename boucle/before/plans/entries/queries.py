@@ -77,7 +77,7 @@ class EntryList:
     type: EntryType
     rows: list[EntryRow]
     is_staff: bool
-    totals: list[tuple[Any, int]] = field(default_factory=list)
+    totals: list[tuple[Any, int, int]] = field(default_factory=list)  # (label, sum, rows without a figure)
     groups: list[EntryGroup] = field(default_factory=list)
     chain: list[CallChainLink] = field(default_factory=list)
     others: list[EntryRow] = field(default_factory=list)
@@ -100,7 +100,7 @@ def build_entry_list(type_: EntryType, entries: Iterable[Entry], *, is_staff: bo
         type_,
         rows,
         is_staff,
-        totals=[(type_.labels[name], _sum_column(rows, name)) for name in type_.totals if _sum_column(rows, name)],
+        totals=list(_sum_columns(rows, type_)),
         groups=list(_group_rows(rows, type_)) if type_.groups else [],
         **_build_call_chain(rows),
     )
@@ -146,8 +146,11 @@ def _is_number_field(type_: EntryType, name: str) -> bool:
     return type_.model._meta.get_field(name).get_internal_type() in {"PositiveIntegerField", "FloatField"}
 
 
-def _sum_column(rows: Iterable[EntryRow], name: str) -> int:
-    return sum(getattr(row.entry, name) or 0 for row in rows)
+def _sum_columns(rows: Sequence[EntryRow], type_: EntryType) -> Iterator[tuple[Any, int, int]]:
+    for name in type_.totals:
+        figures = [getattr(row.entry, name) for row in rows]
+        if total := sum(filter(None, figures)):
+            yield type_.labels[name], total, figures.count(None)
 
 
 def _group_rows(rows: Sequence[EntryRow], type_: EntryType) -> Iterator[EntryGroup]:

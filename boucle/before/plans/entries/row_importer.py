@@ -261,6 +261,19 @@ class RowImporter:
             moves[note].append(f"{_format_entry(each)} {each.rank} → {ranks[each]}")
         return [note % {"names": " ; ".join(names)} for note, names in moves.items()]
 
+    def list_successor_notes(self, drafts: Sequence[editing.EntryDraft]) -> list[str]:
+        """Return a note for each new person without a rank whose predecessor stays in the call order."""
+        predecessors = {
+            key[0]: each for key, each in self.existing.items() if key not in self.first_lines and each.pk in self.ranks
+        }
+        note = _("%(name)s is not in the call order, while %(former)s stays in it. Change the call order by hand.")
+        return [
+            note % {"name": draft.contact.name, "former": _format_entry(former)}
+            for draft in drafts
+            if draft.contact and draft.contact.name and not draft.fields.get("rank")
+            if (former := predecessors.get(_fold_values([draft.fields.get("function")])[0]))
+        ]
+
     def list_missing_entry_notes(self) -> list[str]:
         """Return a note that lists the existing entries missing from the file. The import does not delete them."""
         changed = {*self.moved, *(each.entry for each in self.corrections)}

@@ -38,6 +38,7 @@ LIVESTOCK = re.compile(
     r"\d (poul\w+|volailles|canards|dindes|vaches|bovins|veaux|porcs|truies|ovins|brebis|moutons|chevres|chevaux"
     r"|animaux|betes|tetes)\b"
 )
+LODGINGS = re.compile(r"\d+ (emplacements|chambres|logements|appartements|mobil.?homes|classes)$")
 GONE = re.compile(r"vendu|reforme|supprime|n.existe plus")
 IMMEDIATE = re.compile(r"immediat(e|ement|ely)?|(tout )?de suite|sans delai")
 SEVERAL_NAMES = re.compile(r"\w{2} \w+ *(\n|/|;|&| et | ou ) *\w+ \w{2}")
@@ -96,7 +97,8 @@ class RowParser:
         self.columns_by_field: dict[str, list[str]] = {}
         for column in sorted(filter(columns.get, columns), key=engine.is_longitude):
             self.columns_by_field.setdefault(columns[column], []).append(column)
-        self.has_mixed_phones = content == Content.DIRECTORY and any(
+        self.is_directory = content == Content.DIRECTORY
+        self.has_mixed_phones = self.is_directory and any(
             name == "contact_phone" and engine.is_plain_phone_header(column) for column, name in columns.items()
         )
         self.variety = variety or (MeansType.OTHER.value if content == Content.MEANS else self.guess_default_type(rows))
@@ -121,6 +123,7 @@ class RowParser:
             elif cell := text.clean_line(SEPARATORS.get(name, " ").join(cells)):
                 parsed.data[name] = self.parse_cell(columns[0], name, cell, parsed.notes)
         parsed.closure = next(filter(None, (statuses.find_closure(cell) for cell in self.list_remarks(row))), "")
+        parsed.closure = parsed.closure or self.find_departure(row)
         for column, cell in row.cells.items():
             if files.normalize_header(column) in AVAILABILITY_HEADERS and scalars.parse_boolean(cell) is False:
                 parsed.closure = f"{column} : {cell}"[:80]
@@ -156,6 +159,11 @@ class RowParser:
             cell for column, cell in row.cells.items() if self.columns.get(column) not in (*COUNT_FIELDS, "on_call")
         ]
 
+    def find_departure(self, row: files.Row) -> str:
+        """Return the remark that says that a directory's person has left their post, or ""."""
+        remarks = (cell for column, cell in row.cells.items() if self.is_directory and not self.columns.get(column))
+        return next(filter(statuses.mentions_departure, remarks), "")[:80]
+
     def parse_cell(self, column: str, name: str, cell: str, notes: list[str]) -> str:
         if name in DURATION_UNITS:
             if column in self.columns_with_units and numbers.NUMBER.fullmatch(cell):
@@ -174,8 +182,8 @@ class RowParser:
             if AREA.search(f"{cell} {column}"):
                 notes.append(_("“%(cell)s” is an area, not a count: it is left out.") % {"cell": cell[:60]})
                 return ""
-            if name == "people" and LIVESTOCK.search(text.fold(cell)):
-                notes.append(_("“%(cell)s” counts animals, not people: it is left out.") % {"cell": cell[:60]})
+            if name == "people" and (note := _find_not_people_note(cell)):
+                notes.append(note % {"cell": cell[:60]})
                 return ""
             parsed = parse(cell, self.decimal_separators[column])
             if name == "quantity" and parsed.value == 0:  # a stored quantity is at least 1, so this goes in the name
@@ -229,6 +237,12 @@ class RowParser:
                 parsed.notes.append(note % {"kind": self.choices["variety"][found][0]})
                 parsed.has_inferred_type = not cell
         parsed.data["variety"] = found or cell
+
+
+def _find_not_people_note(cell: str) -> str:
+    if LIVESTOCK.search(text.fold(cell)):
+        return _("“%(cell)s” counts animals, not people: it is left out.")
+    return _("“%(cell)s” is not a number of people: it is left out.") if LODGINGS.match(text.fold(cell)) else ""
 
 
 def _format_access(column: str, cell: str) -> str:

@@ -137,7 +137,10 @@ class RowImporter:
             return closed % {"status": status[:60]}
         if column := cells.find_excluding_column(row.cells, self.flag_columns):
             message = _("Not imported, because of its column “%(column)s”. If it was imported earlier, remove it.")
-            return message % {"column": column[:60]}
+            # Only the deciding words are quoted: the rest of the cell may be personal, and the report is stored.
+            words = statuses.find_closure(row.cells[column])
+            quote = " " + _("The cell says “%(words)s”.") % {"words": words} if words else ""
+            return message % {"column": column[:60]} + quote
         if closure := cells.find_closure(row.cells, self.run.mapping, self.remark_columns):
             return closed % {"status": closure}
         return ""

@@ -9,6 +9,7 @@ NOT_THEIRS = re.compile(
     rf"{scalars.OUTDATED.pattern}|\b(fille|fils|gendre|niece|neveu|soeur|frere|mere|pere|amie?|voisine?s?"
     r"|(tut|curat)(eur|rice)|aidante?|infirmier?e?|medecin|docteur|dr|gardien(ne)?|auxiliaire|daughter|neighbou?r)\b"
 )
+NO_ANSWER = re.compile(r"\bne repond (plus|pas|jamais)\b")  # the number is still the person's own, so it is kept
 # Matches a label that describes the preceding value: text in brackets, or the words up to the next separator.
 TRAILING_LABEL = re.compile(r"\s*\([^()]*\)|[^,;/(:]*(?=[,;/(]| - | ou )|")
 

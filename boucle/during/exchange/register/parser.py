@@ -151,16 +151,23 @@ def _suggests_departure(column: str, cell: str) -> bool:
 
 def _list_call_warnings(person: ListedPerson) -> list[str]:
     """Return warnings about unreadable phone numbers, and about refusals to be registered or contacted."""
-    warning = _("%(name)s (%(source)s): check the phone number “%(cell)s”, which was not read in full.")
-    who = {"name": person.name, "source": person.source}
-    not_theirs = _("%(name)s (%(source)s): “%(cell)s” has an old number or somebody else’s. It is kept as a remark.")
-    warnings = [
-        (warning if labels.remove_not_theirs(cell, PHONE) == cell else not_theirs) % {**who, "cell": cell[:80]}
-        for cell in person.unread_phones
-    ]
+    who = {"name": person.name, "source": person.source, "phones": ", ".join(person.phones)}
+    warnings = [_choose_phone_warning(cell, person) % {**who, "cell": cell[:80]} for cell in person.unread_phones]
     warning = _("%(name)s (%(source)s): the column “%(column)s” says no. Check their consent before contacting them.")
     refused = [column for column, cell in person.cells.items() if text.fold(cell).startswith(("non", "refus", "no "))]
     return warnings + [warning % {**who, "column": each} for each in refused if CONTACT_CONSENT.search(text.fold(each))]
+
+
+def _choose_phone_warning(cell: str, person: ListedPerson) -> str:
+    if labels.remove_not_theirs(cell, PHONE) == cell:
+        return _("%(name)s (%(source)s): check the phone number “%(cell)s”, which was not read in full.")
+    warning = (
+        _("%(name)s (%(source)s): “%(cell)s” says that a number does not answer. The cell is kept as a remark.")
+        if labels.NO_ANSWER.search(text.fold(cell))
+        else _("%(name)s (%(source)s): “%(cell)s” has an old number or somebody else’s. It is kept as a remark.")
+    )
+    calls = _("Numbers to call: %(phones)s.") if person.phones else _("This person has no number to call.")
+    return f"{warning} {calls}"
 
 
 def _parse_own_phones(cell: str, country: str) -> list[str]:

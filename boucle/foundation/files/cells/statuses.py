@@ -13,6 +13,11 @@ CLOSURE = re.compile(
 )
 CAPITALS = re.compile(r"\b(FERMÉE?|ANNUL[ÉE]E?|REPORTÉE?)\b(?! (?:LES?|EN|DU|SI|le|les|en|du|si)\b)")
 DEATH = re.compile(r"\b(?:d[ée]c[ée]d[ée]e?|dcd)\b|†|✝", re.IGNORECASE)
+DEPARTURE = re.compile(
+    r"\b(?:retraitée?|(?:en|[àa] la) retraite|retraite depuis|a (?:quitt|d[ée]missionn)[ée]|mutée?"
+    r"|partie? (?:depuis|en 20\d\d)|ne travaille plus|plus en (?:poste|fonction))\b",
+    re.IGNORECASE,
+)
 
 
 def find_closure(cell: str) -> str:
@@ -23,3 +28,8 @@ def find_closure(cell: str) -> str:
 
 def mentions_death(cell: str) -> bool:
     return DEATH.search(cell) is not None
+
+
+def mentions_departure(cell: str) -> bool:
+    """Return whether a remark says that a person has left their post: `retraitée depuis mars`."""
+    return DEPARTURE.search(cell) is not None

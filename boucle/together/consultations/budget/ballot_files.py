@@ -36,6 +36,21 @@ VOID_REMARK = re.compile(
     r"|^a (annuler|ecarter|exclure|ignorer)\b"
 )
 CHOICE_COLUMN = re.compile(r"(choix|voeu|choice) (n )?\d+|\d+ ?\w{0,4} (choix|voeu|choice)")
+CHOICE_HEADERS = [
+    header
+    for word in ("choix", "voeu", "choice")
+    for n in range(1, 11)
+    for header in (f"{word} {n}", f"{word} n {n}", *(f"{n}{ending} {word}" for ending in ("er", "e", "eme")))
+]
+WEIGHT_COLUMN = re.compile(
+    r"(nombre|nbre?|nb|quantite|qte|effectif|count|poids|weight)"
+    r"|((nombre|nbre?|nb|quantite|qte|total|number) (de |d |of )?)(bulletins?|ballots?|votants?|exemplaires?|fois)\b.*"
+    r"|bulletins( identiques)?|votants|exemplaires"
+)
+LEFT_OUT_COLUMN = re.compile(r"(remarque|observation|commentaire|remark|comment|note)s?|bureau( de vote)?|urne")
+# A polling station or a row number says nothing about whether a ballot is valid.
+REFERENCE = re.compile(r"((bureau( de vote)?|bv|urne|ligne|row|ordre|n|no|num|numero|id|\d+) )+\d+")
+PROJECT_NUMBER = re.compile(r"((n|no|num|numero|number|id|ref|reference|projet|project) )?\d+")
 VALIDITY_COLUMN = re.compile(r"(bulletin )?(valide?|valable|validite)")
 
 
@@ -50,22 +65,41 @@ class PaperBallot:
 def read_rows(file: BinaryIO, items: Sequence[Item], notes: list[str]) -> tuple[list[str], list[files.Row]]:
     known = [word for words in (*BALLOT_WORDS.values(), *TOTALS_WORDS.values()) for word in words]
     known += [files.normalize_header(label) for item in items for label in (item.text, f"projet {item.number}")]
+    known += CHOICE_HEADERS  # or a ballot that lists titles would be taken for the header
     # A ballot with a single “X” looks like a heading.
     return spreadsheets.read_rows(file, MAX_BALLOTS, known, notes, has_headings=False)
 
 
 def guess_mapping(columns: Sequence[str], items: Sequence[Item]) -> dict[str, str]:
     """Map each column to a project's number, or to a field of a ballot or of the totals."""
-    named = (column for column in columns if not column.startswith("#"))  # “#2” is a column without a header
-    fields = {column: str(item.number) for column in named if (item := find_item(items, column))}
+    named = [column for column in columns if not column.startswith("#")]  # “#2” is a column without a header
+    numbered = [column for column in named if _is_project_number(items, column)]
+    # One number that the site does not have shows that the file numbers the projects in its own way.
+    doubtful = [] if all(find_item(items, column) for column in numbered) else numbered
+    fields = {each: str(item.number) for each in named if each not in doubtful and (item := find_item(items, each))}
     totals = spreadsheets.match_columns(columns, TOTALS_WORDS)
-    if "votes" in totals and not fields:
+    if "votes" in totals and not fields and not doubtful:
         # Prefer the title: the number may be a row number rather than the project's number.
         fields = {totals["votes"]: "votes", totals.get("title") or totals.get("number", ""): "title"}
         return {column: fields.get(column, "") for column in columns}
-    others = spreadsheets.match_columns([column for column in columns if column not in fields], BALLOT_WORDS)
+    others = spreadsheets.match_columns(
+        [column for column in columns if column not in (*fields, *doubtful)], BALLOT_WORDS
+    )
     fields |= {column: name for name, column in others.items()}
-    return {column: fields.get(column, UNKNOWN) for column in columns}
+    left_out = {column: "" for column in columns if LEFT_OUT_COLUMN.fullmatch(files.normalize_header(column))}
+    return dict.fromkeys(columns, UNKNOWN) | left_out | fields
+
+
+def _is_project_number(items: Sequence[Item], label: str) -> bool:
+    words = text.tokenize(label)
+    return bool(PROJECT_NUMBER.fullmatch(" ".join(words))) and all(text.tokenize(each.text) != words for each in items)
+
+
+def uses_project_numbers(rows: Sequence[files.Row], mapping: Mapping[str, str], items: Sequence[Item]) -> bool:
+    """Return whether a column header, or a row of totals, names a project by its number alone."""
+    labels = [column for column in mapping if not column.startswith("#")]
+    labels += [cell for row in rows for column, cell in row.cells.items() if mapping.get(column) == "title"]
+    return any(_is_project_number(items, label) for label in labels)
 
 
 def find_item(items: Sequence[Item], label: str) -> Item | None:
@@ -83,6 +117,7 @@ def parse_ballots(
     rows: Sequence[files.Row], mapping: Mapping[str, str], items: Sequence[Item], notes: list[str]
 ) -> list[PaperBallot]:
     """Parse a sheet with one row per ballot and one column per project. A column of access codes is optional."""
+    _refuse_weights(rows, mapping)
     used = _check_mapping(mapping, notes)
     columns = {item: used[str(item.number)] for item in items if str(item.number) in used}
     notes += _list_absent_notes([item for item in items if item not in columns])
@@ -131,9 +166,26 @@ def parse_totals(
             totals[item] = votes
             counted.append(row)
     raise_errors(errors)
-    notes += _list_remark_notes(counted, mapping)
+    figures = {column: "votes" for column in mapping if all(_is_figure(row.cells.get(column, "")) for row in counted)}
+    notes += _list_remark_notes(counted, {**mapping, **figures})
     notes += _list_absent_notes([item for item in items if item not in totals])
     return totals
+
+
+def _is_figure(cell: str) -> bool:
+    return not cell or cell.isdecimal()
+
+
+def _refuse_weights(rows: Sequence[files.Row], mapping: Mapping[str, str]) -> None:
+    """Raise ValidationError if a column says that a row stands for several ballots, even if it is left out."""
+    message = _(
+        "The column “%(name)s” seems to give a number of ballots for each row, and cannot be read. Make one row per"
+        " ballot and delete this column, or give totals: columns “Project” and “Votes”."
+    )
+    for column, name in mapping.items():
+        is_weight = not name.isdigit() and WEIGHT_COLUMN.fullmatch(files.normalize_header(column))
+        if is_weight and any(row.cells.get(column, "") not in ("", "1") for row in rows):
+            raise ValidationError(message % {"name": column})
 
 
 def _check_mapping(mapping: Mapping[str, str], notes: list[str]) -> dict[str, str]:
@@ -144,6 +196,9 @@ def _check_mapping(mapping: Mapping[str, str], notes: list[str]) -> dict[str, st
             "Columns such as “%(name)s” cannot be read. Make one column per project, with its votes or crosses."
         )
         raise ValidationError(message % {"name": choice})
+    if numbered := [each for each in unknown if each[0] != "#" and _is_project_number((), each)]:
+        message = _("The file’s project numbers do not match the site’s. Choose the project of each column: %(names)s.")
+        raise ValidationError(message % {"names": ", ".join(numbered)[:500]})
     message = _("The column “%(name)s” is not the title or number of a project.")
     raise_errors([message % {"name": column} for column in unknown])
     used = {name: column for column, name in mapping.items() if name}
@@ -157,7 +212,8 @@ def _check_mapping(mapping: Mapping[str, str], notes: list[str]) -> dict[str, st
 def _list_remark_notes(rows: Sequence[files.Row], mapping: Mapping[str, str]) -> Iterator[str]:
     lines: dict[str, list[str]] = {}
     for row in rows:
-        if words := files_queries.quote_unmapped_cells(row.cells, mapping):
+        remarks = {column: cell for column, cell in row.cells.items() if not _is_reference(column, cell)}
+        if words := files_queries.quote_unmapped_cells(remarks, mapping):
             lines.setdefault(words, []).append(str(row.line))
     for words, listed in lines.items():
         message = ngettext(
@@ -166,6 +222,11 @@ def _list_remark_notes(rows: Sequence[files.Row], mapping: Mapping[str, str]) ->
             len(listed),
         )
         yield message % {"lines": ", ".join(listed), "words": words}
+
+
+def _is_reference(column: str, cell: str) -> bool:
+    label = f"{files.normalize_header(column)} {cell}" if cell.isdecimal() else cell
+    return bool(REFERENCE.fullmatch(" ".join(text.tokenize(label))))
 
 
 def _list_absent_notes(items: Sequence[Item]) -> Iterator[str]:

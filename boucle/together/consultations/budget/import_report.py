@@ -13,7 +13,15 @@ from boucle.together.consultations.models import Consultation, Item
 def list_warnings(consultation: Consultation, rows: Sequence[ImportedProject], mapping: Mapping[str, str]) -> list[str]:
     saved = [(row.project, row.item) for row in rows if row.item and not row.project.rejection]
     kept = consultation.items.exclude(pk__in=[row.item.pk for row in rows if row.item]).values_list("text", flat=True)
+    renumbered = _(
+        "The site does not keep the file’s numbers: %(names)s. Use the site’s numbers, or titles, on paper ballots."
+    )
     lists = {
+        renumbered: [
+            f"{item.text[:40]} ({project.number} → {item.number})"
+            for project, item in saved
+            if project.number not in (None, item.number)
+        ],
         _("Projects that are not in this file, and were kept: %(names)s. Delete any that the file renames."): [*kept],
         _("Columns not imported: %(names)s."): [column for column, name in mapping.items() if not name],
         _("Projects whose place was not found on the map: %(names)s."): [

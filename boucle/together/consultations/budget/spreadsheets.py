@@ -29,6 +29,7 @@ PROJECT_WORDS = {
     "title": TITLE_WORDS,
 }
 FINAL_COST = re.compile(r"\b(retenu|valide|final|definitif)")
+REQUESTED_COST = re.compile(r"\b(demande|souhaite|sollicite|requested)")
 TAX = re.compile(r"\s*\(?(?<![a-z])(?:(h\.?t\.?|htva|hors (?:taxes?|tva))|t\.?t\.?c\.?|tvac)\)?$", re.IGNORECASE)
 VERDICT_COLUMN = re.compile(r"(projet )?(recevable|recevabilite|retenu|eligible|eligibilite|faisable|valide)")
 REJECTION = re.compile(
@@ -48,6 +49,7 @@ class Project:
     line: int
     rejection: str  # the cell that says that the project is ruled out or withdrawn
     cost_note: str = ""
+    number: int | None = None  # the file's own number, which the site does not keep
 
 
 def read_rows(
@@ -97,12 +99,15 @@ def read_project_rows(file: BinaryIO, notes: list[str]) -> tuple[list[str], list
 
 def guess_project_mapping(columns: Sequence[str]) -> dict[str, str]:
     """Map each column to a field, or to "" if it is left out."""
-    final_first = sorted(
-        columns, key=lambda each: (not FINAL_COST.search(text.fold(each)), "ht" in text.tokenize(each))
-    )
+    final_first = sorted(columns, key=_rank_cost_column)
     matched = match_columns(columns, PROJECT_WORDS) | match_columns(final_first, {"cost": PROJECT_WORDS["cost"]})
     fields = {column: name for name, column in matched.items() if name not in ("number", "private")}
     return {column: fields.get(column, "") for column in columns}
+
+
+def _rank_cost_column(column: str) -> tuple[bool, bool, bool]:
+    header = text.fold(column)
+    return not FINAL_COST.search(header), bool(REQUESTED_COST.search(header)), "ht" in text.tokenize(column)
 
 
 def parse_projects(rows: Sequence[files.Row], mapping: Mapping[str, str], *, needs_cost: bool) -> list[Project]:
@@ -112,15 +117,16 @@ def parse_projects(rows: Sequence[files.Row], mapping: Mapping[str, str], *, nee
         raise ValidationError(_("No column gives the projects’ titles: name it “Title”."))
     if len(used) < len(list(filter(None, mapping.values()))):
         raise ValidationError(_("Choose one column for each field."))
+    used |= match_columns([column for column, name in mapping.items() if not name], {"number": NUMBER_WORDS})
     projects, errors = [], []
     for row in rows:
         cells = {name: row.cells.get(used.get(name, ""), "") for name in PROJECT_WORDS}
         (cost, note), rejection = _parse_cost(cells["cost"], used.get("cost", "")), _find_rejection(row, mapping)
         position = f"{cells['lat'].replace(',', '.')}, {cells['lon'].replace(',', '.')}".strip(", ")
         title, address = text.clean_line(cells["title"]), text.clean_line(cells["address"])
-        project = Project(
-            title, text.clean(cells["detail"]), cost, address, position, cells["image"], row.line, rejection, note
-        )
+        number = int(cells["number"]) if re.fullmatch(r"\d{1,4}", cells["number"]) else None
+        detail = text.clean(cells["detail"])
+        project = Project(title, detail, cost, address, position, cells["image"], row.line, rejection, note, number)
         messages = () if rejection else _list_project_errors(project, cells["cost"], needs_cost=needs_cost)
         errors += [format_error(row.line, message) for message in messages]
         projects.append(project)

@@ -15,6 +15,7 @@ from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.files.cells import scalars, statuses
+from boucle.foundation.files.engine.headers import EMAIL_HEADERS
 from boucle.foundation.files.queries import quote_unmapped_cells
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -34,7 +35,9 @@ WITHDRAWAL = re.compile(
     r"|\b(desiste|demissionn)|^(a )?refuse?$|\bne participera (plus|pas)( au panel| a la consultation)?\W*$"
 )
 # A yes/no column with one of these headers says who may be invited.
-OPT_IN_COLUMN = re.compile(r"^(e ?)?mail$|^courriel$|\b(accord|accept|consent|autoris|rgpd|par (e ?)?(mail|courriel))")
+OPT_IN_COLUMN = re.compile(
+    r"^(e ?)?mail$|^(courriel|mel)$|\b(accord|accept|consent|autoris|rgpd|par (e ?)?(mail|courriel))"
+)
 AGREEMENT_COLUMN = re.compile(r"^(accord|accept\w*|consent\w*)( (de |pour |a )?particip\w+| rgpd)?$")
 OPT_OUT_COLUMN = re.compile(r"\b(ne (pas|plus) (inviter|contacter|solliciter)|refus|desist|desinscri|opposition)")
 PERSON_WORDS = re.compile(
@@ -55,10 +58,7 @@ COLUMN_ALIASES = {
         "prenom et nom",
         "personne",
     ),
-    "email": (
-        *("email", "e mail", "mail", "courriel", "adresse electronique", "adresse mail", "adresse e mail"),
-        *(f"{word} {use}" for word in ("email", "mail", "courriel") for use in ("pro", "professionnel", "perso")),
-    ),
+    "email": EMAIL_HEADERS,
     "group": ("group", "groupe", "famille", "famille d acteurs", "college"),
 }
 FALLBACK_GROUP_HEADERS = ("categorie", "category", "organisme", "organisation", "structure")  # best first

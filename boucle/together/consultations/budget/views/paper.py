@@ -134,6 +134,14 @@ class BallotImport(ConsultationImport):
             form.add_mode_field(self.earlier)
         return form
 
+    def build_preview_context(self, upload: bytes, form: ColumnMappingForm) -> dict[str, Any]:
+        context, mapping = super().build_preview_context(upload, form), form.get_mapping()
+        if "votes" not in mapping.values() and not form["count"].value():
+            context["options"] = [each for each in context["options"] if each.name != "count"]
+        if ballot_files.uses_project_numbers(self.rows, mapping, self.items):
+            context["numbered_items"] = self.items
+        return context
+
     def is_confirmed(self, upload: bytes) -> bool:
         if super().is_confirmed(upload) and self.earlier and not self.request.POST.get("mode"):
             messages.error(self.request, _("Nothing was counted: choose whether to add these ballots or to replace."))
