@@ -85,7 +85,7 @@ class NewOutageSchedule:
 class ParsedFiles:
     """The parsed content of uploaded files, before it is saved.
 
-    `former` maps the code of each changed service to its previous figures.
+    `former` maps the code of each changed service to its previous numeric values.
     """
 
     source: str
@@ -139,7 +139,7 @@ def parse_dependencies_file(
 
 
 def _keep_stored_figures(inventory: Inventory, needs: list[NewDependency], extra: ExtraCells) -> list[Problem]:
-    """Give each row the stored figures that it leaves empty, and return a note for each row changed in this way."""
+    """Fill the empty cells of imported dependencies with the stored values. Return a note for each row changed."""
     dependencies = Dependency.objects.filter(service__inventory=inventory)
     stored = {
         (each["service__code"], each["supplier__code"], each["group"]): each

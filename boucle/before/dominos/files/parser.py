@@ -199,7 +199,7 @@ def _list_kept(service: Service, fields: dict[str, Any], cell: dict[str, str], l
 
 
 def _update_service(service: Service, fields: dict[str, Any], cell: dict[str, str], line: int) -> list[Problem]:
-    """Apply a row to a stored service, except its empty cells. Return a note on the values that are kept."""
+    """Copy a row's non-empty cells to a stored service. Return a note that lists the stored values left in place."""
     labels = {
         "name": _("the name"), "kind": _("the type"), "network": _("the network"), "place": _("the commune"),
         "people": _("the number of people"), "vulnerability": _("the vulnerability"), "tranche": _("the tranche"),

@@ -142,7 +142,7 @@ def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]
 
 
 def _find_latest_quantity(columns: Sequence[str]) -> list[str]:
-    """Return the last year's column among those like “Quantité 2026”, or an empty list."""
+    """Among columns such as “Quantité 2026”, return the one with the latest year, as a list of zero or one column."""
     years = {found[1]: each for each in columns if (found := DATED_QUANTITY.fullmatch(normalize_header(each)))}
     return [years[max(years)]] if years else []
 

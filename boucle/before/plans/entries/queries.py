@@ -257,7 +257,7 @@ class Lender:
 
 
 def list_lenders(plan: Plan, *, is_staff: bool) -> list[Lender]:
-    """Return each neighbouring plan with the resources that it lends, followed by this plan with its own.
+    """Return the resources available for loan, grouped by plan: the neighbouring plans first, then `plan` itself.
 
     Contacts are left out. The public sees only the public entries of public plans. Crisis staff also see private
     entries.

@@ -172,7 +172,7 @@ class RowImporter:
         return Outcome.REVISED, " ".join([correction.note, *parsed.notes]).strip()
 
     def queue_deputies(self, person: Person, parsed: ParsedRow) -> bool:
-        """Queue the deputies that a row adds to an existing person or replaces, and return whether there are any."""
+        """Queue the new or changed deputies that a row gives for an existing person. Return whether there are any."""
         people = [each for each in self.existing.values() if isinstance(each, Person)]
         parsed.notes += directory_import.list_principal_notes(person, parsed, people)
         if not any(parsed.deputies):

@@ -146,7 +146,7 @@ class RowParser:
         return parsed
 
     def drop_merged_counts(self, row: files.Row, notes: list[str]) -> files.Row:
-        """Return the row without the counts that it shares with the row above, which a total would count twice."""
+        """Return the row without any quantity cell that is merged with the row above, so that totals count it once."""
         fields = {self.columns.get(each) for each in row.merged if row.cells.get(each, "")[:1].isdigit()}
         shared = [each for each in row.cells if self.columns.get(each) in fields & SUMMED_FIELDS]
         note = _("“%(cell)s” is merged with the row above, and is counted only there.")
@@ -154,7 +154,7 @@ class RowParser:
         return replace(row, cells={column: cell for column, cell in row.cells.items() if column not in shared})
 
     def list_remarks(self, row: files.Row) -> list[str]:
-        """Return the cells in which to look for words such as “closed”. Counts and on-call periods are excluded."""
+        """Return the cells to search for words such as “closed”: all except quantities and on-call periods."""
         return [
             cell for column, cell in row.cells.items() if self.columns.get(column) not in (*COUNT_FIELDS, "on_call")
         ]

@@ -115,8 +115,8 @@ class RowImporter:
     def _skip_and_withdraw(self, row: ImportRow, first: ImportRow, ban: str) -> RowResult:
         """Skip a row that must not be published, and archive its fiche if one exists.
 
-        `ban` is the message that gives the reason. `first` is the first row of the file that has the same key, and may
-        be `row` itself. The fiche comes from an earlier import, or from `first`.
+        `ban` is the reason to show in the report. `first` is the file's first row with the same key, and may be `row`
+        itself. The fiche to archive was created by an earlier import, or from that first row.
         """
         draft = self.drafts[row.pk]
         if first is row:

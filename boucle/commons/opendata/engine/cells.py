@@ -67,7 +67,7 @@ def split_period(value: str) -> tuple[str, str]:
 
 
 def parse_is_full(value: str) -> ParsedCell[str]:
-    """Parse a “full” cell into "true" or "false".
+    """Parse a cell that says whether a place is full, and return "true" or "false".
 
     Only a clear yes gives "true", because a place wrongly marked as full turns people away.
     """
@@ -115,9 +115,10 @@ def find_closure(cells: Mapping[str, str], mapping: Mapping[str, str], remark_co
 
 
 def list_flag_columns(columns: Iterable[str]) -> dict[str, tuple[bool | None, ...]]:
-    """Map each yes/no column that controls publication to the answers that exclude a row.
+    """Find the yes/no columns that control publication, and map each to the answers that exclude a row.
 
-    For example, “Ne pas publier” excludes on True. A consent column excludes on False and on None (no clear answer).
+    In a “Ne pas publier” column, a yes (True) excludes the row. In a consent column, a no (False) or an unclear answer
+    (None) excludes the row.
     """
     headers = {column: re.sub(" (oui non|o n)$", "", files.normalize_header(column)) for column in columns}
     patterns = {
@@ -135,7 +136,7 @@ def is_about_publication(words: str) -> bool:
 def find_excluding_column(cells: Mapping[str, str], flags: Mapping[str, tuple[bool | None, ...]]) -> str:
     """Return the column whose cell says that the row must not be published, or "".
 
-    `flags` comes from `list_flag_columns`. A remark such as “ne pas publier” counts in any column.
+    `flags` comes from `list_flag_columns`. Also look for a remark such as “ne pas publier” in every column.
     """
     for column, value in cells.items():
         is_flagged = column in flags and any(

@@ -152,7 +152,10 @@ def _list_project_errors(project: Project, cost_cell: str, *, needs_cost: bool) 
 
 
 def _parse_cost(cell: str, column: str) -> tuple[int | None, str]:
-    """Return a cost in whole euros, and a note if the cell says more. Cents are rounded up, to stay within budget."""
+    """Return a cost in whole euros, and a note if the cost was rounded, is approximate or excludes tax.
+
+    Cents are rounded up, to stay within budget.
+    """
     amount, tax = units.add_unit(TAX.sub("", cell), column), TAX.search(cell)
     value = numbers.parse_number(amount, is_whole=True, units=numbers.EUROS).value
     value = numbers.parse_number(amount, units=numbers.EUROS).value if value is None else value

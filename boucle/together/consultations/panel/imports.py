@@ -109,7 +109,7 @@ def guess_mapping(columns: Sequence[str], rows: Sequence[files.Row]) -> dict[str
 
 
 def parse_rows(rows: Sequence[files.Row], mapping: Mapping[str, str], notes: list[str]) -> list[ListedPerson]:
-    """Return the person of each row. Refusals are looked for in every column, even those that are left out."""
+    """Return the person of each row. Look for a refusal to be invited in every column, even an unmapped one."""
     spares = [column for column, name in mapping.items() if name == "spare_email"]
     columns = {name: column for column, name in mapping.items() if name and column not in spares}
     if not {"name", "email"} & set(columns):
