@@ -94,9 +94,9 @@ class AnalyseForm(forms.Form):
         },
     )
 
-    def __init__(self, *args: Any, has_ended: bool, **options: Any) -> None:
+    def __init__(self, *args: Any, is_closed: bool, **options: Any) -> None:
         super().__init__(*args, **options)
-        if not has_ended:
+        if not is_closed:
             del self.fields["reason"]
 
 

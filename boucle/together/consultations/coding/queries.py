@@ -52,7 +52,7 @@ class CodedText:
 class QuoteCandidate:
     """An answer that may be quoted, and its current quote if it has one.
 
-    `group` is empty if the group is small enough to identify the author, even for the facilitator.
+    `group` is empty if naming so small a group could identify the author. The facilitator does not see it either.
     """
 
     answer: Answer
@@ -73,7 +73,10 @@ def list_codable_answers(consultation: Consultation) -> QuerySet[Answer]:
 
 
 def list_codes(consultation: Consultation) -> QuerySet[Code]:
-    """Return the codes. Each is annotated with its number of `answers`, and the number of items `made` from it."""
+    """Return the codes (the themes with which open answers are tagged), with two counts.
+
+    `answers` is how many answers have the code. `made` is how many questionnaire items were created from the code.
+    """
     codes = consultation.codes.exclude(label=EMPTY_CODE_LABEL)
     return codes.annotate(answers=Count("codings__answer", distinct=True), made=Count("items", distinct=True)).order_by(
         "facet", "label", "id"
@@ -125,7 +128,10 @@ def assign_coder_letters(coding: consultations_coding.CodingAgreement, coder: Us
 
 
 def list_quote_candidates(item: Item) -> list[QuoteCandidate]:
-    """Return the answers that may be quoted with an item: the reasons given for it, and its source answers."""
+    """Return the answers that may be quoted beside an item.
+
+    They are the reasons that participants gave for the item, and the open answers from which the item was created.
+    """
     allowed = Answer.objects.filter(may_quote=True, sheet__is_sent=True, sheet__round__closed_at__isnull=False)
     coded = Q(pk__in=Coding.objects.filter(code__items=item).values("answer"))
     answers = allowed.filter(coded | (Q(item=item) & ~Q(reason=""))).select_related("item", "sheet__voice__group")

@@ -77,8 +77,8 @@ def analyse_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
         "theme": contribution.theme.slug if contribution.theme else "",
     }
     initial |= {name: getattr(lesson, name) for name in ANALYSIS_FIELDS}
-    has_ended = contribution.is_public and not lesson.is_open
-    form = AnalyseForm(form_actions.get_post_data(request), initial=initial, has_ended=has_ended)
+    is_closed = contribution.is_public and not lesson.is_open
+    form = AnalyseForm(form_actions.get_post_data(request), initial=initial, is_closed=is_closed)
     labels = (_("Understand"), _("Four questions. A cause that can be changed, not someone to blame."), _("Save"))
     extra_context = {
         "raw": lesson.raw,
