@@ -7,6 +7,7 @@ from dataclasses import replace
 from itertools import groupby
 
 from boucle.foundation.core.errors import gettext_noop as _
+from boucle.foundation.files.engine.marks_process import PARTLY_STRUCK
 from boucle.foundation.files.engine.table import Line, Note, Row
 
 MAX_ROW_NOTES = 15  # per kind of mark; further rows share one note
@@ -24,6 +25,9 @@ OTHER_ROWS_NOTES = {
 }
 COLOUR_NOTE = _("Lines coloured unlike the rest, imported like the rest: %(lines)s. Check what the colour means.")
 MERGED_NOTE = _("A merged number is repeated on these lines: %(lines)s. Check that it is not counted twice.")
+PARTLY_STRUCK_NOTE = _(
+    "Part of a cell is struck through on these lines: %(lines)s. That part is left out: check what remains."
+)
 AMOUNT = re.compile(r"(?:0|[1-9]\d{0,3})(?:[.,]\d{1,3})?(?: [^\W\d]+)?")  # not a phone number or a coordinate
 UNCHECKED_NOTE = _("Hidden rows, struck-through rows and comments could not be looked for: check the workbook.")
 
@@ -31,7 +35,7 @@ UNCHECKED_NOTE = _("Hidden rows, struck-through rows and comments could not be l
 def report_marks(
     rows: Iterable[Row], marks: Mapping[int, Mapping[str, str]] | None, notes: list[Note]
 ) -> Iterator[Row]:
-    """Yield every row, setting `is_withdrawn` on hidden and struck-through rows.
+    """Yield every row, setting `is_withdrawn` on hidden and struck-through rows, and cleaning partly struck cells.
 
     `marks` comes from `workbooks.read_marks`: {line number: {kind of mark: text}}, or None if reading failed.
 
@@ -42,15 +46,16 @@ def report_marks(
     if marks is None:
         notes.insert(0, Note("unchecked", UNCHECKED_NOTE))
         marks = {}
+    marks = dict(marks)
     labels = {}
     lines_by_colour: dict[str, list[int]] = defaultdict(list)
-    for row in rows:
+    for row in _drop_struck_text(rows, marks, notes):
         lines_by_colour[marks.get(row.line, {}).get("colour", "")].append(row.line)
         if not ROW_NOTES.keys() & marks.get(row.line, ()):
             yield row
             continue
         labels[row.line] = next((cell[:60] for cell in row.cells.values() if any(map(str.isalpha, cell))), "…")
-        yield replace(row, is_withdrawn=bool(marks[row.line].keys() - {"comment", "colour"}))
+        yield replace(row, is_withdrawn=bool(marks[row.line].keys() & {"hidden", "struck"}))
     found = []
     for kind, message in ROW_NOTES.items():
         # A comment on a title or a header may concern the whole list.
@@ -74,6 +79,28 @@ def report_merged_numbers(lines: Iterable[Line], notes: list[Note]) -> Iterator[
         yield line
     if found:
         notes.append(Note("merged", MERGED_NOTE, {"lines": _format_ranges(found)}))
+
+
+def _drop_struck_text(rows: Iterable[Row], marks: dict[int, Mapping[str, str]], notes: list[Note]) -> Iterator[Row]:
+    """Yield every row without the struck part of its partly struck cells, then add a note that lists those lines.
+
+    If such a cell is not found in its row, the row is marked as struck. The note quotes no text, as it may be stored.
+    """
+    found = []
+    texts: dict[str, str] = {}  # by column; kept for the next row, which may repeat a merged cell
+    for row in rows:
+        texts = {name: text for name, text in texts.items() if name in row.merged}
+        remaining = {kind: text for kind, text in marks.get(row.line, {}).items() if kind.startswith(PARTLY_STRUCK)}
+        if remaining:
+            kinds = {name: PARTLY_STRUCK + "".join(cell.split()) for name, cell in row.cells.items()}
+            texts |= {name: remaining[kind] for name, kind in kinds.items() if kind in remaining}
+            if remaining.keys() - kinds.values():
+                marks[row.line] = {**marks[row.line], "struck": ""}
+        if texts:
+            found.append(row.line)
+        yield replace(row, cells=row.cells | texts) if texts else row
+    if found:
+        notes.insert(0, Note("partly struck", PARTLY_STRUCK_NOTE, {"lines": _format_ranges(found)}))
 
 
 def _report_colours(lines_by_colour: Mapping[str, Sequence[int]]) -> list[Note]:

@@ -1,14 +1,16 @@
 """Script that lists the hidden, struck-through, commented and coloured rows of an xlsx or ods worksheet.
 
 It reads the file on standard input, and prints JSON lines: `[line, "hidden" or "struck" or "comment" or "colour",
-text]`. For a hidden column, `line` is the negated column number. Like `workbook_process`, it runs in its own process
-under a memory limit, and imports nothing from Boucle.
+text]`. For a hidden column, `line` is the negated column number. For a cell that is only partly struck through, it
+prints `[line, "partly struck:" + its whole text without whitespace, remaining text]`. Like `workbook_process`, it runs
+in its own process under a memory limit, and imports nothing from Boucle.
 """
 
 import contextlib
 import io
 import json
 import posixpath
+import re
 import resource
 import sys
 from collections.abc import Iterator
@@ -18,7 +20,13 @@ from zipfile import ZipFile
 MAX_MEMORY_BYTES, MAX_MARKS, MAX_COMMENT_LENGTH = 768 << 20, 250_000, 200
 MAX_COLUMNS = 1024
 FALSE = ("0", "false")
+MAX_OUTPUT_CHARACTERS = 64 << 20
+SEPARATORS = " \n/,;→"  # typed between an old value and the new one
+ODS_WHITESPACE = {"s": " ", "tab": " ", "line-break": "\n"}
+PARTLY_STRUCK = "partly struck:"
 Mark = tuple[int, str, str]
+Run = tuple[str, bool | None]  # a piece of text, and whether it is struck through; None if it follows its cell
+OdsStyles = dict[str, tuple[bool | None, str]]  # name → whether it is struck through, if it says so, and its colours
 
 
 def main() -> None:
@@ -26,10 +34,12 @@ def main() -> None:
         resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
     archive = ZipFile(io.BytesIO(sys.stdin.buffer.read()))
     scan = _scan_ods if "content.xml" in archive.namelist() else _scan_xlsx
+    written = 0
     for count, (line, kind, text) in enumerate(scan(archive, json.loads(sys.argv[1]))):
-        if count > MAX_MARKS:
+        if count > MAX_MARKS or written > MAX_OUTPUT_CHARACTERS:
             raise MemoryError
-        sys.stdout.write(json.dumps([line, kind, " ".join(text.split())[:MAX_COMMENT_LENGTH]]) + "\n")
+        shown = text if kind.startswith(PARTLY_STRUCK) else " ".join(text.split())[:MAX_COMMENT_LENGTH]
+        written += sys.stdout.write(json.dumps([line, kind, shown]) + "\n")
 
 
 def _iter_elements(archive: ZipFile, path: str, *names: str) -> Iterator[Element]:
@@ -58,6 +68,37 @@ def _list_relations(archive: ZipFile, path: str) -> Iterator[tuple[str, str, str
 
 def _has_strike(element: Element) -> bool:
     return any(each.get("val") not in FALSE for each in element.iterfind(".//{*}strike"))
+
+
+def _mark_strike(runs: list[Run], is_cell_struck: bool) -> list[tuple[str, str]]:
+    """Return a "struck" mark for a wholly struck cell, and the remaining text for a partly struck one."""
+    pieces = [(text, is_cell_struck if is_struck is None else is_struck) for text, is_struck in runs]
+    if not any(is_struck and text.strip() for text, is_struck in pieces):
+        return [("struck", "")] if is_cell_struck else []
+    # A space struck along with a word still separates its neighbours.
+    rest = "".join(" " * (text != text.strip()) if is_struck else text for text, is_struck in pieces)
+    if not any(map(str.isalnum, rest)):
+        return [("struck", "")]
+    rest = re.sub(" +", " ", rest).strip().strip(SEPARATORS)
+    return [(PARTLY_STRUCK + "".join("".join(text for text, _is_struck in pieces).split()), rest)]
+
+
+def _read_xlsx_runs(string: Element) -> list[Run]:
+    """Return the runs of a rich text, or nothing for a plain text."""
+    runs = string.findall("{*}r")
+    if runs and string.find("{*}t") is not None:
+        runs.insert(0, string)
+    return [
+        (run.findtext("{*}t", "").replace("_x000D_", ""), None if run.find("{*}rPr") is None else _has_strike(run))
+        for run in runs
+    ]
+
+
+def _scan_xlsx_strikes(row: Element, styles: set[str], texts: dict[str, list[Run]]) -> Iterator[tuple[str, str]]:
+    for cell in filter(len, row):
+        inline = cell.find("{*}is")
+        shared = texts.get(cell.findtext("{*}v", ""), []) if cell.get("t") == "s" else []
+        yield from _mark_strike(shared if inline is None else _read_xlsx_runs(inline), cell.get("s", "0") in styles)
 
 
 def _find_struck_styles(archive: ZipFile) -> set[str]:
@@ -100,7 +141,7 @@ def _scan_xlsx(archive: ZipFile, sheet: str) -> Iterator[Mark]:
     path = {key: target for key, _type, target in _list_relations(archive, "xl/workbook.xml")}[ids[sheet]]
     styles, colours = _find_struck_styles(archive), _find_coloured_styles(archive)
     strings = _iter_elements(archive, "xl/sharedStrings.xml", "si")
-    texts = {str(index) for index, each in enumerate(strings) if _has_strike(each)}
+    texts = {str(index): runs for index, each in enumerate(strings) if (runs := _read_xlsx_runs(each))}
     line = 0
     for row in _iter_elements(archive, path, "row", "col"):
         if row.tag.endswith("}col"):
@@ -115,7 +156,7 @@ def _scan_xlsx(archive: ZipFile, sheet: str) -> Iterator[Mark]:
             cell.get("s", "0") in styles or (texts and cell.get("t") == "s" and cell.findtext("{*}v") in texts)
             for cell in filled
         ):
-            yield line, "struck", ""
+            yield from ((line, *mark) for mark in dict.fromkeys(_scan_xlsx_strikes(row, styles, texts)))
         if used := colours and {colours[style] for cell in filled if (style := cell.get("s", "0")) in colours}:
             yield line, "colour", " ".join(sorted(used))
     for _key, type_, target in _list_relations(archive, path):
@@ -125,7 +166,7 @@ def _scan_xlsx(archive: ZipFile, sheet: str) -> Iterator[Mark]:
 
 
 def _scan_ods(archive: ZipFile, sheet: str) -> Iterator[Mark]:
-    styles: dict[str, tuple[bool, str]] = {}  # name → whether it is struck through, and its colours
+    styles: OdsStyles = {}
     marks: list[Mark] = []
     column_styles: list[str] = []
     line = 1
@@ -139,7 +180,7 @@ def _scan_ods(archive: ZipFile, sheet: str) -> Iterator[Mark]:
                 marks += _mark_columns(first, len(column_styles))
         elif element.tag.endswith("}table-row"):
             first, line = line, line + _count_repeats(element, "rows")
-            if found := list(_scan_ods_row(element, styles, column_styles)):
+            if found := dict.fromkeys(_scan_ods_row(element, styles, column_styles)):
                 marks += [(each, *mark) for each in range(first, min(line, first + MAX_MARKS)) for mark in found]
         elif _get_attribute(element, "name") == sheet:
             yield from marks
@@ -152,30 +193,39 @@ def _count_repeats(element: Element, axis: str) -> int:
     return int(_get_attribute(element, f"number-{axis}-repeated") or 1)
 
 
-def _read_ods_style(style: Element) -> tuple[bool, str]:
+def _read_ods_style(style: Element) -> tuple[bool | None, str]:
     values = {key.rpartition("}")[2]: value for each in style for key, value in each.items()}
     is_link = values.get("text-underline-style", "none") != "none"
     colours = ("" if is_link else values.get("color", ""), values.get("background-color", ""))
     colour = "".join(each for each in colours if each.lower() not in ("#000000", "#ffffff", "transparent"))
-    return any(values.get(f"text-line-through-{each}", "none") != "none" for each in ("style", "type")), colour
+    strikes = [values[key] != "none" for key in ("text-line-through-style", "text-line-through-type") if key in values]
+    return any(strikes) if strikes else None, colour
 
 
-def _scan_ods_row(
-    row: Element, styles: dict[str, tuple[bool, str]], column_styles: list[str]
-) -> Iterator[tuple[str, str]]:
+def _read_ods_runs(element: Element, styles: OdsStyles, inherited: bool | None = None) -> Iterator[Run]:
+    own = styles.get(_get_attribute(element, "style-name"), (None, ""))[0]
+    is_struck = inherited if own is None else own
+    yield ODS_WHITESPACE.get(element.tag.rpartition("}")[2], element.text or ""), is_struck
+    for child in element:
+        yield from _read_ods_runs(child, styles, is_struck)
+        yield child.tail or "", is_struck
+
+
+def _scan_ods_row(row: Element, styles: OdsStyles, column_styles: list[str]) -> Iterator[tuple[str, str]]:
     cell_styles: set[str] = set()
-    text_styles: set[str] = set()
     column = 0
     for cell in row:
         first, column = column, column + _count_repeats(cell, "columns")
         if cell.find("{*}p") is not None:  # a cell without a style has that of its row, or else of its column
             own = _get_attribute(cell, "style-name") or _get_attribute(row, "default-cell-style-name")
-            cell_styles.update([own] if own else column_styles[first:column] or [""])
-            text_styles.update(_get_attribute(each, "style-name") for each in cell.iterfind("{*}p//*"))
+            names = [own] if own else column_styles[first:column] or [""]
+            cell_styles.update(names)
+            is_struck = any(styles[name][0] for name in names if name in styles)
+            if is_struck or cell.find("{*}p/*") is not None:
+                runs = [run for each in cell.iterfind("{*}p") for run in (*_read_ods_runs(each, styles), ("\n", False))]
+                yield from _mark_strike(runs, is_struck)
     if cell_styles and _get_attribute(row, "visibility") in ("collapse", "filter"):
         yield "hidden", ""
-    if any(styles[name][0] for name in (cell_styles | text_styles) & styles.keys()):
-        yield "struck", ""
     if colours := {styles[name][1] for name in cell_styles & styles.keys()} - {""}:
         yield "colour", " ".join(sorted(colours))
     for comment in row.iterfind("*/{*}annotation"):
