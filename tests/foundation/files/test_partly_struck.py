@@ -31,12 +31,13 @@ def read(workbook: bytes) -> tuple[list[tuple[object, ...]], list[str]]:
 
 
 def test_the_struck_part_of_an_xlsx_cell_is_left_out() -> None:
-    lines = [["nom", "tel"], ["Odile", "SHARED"], ["Paul", ""], ["STYLED", "04"], ["WHOLE", "05"], ["Zoé", "06"]]
+    lines = [["nom", "tel"], ["Odile", "SHARED"], ["Paul", ""], ["STYLED", "04"], ["WHOLE", "05"], ["DEAD", "06"]]
     workbook = mark_xlsx(write_xlsx({"A": lines}, merged=["B2:B3"]), hidden=[], struck=4, commented=6)
     changes = {
         '<c t="inlineStr"><is><t>SHARED</t></is>': '<c r="B2" t="s"><v>0</v>',
         "<t>STYLED</t>": "<r><t>Roux</t></r>" + PLAIN.format(" Petit"),  # the first run has the cell's struck font
         "<t>WHOLE</t>": STRUCK.format("Inès") + PLAIN.format(" ?"),
+        "<t>DEAD</t>": STRUCK.format("Zoé") + PLAIN.format(" (décédée)"),
     }
     strings = f"<sst {MAIN}><si>{STRUCK.format('01 02')}{PLAIN.format(' / 01 92')}</si></sst>"
     rows, notes = read(rewrite(workbook, "xl/worksheets/sheet1.xml", changes, {"xl/sharedStrings.xml": strings}))
@@ -45,7 +46,7 @@ def test_the_struck_part_of_an_xlsx_cell_is_left_out() -> None:
         ("Paul", "01 92", False),
         ("Petit", "04", False),
         ("Inès ?", "05", True),
-        ("Zoé", "06", False),
+        ("Zoé (décédée)", "06", True),
     ]
     assert notes == [NOTE.format("2–4")]
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from itertools import groupby
 
 from boucle.foundation.core.errors import gettext_noop as _
+from boucle.foundation.files.cells import statuses
 from boucle.foundation.files.engine.marks_process import PARTLY_STRUCK
 from boucle.foundation.files.engine.table import Line, Note, Row
 
@@ -84,7 +85,8 @@ def report_merged_numbers(lines: Iterable[Line], notes: list[Note]) -> Iterator[
 def _drop_struck_text(rows: Iterable[Row], marks: dict[int, Mapping[str, str]], notes: list[Note]) -> Iterator[Row]:
     """Yield every row without the struck part of its partly struck cells, then add a note that lists those lines.
 
-    If such a cell is not found in its row, the row is marked as struck. The note quotes no text, as it may be stored.
+    The whole row is marked as struck if such a cell is not found in the row, or if only a remark remains in the cell.
+    The note quotes no text, as it may be stored.
     """
     found = []
     texts: dict[str, str] = {}  # by column; kept for the next row, which may repeat a merged cell
@@ -94,13 +96,21 @@ def _drop_struck_text(rows: Iterable[Row], marks: dict[int, Mapping[str, str]], 
         if remaining:
             kinds = {name: PARTLY_STRUCK + "".join(cell.split()) for name, cell in row.cells.items()}
             texts |= {name: remaining[kind] for name, kind in kinds.items() if kind in remaining}
-            if remaining.keys() - kinds.values():
+            remarks = {name for name, text in texts.items() if _is_remark(text)}
+            texts = {name: text for name, text in texts.items() if name not in remarks}
+            if remarks or remaining.keys() - kinds.values():
                 marks[row.line] = {**marks[row.line], "struck": ""}
         if texts:
             found.append(row.line)
         yield replace(row, cells=row.cells | texts) if texts else row
     if found:
         notes.insert(0, Note("partly struck", PARTLY_STRUCK_NOTE, {"lines": _format_ranges(found)}))
+
+
+def _is_remark(text: str) -> bool:
+    """Return whether the text beside a struck value explains it, as “(décédé)” does, rather than replaces it."""
+    is_bracketed = text.startswith("(") and text.endswith(")") and not any(map(str.isdigit, text))
+    return is_bracketed or statuses.mentions_death(text) or bool(statuses.find_closure(text))
 
 
 def _report_colours(lines_by_colour: Mapping[str, Sequence[int]]) -> list[Note]:
