@@ -1,5 +1,6 @@
 """Prepare parsed files for display: translated cell notes and sample values."""
 
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
@@ -15,6 +16,22 @@ def format_cell_note(cell: ParsedCell[Any]) -> str:
         name: formats.date_format(value) if isinstance(value, date) else value for name, value in cell.values.items()
     }
     return gettext(cell.note) % values
+
+
+def describe_sections(imported: Iterable[str], listed: Iterable[str]) -> list[str]:
+    """Return a warning that counts the imported people by section, unless the file has no sections.
+
+    `imported` holds the section of each imported person, and `listed` that of each person in the file.
+    """
+    counts = Counter(imported)
+    if not counts or not any(listed):
+        return []
+    unnamed = gettext("start of the list")
+    sections = " ; ".join(f"{name or unnamed} ({count})" for name, count in counts.items())
+    warning = gettext(
+        "People to import, by sheet or heading: %(sections)s. Check that all of them belong in this list."
+    )
+    return [warning % {"sections": sections}]
 
 
 def collect_samples(rows: Sequence[Mapping[str, str]], columns: Iterable[str]) -> dict[str, list[str]]:

@@ -1,9 +1,10 @@
 """Parse a social service's spreadsheet of vulnerable people. Unrecognised columns go into each person's remarks."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
+from functools import partial
 from itertools import chain, islice, takewhile
 from typing import BinaryIO
 
@@ -12,7 +13,8 @@ from django.utils.translation import gettext as _
 from boucle.during.exchange.register import columns, labels, names
 from boucle.foundation import files
 from boucle.foundation.core import clock, phones, text
-from boucle.foundation.files.cells import dates, scalars
+from boucle.foundation.files.cells import dates, refusals, scalars
+from boucle.foundation.files.queries import describe_sections
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_PEOPLE = 5000
@@ -25,12 +27,6 @@ PHONE = re.compile(
     rf"|(?:\+|00)\d(?:{_GAP}\d){{7,13}})(?!\d)"
 )
 HOUSE_NUMBER = re.compile(r"\d{1,4} ?(bis|ter|[a-z]|/\w+)?", re.IGNORECASE)
-# This must not match "Sorties d'hôpital", which lists some of the frailest people.
-MOVED_OUT = r"(entree?|partie?|placee?|admise?|depart)s? en (ehpad|etablissement|institution|maison de re)|demenagee?s"
-ARCHIVE_WORKSHEET = re.compile(
-    r"\b(archives?|archivee?s|decedee?s?|deces|radiee?s?|radiations?|desinscri\w+|desabonn\w+|inacti[fv]e?s)\b"
-    rf"|^(sortie?s|departs|anciens( inscrits)?)( \d+)?$|\b({MOVED_OUT})"
-)
 STREET_HEADING = re.compile(
     r"(rue|ruelle|quai|avenue|boulevard|bd|place|impasse|allee|chemin|route|chaussee|square|cite|venelle|lotissement"
     r"|lieu.dit) \w"
@@ -41,13 +37,9 @@ BIRTH_DATE_COLUMN = re.compile(
 )
 BIRTH_SERIAL = re.compile(r"(?!19\d\d$|20\d\d$)[1-4]?\d{4}")  # a spreadsheet's day count, but not a year
 SECTION_HEADING = re.compile(r"(quartier|secteur|hameau|zone|tournee|village|residence|commune|section)\b")
-FORMER_HEADING = re.compile(
-    r"(personnes )?(decedee?s|radiee?s|sortie?s (du registre|de la liste))\b|(archives|radiations|anciens inscrits)\b"
-    rf"|(personnes )?({MOVED_OUT})"
-)
 CONTACT_CONSENT = re.compile(rf"{columns.CONSENT.pattern}|^(sms|textos?|appels?|inscri\w+|a (appeler|contacter))\b")
 DECEASED = re.compile(r"\b(dcd|decedee?|deces)\b|†|✝")
-MOVED = re.compile(rf"\b(demenag(ement|ee?s?)\b|{MOVED_OUT})")
+MOVED = re.compile(rf"\b(demenag(ement|ee?s?)\b|{refusals.MOVED_OUT})")
 EXIT_DATE_COLUMN = re.compile(r"(date (de )?)?(sortie|radiation)( du registre)?|(sortie?|radiee?)( e)? le")
 PRIVATE_COLUMN = re.compile(
     r"\b(niss|nir|iban|(registre|numero|n|no)\W+national|securite sociale|secu)\b"
@@ -67,6 +59,7 @@ class ListedPerson:
     phones: tuple[str, ...] = ()
     remarks: str = ""
     source: str = ""  # position in the file
+    section: str = field(default="", compare=False)  # its worksheet and heading
     cells: dict[str, str] = field(default_factory=dict, compare=False)  # the row, with its blank cells
     unread_phones: tuple[str, ...] = field(default=(), compare=False)  # the phone cells that could not be fully parsed
 
@@ -74,12 +67,16 @@ class ListedPerson:
 @dataclass
 class ParsedRegister:
     people: list[ListedPerson] = field(default_factory=list)
-    # People listed on a worksheet, or under a heading, for former entries.
+    # People listed on a worksheet, or under a heading, of refusals or former entries.
     skipped: list[ListedPerson] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
     call_warnings: list[str] = field(default_factory=list)
     columns: dict[str, str] = field(default_factory=dict)  # header → how it was read
     chosen: Mapping[str, str] = field(default_factory=dict)  # header → the role that the user gave it
+
+    def describe_sections(self, imported: Iterable[ListedPerson]) -> list[str]:
+        listed = self.people + self.skipped
+        return describe_sections((each.section for each in imported), (each.section for each in listed))
 
 
 def parse_register(
@@ -90,8 +87,9 @@ def parse_register(
     `name` is the file's name. `chosen` maps a header to the column role that the user selected in the preview.
     """
     parsed = ParsedRegister(chosen=chosen or {})
+    read = partial(files.read_table, name=name, known=columns.KnownHeaders(), has_headings=False, lists_people=True)
     try:
-        first = files.read_table(file, name=name, known=columns.KnownHeaders(), has_headings=False)
+        first = read(file)
     except files.UnreadableFileError as error:
         raise NotAllowedError(_(error.message) % error.values) from error
     if len(first.worksheets) > MAX_WORKSHEETS:
@@ -100,14 +98,14 @@ def parse_register(
         _parse_table(first, "", country, parsed)
     for sheet in first.worksheets if len(first.worksheets) > 1 else ():
         try:
-            _parse_table(
-                files.read_table(file, name=name, sheet=sheet, known=columns.KnownHeaders(), has_headings=False),
-                sheet,
-                country,
-                parsed,
-            )
+            _parse_table(read(file, sheet=sheet), sheet, country, parsed)
         except files.UnreadableFileError:
             parsed.warnings.append(_format_skipped_worksheet(sheet))
+    if parsed.skipped and not parsed.people:
+        title = _("Not imported: on a sheet or under a heading of refusals or former entries")
+        advice = _("To import them, rename that sheet or heading and import the file again.")
+        left_out = ", ".join(f"{each.name} ({each.section})" for each in parsed.skipped)
+        raise NotAllowedError(f"{title}. {left_out}. {advice}")
     if not parsed.people:
         raise NotAllowedError(
             _("No person was found. The first row should name the columns: Name, Address, Telephone.")
@@ -195,7 +193,7 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
     roles |= _ignore_hidden_remarks(table, roles, parsed)
     people: list[ListedPerson] = []
     former: list[ListedPerson] = []
-    section, street = people, ""
+    title, street = table.first_heading, ""
     for row in chain(first, rows):
         source = _("line %(line)d") % {"line": row.line}
         source = f"{sheet}, {source}" if sheet else source
@@ -206,21 +204,23 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
         if heading := _find_heading(row):
             warning = _("“%(heading)s” (%(source)s) was read as a heading, not as a person.")
             parsed.warnings.append(warning % {"heading": heading, "source": source})
-            section = former if FORMER_HEADING.match(text.fold(heading)) else people
-            street = heading if STREET_HEADING.match(text.fold(heading)) else ""
+            title, street = heading, heading if STREET_HEADING.match(text.fold(heading)) else ""
         elif row.cells:
             own_roles = columns.classify_columns(list(row.cells)) if row.problem == "table" else roles
-            section.append(_parse_row_in_street(row.cells, own_roles, source, country, street))
-            parsed.warnings += _list_row_warnings(section[-1], own_roles, country)
-            parsed.call_warnings += _list_call_warnings(section[-1])
+            person = _parse_row_in_street(row.cells, own_roles, source, country, street)
+            excluded = next(filter(refusals.is_excluded_section, (table.worksheet, "" if street else title)), "")
+            section = excluded or ", ".join(filter(None, (sheet, title)))
+            (former if excluded else people).append(replace(person, section=PRIVATE_NUMBER.sub("[…]", section)))
+            parsed.warnings += _list_row_warnings(person, own_roles, country)
+            parsed.call_warnings += _list_call_warnings(person)
         if len(parsed.people) + len(parsed.skipped) + len(people) + len(former) > MAX_PEOPLE:
             raise NotAllowedError(
                 _("The list has more than %(limit)d people: split it by district.") % {"limit": MAX_PEOPLE}
             )
-    if not columns.NAME_ROLES & set(by_header.values()) and not any(each.phones for each in people):
+    if not columns.NAME_ROLES & set(by_header.values()) and not any(each.phones for each in people + former):
         parsed.warnings.append(_format_skipped_worksheet(sheet))
         return
-    (parsed.skipped if ARCHIVE_WORKSHEET.search(text.fold(sheet)) else parsed.people).extend(people)
+    parsed.people += people
     parsed.skipped += former
     _report_columns(table, roles, sheet, parsed)
 
@@ -266,7 +266,7 @@ def _report_columns(table: files.Table, roles: dict[str, str], sheet: str, parse
 
 def _find_heading(row: files.Row) -> str:
     cell = next(iter(row.cells.values())) if len(row.cells) == 1 else ""
-    patterns = (SECTION_HEADING, FORMER_HEADING, STREET_HEADING)
+    patterns = (SECTION_HEADING, STREET_HEADING)
     return cell if row.heading or any(each.match(text.fold(cell)) for each in patterns) else ""
 
 

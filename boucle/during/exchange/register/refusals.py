@@ -1,13 +1,12 @@
 """Leave out of an imported register the people who refuse to be registered."""
 
-import re
 from dataclasses import replace
 
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.register.parser import ListedPerson, ParsedRegister
 from boucle.foundation.core import text
-from boucle.foundation.files.cells import scalars
+from boucle.foundation.files.cells import refusals, scalars
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 # A header with any other word, such as “Accord SMS”, is about something else: dropping the person would endanger them.
@@ -16,14 +15,13 @@ REFUSAL_WORDS = frozenset("refus refuse opposition".split())
 FILLER_WORDS = frozenset(
     "accepte souhaite souhaitez vous demande etre registre de du la le l d s e au sur pour personne oui non o n".split()
 )
-REFUSAL = re.compile(
-    r"(?<!pas de )\b(refus(e|ee)?|ne (veut|souhaite|desire) (pas|plus)|s oppose a) (d |de |l |son |s |etre )*"
-    r"(inscri(ption|te?|re)|figurer|fichee?)\b(?! (a|aux?|pour|en) (?!registre))|\binscription refusee\b"
-)
 
 
 def drop_refusals(parsed: ParsedRegister) -> ParsedRegister:
-    """Remove the people who refuse to be registered, with a warning for each. Raise NotAllowedError if none is left."""
+    """Remove the people who refuse to be registered, with a warning for each, and count the others by section.
+
+    Raise NotAllowedError if none is left.
+    """
     message = _(
         "%(name)s (%(source)s) is not imported: the column “%(column)s” says that they refuse to be registered. If"
         " they are already in the register, remove them."
@@ -35,6 +33,7 @@ def drop_refusals(parsed: ParsedRegister) -> ParsedRegister:
         raise NotAllowedError(" ".join(warnings))
     labels = tuple(f"{person.name} ({person.source})" for person in refused)
     call_warnings = [each for each in parsed.call_warnings if not each.startswith(labels)]
+    warnings += parsed.describe_sections(people)
     return replace(parsed, people=people, warnings=warnings + parsed.warnings, call_warnings=call_warnings)
 
 
@@ -46,6 +45,6 @@ def _find_refusing_column(person: ListedPerson) -> str:
         answer = scalars.parse_boolean(cell)
         is_no = header and header <= CONSENT_WORDS and (answer is False or words.startswith("refus"))
         is_opposed = header & REFUSAL_WORDS and header <= REFUSAL_WORDS | CONSENT_WORDS and answer
-        if is_no or is_opposed or REFUSAL.search(words):
+        if is_no or is_opposed or refusals.REGISTER.search(words):
             return column
     return ""

@@ -11,9 +11,10 @@ from boucle.during.watch.enums import AlertChannel
 from boucle.during.watch.models import AlertSubscriber
 from boucle.during.watch.subscribers import queries, rows
 from boucle.foundation.core import phones, text
+from boucle.foundation.files.cells.refusals import MOVED_OUT
 from boucle.foundation.territories.models import Territory
 
-MOVED = re.compile(rf"\b(demenag|a quitte la commune|n.habite plus|{parser.MOVED_OUT})")
+MOVED = re.compile(rf"\b(demenag|a quitte la commune|n.habite plus|{MOVED_OUT})")
 
 
 def list_warnings(

@@ -16,8 +16,8 @@ Listed = Sequence[tuple[ListedPerson, Row]]
 class Refusals:
     """The refusals of alerts found in one imported file.
 
-    `listed` holds the file's ordinary rows. `former` holds the people who have left or died, and who must not be
-    enrolled. Somebody else, such as a spouse, can still be enrolled with such a person's phone number.
+    `listed` holds the file's ordinary rows. `former` holds the people in a section of refusals or former entries, who
+    must not be enrolled. Somebody else, such as a spouse, can still be enrolled with such a person's number.
     """
 
     def __init__(self, listed: Listed, former: Listed) -> None:

@@ -14,17 +14,10 @@ from boucle.during.exchange.register import columns, labels, parser
 from boucle.during.watch.alerts.engine import phrases
 from boucle.during.watch.subscribers import consent, streets
 from boucle.foundation.core import phones, text
-from boucle.foundation.files.cells import scalars
+from boucle.foundation.files.cells import refusals, scalars
 
 EMAIL = re.compile(r"(?<![\w.+'-])[\w.+'-]{1,64}@(?:[a-z\d-]{1,60}\.){1,3}[a-z]{2,20}(?![\w@-])")
 LANGUAGE_COLUMN = re.compile(r"\b(langues?|lang|language|taal|sprache)\b")
-REFUSAL = re.compile(
-    r"\bne (veu|souhaite|desire)\w* (plus|pas) (\w+ ){0,4}?(recevoir|alert|sms|message|inscri|contact|appel|preven)"
-    r"|\bne (plus|pas) (contacter|alerter|inscrire|envoyer)$|\b(desinscri|desabonn|unsubscrib|uitgeschreven)"
-    r"|\brefus\w* (\w+ ){0,2}?(alert|sms|inscri)|^(stop|refus|refuse|ne (veut|souhaite) plus)$"
-    r"|\ba (retirer|supprimer|rayer) de la liste\b|^pas d accord$"
-    r"|^stop (recu|envoye|demande|sms|par|le|du|\d+)\b|\b(repondu|envoye|demande|dit|sms) stop\b"
-)
 CALLS_ONLY = re.compile(  # refuses calls but accepts SMS
     r"(?!.*\b(alert|ni\b)).*\bappel\w*.*\b(fixe|(sms|textos?) (uniquement|seulement)|(uniquement|seulement) (par )?sms)"
 )
@@ -59,7 +52,7 @@ class Row:
 def parse_row(person: parser.ListedPerson, country: str, consent_columns: Sequence[str]) -> Row:
     numbers = [number for each in person.phones if (number := phones.to_e164(each, country))]
     row = Row(person.address, phrases.list_languages(country)[0][0], list(dict.fromkeys(numbers)))
-    if REFUSAL.search(_normalize(person.name)):
+    if refusals.ALERTS.search(_normalize(person.name)):
         row.refusal = person.name
     for line in person.remarks.splitlines():  # "column: value", or only the value if its column has no header
         header, _colon, value = (part.strip() for part in line.partition(":")) if ":" in line else ("", "", line)
@@ -167,7 +160,7 @@ def _normalize(cell: str) -> str:
 def _is_refusal(column: str, value: str) -> bool:
     if consent.OPT_OUT_COLUMN.search(column):
         return value not in NO and bool(value)
-    return bool(REFUSAL.search(value)) and not consent.OTHER_SUBJECT.search(value)
+    return bool(refusals.ALERTS.search(value)) and not consent.OTHER_SUBJECT.search(value)
 
 
 def _parse_cell(row: Row, column: str, value: str, country: str) -> None:

@@ -7,7 +7,7 @@ from itertools import chain, islice
 
 from boucle.foundation.core import text
 from boucle.foundation.core.errors import gettext_noop as _
-from boucle.foundation.files.cells import confidentiality
+from boucle.foundation.files.cells import confidentiality, refusals
 from boucle.foundation.files.engine import headers
 from boucle.foundation.files.engine.table import Line, Note, Row, UnreadableFileError
 
@@ -52,7 +52,9 @@ def extract_table(
     else:
         names, top, first_row = headers.read_header(sample, header_index, known)
     if top:
-        notes.append(Note("above", PREAMBLE_NOTE, {"line": sample[top].number}))
+        title = " ".join(filter(None, sample[top - 1].cells))[:80]
+        excluded = {"excluded": title} if refusals.starts_with_exclusion(title) else {}
+        notes.append(Note("above", PREAMBLE_NOTE, {"line": sample[top].number, **excluded}))
     if words := confidentiality.find_hint(" | ".join(cell for line in sample[:top] for cell in line.cells)):
         notes.append(Note("confidential", CONFIDENTIAL_NOTE, {"said": words}))
     if not header:

@@ -10,6 +10,7 @@ from typing import BinaryIO
 import orjson
 
 from boucle.foundation.core.errors import gettext_noop as _
+from boucle.foundation.files.cells import refusals
 from boucle.foundation.files.engine import (
     conventions,
     delimited,
@@ -48,16 +49,29 @@ WORKSHEET_NOTE = _("The sheet “%(sheet)s” was read. The workbook has others:
 
 
 def read_table(
-    file: BinaryIO, *, name: str = "", sheet: str = "", known: Container[str] = (), has_headings: bool = True
+    file: BinaryIO,
+    *,
+    name: str = "",
+    sheet: str = "",
+    known: Container[str] = (),
+    has_headings: bool = True,
+    lists_people: bool = False,
 ) -> Table:
     """Return a file's table, or raise UnreadableFileError. The file must stay open while rows are read.
 
     `sheet` defaults to the worksheet that looks most like a list. `known` holds likely column names, normalized by
     `normalize_header`, and helps to find the header. If `has_headings` is false, a row with a single cell is never
-    taken for a section heading.
+    taken for a section heading. `lists_people` also finds the headings of a list of people, and leaves it to the caller
+    to exclude sections of refusals; if `has_headings` is false, these headings stay among the rows.
     """
     table = _read_any_format(file, name, sheet, known)
-    rows = headings.apply_headings(table.rows, table.notes) if has_headings and len(table.columns) > 2 else table.rows
+    rows, is_wide = table.rows, len(table.columns) > 2
+    if lists_people:
+        rows = headings.mark_people_headings(rows, next(iter(table.columns), ""))
+    if has_headings and (is_wide or lists_people):
+        rows = headings.apply_headings(rows, table.notes, guesses=is_wide)
+    if has_headings and not lists_people:
+        rows = headings.report_exclusions(rows, table.worksheet, table.notes)
     return replace(table, rows=conventions.resolve_cells(rows, table.columns, table.notes))
 
 
@@ -85,6 +99,9 @@ def _read_workbook(file: BinaryIO, wanted: str, known: Container[str]) -> Table:
     if _is_text_document(file):
         raise UnreadableFileError("document")
     sheet = workbooks.read_worksheet(file, wanted)
+    excluded = list(filter(refusals.is_excluded_section, sheet.all_names))
+    if not wanted and sheet.name in excluded and len(excluded) < len(sheet.all_names):
+        sheet = workbooks.read_worksheet(file, avoided=excluded)
     others = [name for name in sheet.all_names if name != sheet.name]
     other_names = ", ".join(others[:MAX_LISTED_WORKSHEETS]) + (
         f" (+{len(others) - MAX_LISTED_WORKSHEETS})" if len(others) > MAX_LISTED_WORKSHEETS else ""

@@ -86,3 +86,8 @@ class Table:
     licence: str = ""  # as declared in the file
     worksheet: str = ""  # the one that was read
     worksheets: tuple[str, ...] = ()  # all non-empty ones
+
+    @property
+    def first_heading(self) -> str:
+        """The title just above the header if it announces refusals or former entries, or else an empty string."""
+        return next((note.values["excluded"] for note in self.notes if "excluded" in note.values), "")

@@ -55,13 +55,13 @@ def main() -> None:
         resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     written = 0
-    for record in read_workbook(sys.stdin.buffer.read(), wanted=json.loads(sys.argv[1])):
+    for record in read_workbook(sys.stdin.buffer.read(), *json.loads(sys.argv[1])):
         written += sys.stdout.write(json.dumps(record) + "\n")
         if written > MAX_OUTPUT_CHARACTERS:
             raise MemoryError
 
 
-def read_workbook(content: bytes, wanted: str) -> Iterator[Any]:
+def read_workbook(content: bytes, wanted: str, avoided: Sequence[str]) -> Iterator[Any]:
     """Yield a dict that names the chosen worksheet or an error, then one record per non-empty row.
 
     A record holds the line number, the cells, and the indexes of the cells that repeat a merged cell above.
@@ -69,7 +69,7 @@ def read_workbook(content: bytes, wanted: str) -> Iterator[Any]:
     try:
         content, line_numbers, column_numbers = _compact_xlsx(_spell_out_units(content))
         workbook = calamine.load_workbook(io.BytesIO(content))
-        header = _choose_worksheet(workbook, wanted)
+        header = _choose_worksheet(workbook, wanted, avoided)
         sheet = None if "error" in header else workbook.get_sheet_by_name(header["name"])
         merged = _find_merged_cells(content, sheet) if sheet else {}
     except calamine.PasswordError:
@@ -215,7 +215,7 @@ def _to_column_name(index: int) -> bytes:
     return _to_column_name((index - 1) // 26) + bytes([65 + (index - 1) % 26]) if index else b""
 
 
-def _choose_worksheet(workbook: calamine.CalamineWorkbook, wanted: str) -> dict[str, Any]:
+def _choose_worksheet(workbook: calamine.CalamineWorkbook, wanted: str, avoided: Sequence[str]) -> dict[str, Any]:
     """Return the worksheet named `wanted`, or else the best one, as a dict of "name", "others" and "is_hidden".
 
     "others" lists the worksheets, including the chosen one. On failure, the dict has an "error" code instead.
@@ -231,7 +231,7 @@ def _choose_worksheet(workbook: calamine.CalamineWorkbook, wanted: str) -> dict[
     filled = [name for name in names if scores[name]]
     if not filled:
         return {"error": "empty"}
-    best = max(filled, key=lambda name: (name not in hidden, scores[name]))
+    best = max(filled, key=lambda name: (name not in avoided, name not in hidden, scores[name]))
     return {"name": best, "others": filled, "is_hidden": best in hidden}
 
 

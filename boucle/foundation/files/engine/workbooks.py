@@ -5,7 +5,7 @@ import re
 import subprocess
 import sys
 import zipfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import BinaryIO
@@ -34,10 +34,10 @@ class Worksheet:
     is_hidden: bool = False
 
 
-def read_worksheet(file: BinaryIO, wanted: str = "") -> Worksheet:
-    """Return the requested worksheet, or else the one that looks most like a list. Raise UnreadableFileError."""
+def read_worksheet(file: BinaryIO, wanted: str = "", avoided: Sequence[str] = ()) -> Worksheet:
+    """Return the requested worksheet, or else the best list that is not in `avoided`. Raise UnreadableFileError."""
     file.seek(0)
-    command = [sys.executable, "-P", str(READER), orjson.dumps(wanted).decode()]
+    command = [sys.executable, "-P", str(READER), orjson.dumps([wanted, avoided]).decode()]
     try:
         output = subprocess.run(command, input=file.read(), capture_output=True, timeout=TIMEOUT_SECONDS, check=True)
     except subprocess.SubprocessError as error:

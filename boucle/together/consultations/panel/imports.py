@@ -14,9 +14,9 @@ from django.utils.translation import gettext as _
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
-from boucle.foundation.files.cells import scalars, statuses
+from boucle.foundation.files.cells import refusals, scalars, statuses
 from boucle.foundation.files.engine.headers import EMAIL_HEADERS
-from boucle.foundation.files.queries import quote_unmapped_cells
+from boucle.foundation.files.queries import describe_sections, quote_unmapped_cells
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
@@ -30,10 +30,6 @@ MAX_ROWS, MAX_NAME_LENGTH, MAX_GROUP_LENGTH = 2000, 80, 80
 CONSENT_COLUMN = re.compile(r"\b(particip|accord|accept|consent|reponse|statut|status|inviter)")
 REFUSAL = re.compile(r"(non?|(a )?refus\w*|(a )?declin\w*)\b(?! (recu|repondu|renseigne))")
 UNAVAILABLE = re.compile(r"(indisponible|(pas|plus) (disponible|interessee?)|unavailable)\W*$")
-WITHDRAWAL = re.compile(
-    r"\bne (veut|souhaite|peut) (plus|pas) (participer|etre)|\bne (plus|pas) (inviter|contacter|solliciter)"
-    r"|\b(desiste|demissionn)|^(a )?refuse?$|\bne participera (plus|pas)( au panel| a la consultation)?\W*$"
-)
 # A yes/no column with one of these headers says who may be invited.
 OPT_IN_COLUMN = re.compile(
     r"^(e ?)?mail$|^(courriel|mel)$|\b(accord|accept|consent|autoris|rgpd|par (e ?)?(mail|courriel))"
@@ -85,7 +81,8 @@ def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedP
 def read_rows(file: BinaryIO, notes: list[str]) -> tuple[list[str], list[files.Row]]:
     """Return a list's columns and rows. Raise ValidationError if the file is unreadable, empty or too long."""
     try:
-        table = files.read_table(file, known=[alias for aliases in COLUMN_ALIASES.values() for alias in aliases])
+        known = [alias for aliases in COLUMN_ALIASES.values() for alias in aliases]
+        table = files.read_table(file, known=known, lists_people=True)
         rows = list(islice(table.rows, MAX_ROWS + 1))
     except files.UnreadableFileError as error:
         if error.code == "columns":
@@ -96,7 +93,13 @@ def read_rows(file: BinaryIO, notes: list[str]) -> tuple[list[str], list[files.R
     if not rows:
         raise ValidationError(_("The list contains only the header row."))
     notes += [_(note.message) % note.values for note in table.notes]
-    return table.columns, rows
+    return table.columns, [replace(row, heading=_name_section(table, row)) for row in rows]
+
+
+def _name_section(table: files.Table, row: files.Row) -> str:
+    if refusals.is_excluded_section(table.worksheet):
+        return table.worksheet
+    return row.heading or table.first_heading or (table.worksheet if len(table.worksheets) > 1 else "")
 
 
 def guess_mapping(columns: Sequence[str], rows: Sequence[files.Row]) -> dict[str, str]:
@@ -123,10 +126,13 @@ def parse_rows(rows: Sequence[files.Row], mapping: Mapping[str, str], notes: lis
     note = _("Line %(line)d has several email addresses: only the first is used.")
     several = (row for row in rows if scalars.find_first_email(row.cells.get(columns.get("email", ""), "")))
     notes += [note % {"line": row.line} for row in several]
-    return [
+    people = [
         replace(_parse_person(row, columns, answers, spares), remarks=quote_unmapped_cells(row.cells, mapping))
         for row in rows
     ]
+    imported = (row.heading for row, person in zip(rows, people, strict=True) if not person.problem)
+    notes += describe_sections(imported, (row.heading for row in rows))
+    return people
 
 
 def _list_yes_no_columns(columns: Sequence[str], rows: Sequence[files.Row]) -> list[str]:
@@ -195,10 +201,12 @@ def _is_clear_refusal(column: str, cell: str) -> bool:
     header, words = files.normalize_header(column), text.fold(cell)
     if OPT_OUT_COLUMN.search(header):
         return scalars.parse_boolean(cell) is True
-    return bool(WITHDRAWAL.search(words) or (AGREEMENT_COLUMN.search(header) and REFUSAL.fullmatch(words)))
+    return bool(refusals.PANEL.search(words) or (AGREEMENT_COLUMN.search(header) and REFUSAL.fullmatch(words)))
 
 
 def _list_row_errors(row: files.Row, person: ListedPerson) -> Iterator[str]:
+    if refusals.is_excluded_section(row.heading):
+        yield _("Listed under “%(section)s”, among refusals or former entries.") % {"section": row.heading[:80]}
     if row.problem == "quote":
         yield _("A quotation mark is opened and never closed.")
     if row.problem == "cells":
@@ -210,7 +218,7 @@ def _list_row_errors(row: files.Row, person: ListedPerson) -> Iterator[str]:
     for column, cell in row.cells.items():
         is_no = REFUSAL.match(text.fold(cell)) or UNAVAILABLE.match(text.fold(cell))
         is_refusal = is_no and CONSENT_COLUMN.search(files.normalize_header(column))
-        if is_refusal or WITHDRAWAL.search(text.fold(cell)) or statuses.mentions_death(cell):
+        if is_refusal or refusals.PANEL.search(text.fold(cell)) or statuses.mentions_death(cell):
             yield _("The column “%(column)s” indicates a refusal.") % {"column": column[:60]}
     if not (person.name or person.email):
         yield _("Neither a name nor an email address.")

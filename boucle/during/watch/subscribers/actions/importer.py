@@ -66,8 +66,7 @@ def _describe_row(person: parser.ListedPerson, row: rows.Row, country: str) -> p
 def _select_rows_to_enrol(
     parsed: parser.ParsedRegister, territory: Territory
 ) -> tuple[ImportReport, list[tuple[parser.ListedPerson, rows.Row]]]:
-    consent_columns = [each for each in consent.find_columns(parsed.people) if each not in parsed.chosen]
-    consent_columns += [each for each, role in parsed.chosen.items() if role == "consent"]
+    consent_columns = _list_consent_columns(parsed)
     report = ImportReport(warnings=list(parsed.warnings), columns=_describe_columns(parsed, consent_columns))
     accepted = []
     listed, former = (
@@ -75,8 +74,7 @@ def _select_rows_to_enrol(
         for people in (parsed.people, parsed.skipped)
     )
     for person, row in former:
-        _report_skipped(report, person, _("on a sheet of former entries"))
-        _report_existing_subscriptions(report, person, row.destinations, territory)
+        _report_excluded(report, person, row, territory)
     in_file = refusals.Refusals(listed, former)
     for person, row in listed:
         if row.refusal:
@@ -89,8 +87,7 @@ def _select_rows_to_enrol(
             continue
         _report_existing_subscriptions(report, person, row.refused, territory, row.withdrawn)
         in_file.remove_refused(row)
-        template = _("%(name)s (%(source)s): %(problem)s.")
-        report.warnings += [template % {**vars(person), "problem": problem} for problem in row.problems]
+        report.warnings += _format_problems(person, row)
         if any(map(queries.has_unsubscribed, row.destinations)):
             _report_skipped(report, person, _("they unsubscribed or were removed; enrol them by hand if they ask"))
         elif row.destinations:
@@ -101,8 +98,14 @@ def _select_rows_to_enrol(
             _report_skipped(report, person, _("no usable phone number or email address"))
     report.languages, differences = changes.compare_with_stored(accepted, territory)
     outdated = changes.list_warnings(accepted, [row for _person, row in listed], territory)
-    report.warnings = [*report.skipped, *report.warnings, *outdated, *differences]
+    sections = parsed.describe_sections(person for person, _row in accepted)
+    report.warnings = [*report.skipped, *sections, *report.warnings, *outdated, *differences]
     return report, _number_namesakes(accepted, territory.country)
+
+
+def _list_consent_columns(parsed: parser.ParsedRegister) -> list[str]:
+    guessed = [each for each in consent.find_columns(parsed.people) if each not in parsed.chosen]
+    return guessed + [each for each, role in parsed.chosen.items() if role == "consent"]
 
 
 def _number_namesakes(
@@ -130,8 +133,17 @@ def _describe_columns(parsed: parser.ParsedRegister, consent_columns: list[str])
     return labels | dict.fromkeys(consent_columns, _("consent: only a clear yes enrols"))
 
 
+def _format_problems(person: parser.ListedPerson, row: rows.Row) -> list[str]:
+    return [_("%(name)s (%(source)s): %(problem)s.") % {**vars(person), "problem": each} for each in row.problems]
+
+
 def _report_skipped(report: ImportReport, person: parser.ListedPerson, reason: str) -> None:
     report.skipped.append(_("%(name)s (%(source)s) was not enrolled: %(reason)s.") % {**vars(person), "reason": reason})
+
+
+def _report_excluded(report: ImportReport, person: parser.ListedPerson, row: rows.Row, territory: Territory) -> None:
+    _report_skipped(report, person, _("listed under “%(section)s”, among refusals or former entries") % vars(person))
+    _report_existing_subscriptions(report, person, row.destinations, territory)
 
 
 def _report_existing_subscriptions(
