@@ -43,7 +43,7 @@ def test_each_role_replaces_the_last_and_lands_on_its_work(visitor: Client, role
 def test_the_landing_page_is_not_cached_and_leads_to_the_changed_plan(visitor: Client) -> None:
     page = visitor.get("/")
     assert "public" not in page.headers.get("Cache-Control", "")
-    assert page.context["opened"][0].name == seed.BASIN_NAME
+    assert page.context["open_territories"][0].name == seed.BASIN_NAME
     for _label, url in roles.list_cycle_links(roles.find_flood()):
         assert f'href="{url}"' in page.text
         assert "Accueil et hébergement" in visitor.get(url).text

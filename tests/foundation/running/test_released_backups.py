@@ -145,7 +145,7 @@ def check_upgrade(path: Path) -> None:
     before = len(diagnostics.list_missing_migrations())
     done = upgrade.upgrade_database()
     assert (done.migrations, diagnostics.list_missing_migrations()) == (before, [])
-    assert (done.copy is not None) == (before > 0)
+    assert (done.backup is not None) == (before > 0)
     assert read_schema(path) == read_schema(databases.ensure_sqlite_template())
 
 

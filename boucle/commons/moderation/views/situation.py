@@ -22,7 +22,6 @@ from boucle.commons.moderation.forms.situation import (
 )
 from boucle.commons.moderation.views import situation_context
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries, rules
 from boucle.foundation.situations.enums import Phase
 from boucle.foundation.situations.models import Situation
@@ -124,9 +123,8 @@ def change_phase(request: HttpRequest, slug: str, name: str) -> HttpResponseRedi
     situation = situation_context.get_own_situation_or_404(territory, name)
     form = PhaseForm(request.POST)
     if form.is_valid():
-        form_actions.run_with_message(
+        _run_with_message(
             request,
-            _("Done."),
             lambda: moderation_situation.change_phase(
                 situation=situation, by=user, phase=Phase(form.cleaned_data["phase"])
             ),
@@ -145,9 +143,19 @@ def postpone_end_review(request: HttpRequest, slug: str, name: str) -> HttpRespo
     form = EndReviewForm(request.POST)
     if form.is_valid():
         day = form.cleaned_data["day"]
-        form_actions.run_with_message(
-            request, _("Done."), lambda: moderation_situation.postpone_end_review(situation=situation, by=user, day=day)
+        _run_with_message(
+            request, lambda: moderation_situation.postpone_end_review(situation=situation, by=user, day=day)
         )
     else:
         messages.error(request, _("Enter the end review date, for example 31/01/2027."))
     return redirect("moderation:situation", territory.slug, situation.slug)
+
+
+def _run_with_message(request: HttpRequest, action: Any) -> None:
+    # `form_actions.run_with_message` does not catch the NotAllowedError of `situations`, which is another class.
+    try:
+        action()
+    except rules.NotAllowedError as error:
+        messages.error(request, str(error))
+    else:
+        messages.success(request, _("Done."))
