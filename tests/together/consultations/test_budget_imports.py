@@ -12,6 +12,7 @@ from boucle.together.consultations.models import Ballot, PaperImport
 from boucle.together.consultations.panel import imports as panel_imports
 from tests import scenes
 from tests.factories import consultations
+from tests.foundation.files.workbooks import write_xlsx
 from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 PROJECTS = """N°;Nom du porteur;Intitulé du projet;Coût estimé (€);Description;Latitude;Longitude;Photo
@@ -104,6 +105,20 @@ def test_totals_are_exact_and_the_results_say_that_they_were_totals(opened):
     assert count(opened) == {"Verger": 31, "Fontaine": 22, "Abri à vélos": 17}
     consultations.close(opened)
     assert "entered as totals: 45" in client_for().get(consultation_url(opened, "results")).text
+
+
+def test_the_total_column_is_preferred_to_one_polling_station(opened):
+    upload(
+        opened, "paper_import", "Projet;Voix mairie;Voix marché;Total voix\nVerger;10;5;15\nFontaine;4;8;12", count=20
+    )
+    assert count(opened) == {"Verger": 15, "Fontaine": 12, "Abri à vélos": 0}
+
+
+def test_a_cost_merged_over_two_projects_is_reported():
+    workbook = write_xlsx({"A": [["Titre", "Coût"], ["Verger", 20000], ["Mare", ""]]}, merged=["B2:B3"])
+    columns, rows = spreadsheets.read_project_rows(SimpleUploadedFile("projets.xlsx", workbook), [])
+    projects = spreadsheets.parse_projects(rows, spreadsheets.guess_project_mapping(columns), needs_cost=True)
+    assert [(each.cost, bool(each.cost_note)) for each in projects] == [(20000, False), (20000, True)]
 
 
 def test_the_cost_with_tax_is_preferred() -> None:

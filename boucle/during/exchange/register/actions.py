@@ -140,7 +140,7 @@ def _select_running_calls() -> QuerySet[Callee]:
 
 def _format_duplicate_warning(name: str, housemates: list[str], *, has_namesake: bool) -> str:
     if not housemates:
-        return _("added; another entry has the same name") if has_namesake else ""
+        return _("added; another entry has the same name: check for a duplicate") if has_namesake else ""
     words = " ".join(names.build_key(name))
     closest = max(housemates, key=lambda each: SequenceMatcher(None, words, " ".join(names.build_key(each))).ratio())
     return _("added; same phone and address as %(name)s: check for a duplicate") % {"name": closest}

@@ -77,7 +77,9 @@ def guess_mapping(columns: Sequence[str], items: Sequence[Item]) -> dict[str, st
     # One number that the site does not have shows that the file numbers the projects in its own way.
     doubtful = [] if all(find_item(items, column) for column in numbered) else numbered
     fields = {each: str(item.number) for each in named if each not in doubtful and (item := find_item(items, each))}
-    totals = spreadsheets.match_columns(columns, TOTALS_WORDS)
+    # With one column per polling station, the votes to count are in the “Total” column.
+    total_first = sorted(columns, key=lambda column: "total" not in files.normalize_header(column).split())
+    totals = spreadsheets.match_columns(total_first, TOTALS_WORDS)
     if "votes" in totals and not fields and not doubtful:
         # Prefer the title: the number may be a row number rather than the project's number.
         fields = {totals["votes"]: "votes", totals.get("title") or totals.get("number", ""): "title"}

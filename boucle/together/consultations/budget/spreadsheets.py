@@ -122,6 +122,8 @@ def parse_projects(rows: Sequence[files.Row], mapping: Mapping[str, str], *, nee
     for row in rows:
         cells = {name: row.cells.get(used.get(name, ""), "") for name in PROJECT_WORDS}
         (cost, note), rejection = _parse_cost(cells["cost"], used.get("cost", "")), _find_rejection(row, mapping)
+        if cost and used["cost"] in row.merged:
+            note = _("This cost is merged with the row above, and each project gets all of it. Check both costs.")
         position = f"{cells['lat'].replace(',', '.')}, {cells['lon'].replace(',', '.')}".strip(", ")
         title, address = text.clean_line(cells["title"]), text.clean_line(cells["address"])
         number = int(cells["number"]) if re.fullmatch(r"\d{1,4}", cells["number"]) else None
