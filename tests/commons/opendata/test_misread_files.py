@@ -135,7 +135,7 @@ def test_headings_give_the_theme_and_idem_the_cell_above(load):
 def test_a_stray_cell_costs_no_memory(load):
     name = "12-one-cell-on-the-last-row.xlsx"
     assert "1048576" in load(name).report and len(stored("title")) == 3
-    limited = ["sh", "-c", 'ulimit -v 200000; exec "$@"', "sh", sys.executable, "-P", workbooks.READER, '""']
+    limited = ["sh", "-c", 'ulimit -v 200000; exec "$@"', "sh", sys.executable, "-P", workbooks.READER, '["", []]']
     assert subprocess.run(limited, input=(CASES / name).read_bytes(), capture_output=True, check=False).returncode == 0
 
 
