@@ -153,5 +153,5 @@ def test_a_crash_is_recorded_and_the_administrator_can_find_it(visitor: Client) 
     counters.flush()
     result = diagnostics.diagnose_server_errors()
     assert result.level == "advice"
-    assert "RuntimeError at test_errors.py:" in result.what and "(× 2)" in result.what
+    assert "RuntimeError at tests/site/test_errors.py:" in result.what and "(× 2)" in result.what
     assert "secret" not in result.what

@@ -29,8 +29,8 @@ def publish_next_queued_session() -> int:
 def _publish_or_return_to_review(draft_id: int) -> int:
     try:
         return publish.publish_next_session(draft_id=draft_id)
-    except Exception as error:  # one failing report must not block the queue
-        logger.warning("report import failed", extra={"draft": draft_id, "error": type(error).__name__})
+    except Exception:  # one failing report must not block the queue
+        logger.warning("report import failed", extra={"draft": draft_id}, exc_info=True)
         problem = _(
             "An error occurred on the next session, which was not published. Publish again; if the error persists, "
             "contact the site administrator."

@@ -40,8 +40,8 @@ def flush() -> None:
     for name, counter in pending.items():
         try:
             writers[name](counter)
-        except Exception as error:  # a failed count must never break a page
-            logger.warning("counter flush failed", extra={"counter": name, "error": type(error).__name__})
+        except Exception:  # a failed count must never break a page
+            logger.warning("counter flush failed", extra={"counter": name}, exc_info=True)
             for key, number in counter.items():
                 increment(name, key, number)
 

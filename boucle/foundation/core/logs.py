@@ -3,8 +3,13 @@
 Routes are logged instead of URLs: a path may contain a secret, and a query string a name.
 """
 
+import errno
 import json
 import logging
+import os
+import socket
+import ssl
+import traceback
 from datetime import UTC, datetime
 from http.client import responses
 from types import TracebackType
@@ -19,7 +24,6 @@ EXTRA_FIELDS = (
     "transition",
     "attempts",
     "task",
-    "error",
     "counter",
     "subscription",
     "draft",
@@ -27,10 +31,12 @@ EXTRA_FIELDS = (
     "failures",
     "code",
 )
+MAX_OWN_LOCATIONS = 4
+MAX_CAUSES = 10  # a chain of exceptions can loop
 
 
 class JsonFormatter(logging.Formatter):
-    """Formats a record as JSON. An exception is logged by type and location only, since its message may be personal."""
+    """Formats a record as JSON. An exception's message is left out, since it may be personal."""
 
     def format(self, record: logging.LogRecord) -> str:
         entry: dict[str, object] = {
@@ -48,6 +54,8 @@ class JsonFormatter(logging.Formatter):
         if record.exc_info and record.exc_info[0]:
             entry["error"] = record.exc_info[0].__name__
             entry["where"] = list_traceback_locations(record.exc_info[2])
+            if cause := describe_cause(record.exc_info[1]):
+                entry["cause"] = cause
         return json.dumps(entry, ensure_ascii=False, default=str)
 
     def format_event(self, record: logging.LogRecord) -> str:
@@ -61,8 +69,36 @@ class JsonFormatter(logging.Formatter):
 
 
 def list_traceback_locations(trace: TracebackType | None) -> list[str]:
-    locations = []
-    while trace is not None:
-        locations.append(f"{trace.tb_frame.f_code.co_filename.rsplit('/', 2)[-1]}:{trace.tb_lineno}")
-        trace = trace.tb_next
-    return locations[-5:]
+    """Return the last lines of Boucle's own code, then the line that raised, which may be in a library."""
+    locations = [
+        f"{str(frame.f_globals.get('__name__', '?')).replace('.', '/')}.py:{line}"
+        for frame, line in traceback.walk_tb(trace)
+    ]
+    own = [location for location in locations[:-1] if location.startswith("boucle/")]
+    return own[-MAX_OWN_LOCATIONS:] + locations[-1:]
+
+
+def describe_cause(error: BaseException | None) -> str:
+    """Return the system's or the database's error code behind an exception, or else the type of its first cause."""
+    cause = ""
+    for _ in range(MAX_CAUSES):
+        if error is None:
+            break
+        if code := _get_system_error(error):
+            return code
+        error = error.__cause__ or (None if error.__suppress_context__ else error.__context__)
+        cause = type(error).__name__ if error else cause
+    return cause
+
+
+def _get_system_error(error: BaseException) -> str:
+    """Build the text from the error's code alone: its message may hold a file name, an address or a row."""
+    if isinstance(error, ssl.SSLError):  # its errno is OpenSSL's
+        return f"TLS {getattr(error, 'reason', None) or error.errno}"
+    if isinstance(error, socket.gaierror):
+        return f"DNS {error.errno}"
+    if isinstance(error, OSError) and error.errno and error.errno in errno.errorcode:
+        return f"{errno.errorcode[error.errno]}: {os.strerror(error.errno)}"
+    if state := getattr(error, "sqlstate", None):
+        return f"SQLSTATE {state}: {type(error).__name__}"
+    return str(getattr(error, "sqlite_errorname", ""))

@@ -211,7 +211,7 @@ def test_a_failing_report_is_returned_and_does_not_block_the_next_ones(
         "Une erreur est survenue sur la session suivante",
     )
     assert behind.stage == "done"
-    assert [(each.message, vars(each)["error"]) for each in caplog.records] == [("report import failed", "KeyError")]
+    assert [(each.message, each.exc_info[0]) for each in caplog.records] == [("report import failed", KeyError)]
 
 
 def test_a_piece_reincluded_in_a_published_session_is_published_too(place: Territory, coordinator: User) -> None:

@@ -1,16 +1,22 @@
 """Logs hold no personal data."""
 
+import errno
 import io
 import json
 import logging
 import os
+import socket
+import sqlite3
 import subprocess
 import sys
 from pathlib import Path
 
+import psycopg
+import pytest
 from PIL import Image
 
-from boucle.foundation.core import logs
+from boucle.foundation.core import counters, logs
+from config.environment import ROOT
 
 
 def line(record: logging.LogRecord) -> dict[str, object]:
@@ -48,6 +54,50 @@ def test_an_exception_keeps_its_type_and_place_and_loses_its_message() -> None:
     written = line(record)
     assert written["error"] == "ValueError"
     assert "ana@example.org" not in json.dumps(written)
+
+
+def fill_database() -> None:
+    database = sqlite3.connect(":memory:")
+    try:
+        database.executescript("PRAGMA max_page_count=2; CREATE TABLE ana(x); INSERT INTO ana VALUES (zeroblob(99999))")
+    finally:
+        database.close()
+
+
+@pytest.mark.parametrize(
+    ("error", "cause"),
+    [
+        (OSError(errno.ENOSPC, "full", "/photos/ana.jpg"), "ENOSPC: No space left on device"),
+        (socket.gaierror(socket.EAI_NONAME, "ana.example.org"), f"DNS {socket.EAI_NONAME}"),
+        (psycopg.errors.DiskFull("row of ana"), "SQLSTATE 53100: DiskFull"),
+        (None, "SQLITE_FULL"),
+        (KeyError("ana"), "KeyError"),
+    ],
+)
+def test_a_background_failure_is_logged_with_its_place_and_cause(error, cause, monkeypatch, caplog) -> None:
+    def write(counts):
+        try:
+            if error:
+                raise error
+            fill_database()
+        except Exception as original:
+            raise RuntimeError("ana") from original
+
+    monkeypatch.setitem(counters.writers, "visits of the test", write)
+    counters.increment("visits of the test", "key")
+    counters.flush()
+    [entry] = map(line, caplog.records)
+    assert (entry["error"], entry["cause"]) == ("RuntimeError", cause)
+    assert [place.partition(":")[0] for place in entry["where"]] == [
+        "boucle/foundation/core/counters.py",
+        "tests/foundation/core/test_logs.py",
+    ]
+    assert "ana" not in json.dumps(entry)
+
+
+def test_no_failure_is_logged_by_its_type_alone() -> None:
+    lines = [line for path in (ROOT / "boucle").rglob("*.py") for line in path.read_text("utf-8").splitlines()]
+    assert [line for line in lines if "logger." in line and "__name__" in line] == []
 
 
 TAKEN_IN = """

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, logs
 from boucle.foundation.lifecycle import jobs, registry
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Delivery
@@ -77,7 +77,7 @@ def test_a_failure_is_recorded_without_any_email_address(
     error = Delivery.objects.get().error
     assert error.startswith("ConnectionError, ")
     assert "test_outbox.py" in error
-    assert "@" not in error + caplog.text
+    assert "@" not in error + "".join(map(logs.JsonFormatter().format, caplog.records))
 
 
 def test_what_a_failing_job_wrote_is_undone(db: None, register: Register) -> None:

@@ -83,8 +83,8 @@ def run_computation(pk: int) -> None:
         result = results.compute_results(
             computation, lambda number: Computed.objects.filter(pk=pk).update(steps_done=number)
         )
-    except Exception as error:  # the page shows the failure, and the user can retry
-        logger.warning("dominos failed", extra={"error": type(error).__name__})
+    except Exception:  # the page shows the failure, and the user can retry
+        logger.warning("dominos failed", exc_info=True)
         Computed.objects.filter(pk=pk).update(stage=Stage.FAILED)
         return
     _save_results(computation, result)

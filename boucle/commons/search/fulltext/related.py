@@ -172,8 +172,8 @@ def load_model(folder: str) -> Any | None:
         from model2vec import StaticModel
 
         return StaticModel.from_pretrained(folder)
-    except Exception as error:  # a third-party model can fail in any way; search then uses stems only
-        logger.warning("model unreadable", extra={"error": type(error).__name__})
+    except Exception:  # a third-party model can fail in any way; search then uses stems only
+        logger.warning("model unreadable", exc_info=True)
         return None
 
 

@@ -28,6 +28,7 @@ def schedule_retry(delivery: Delivery, error: Exception) -> None:
     logger.warning(
         "job failed",
         extra={"job": delivery.job, "transition": delivery.transition_id, "attempts": delivery.attempts},
+        exc_info=error,
     )
 
 

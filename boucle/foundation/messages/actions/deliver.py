@@ -5,6 +5,7 @@ process crashes in between, the email is sent again with the same Message-ID, wh
 duplicate.
 """
 
+import logging
 import os
 import smtplib
 import socket
@@ -26,6 +27,8 @@ from boucle.foundation.messages.actions import outcome, sms
 from boucle.foundation.messages.enums import ErrorType, Template
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms import queries as sms_queries
+
+logger = logging.getLogger(__name__)
 
 CLAIM_DURATION = timedelta(minutes=30)  # outlasts EMAIL_TIMEOUT and backends.DATA_TIMEOUT_SECONDS
 SIZE_EXCEEDED = 552  # the reply to MAIL FROM when the declared size is too large
@@ -115,6 +118,7 @@ def _submit_email(email: OutgoingEmail, address: str, backend: BaseEmailBackend)
     except outcome.MailServerDownError as closed:
         return closed.failure
     except Exception as error:  # invalid address or content
+        logger.warning("email could not be built", exc_info=True)
         return outcome.DeliveryFailure(ErrorType.MESSAGE, False, type(error).__name__)
     return None
 

@@ -122,8 +122,8 @@ def process_next_digest() -> bool:
             _process_subscription(subscription)
     except (OperationalError, InterfaceError):
         raise
-    except Exception as error:
-        logger.warning("digest failed", extra={"subscription": subscription.pk, "error": type(error).__name__})
+    except Exception:
+        logger.warning("digest failed", extra={"subscription": subscription.pk}, exc_info=True)
         Subscription.objects.filter(pk=subscription.pk).update(next_at=clock.now() + HOUR)
     return True
 

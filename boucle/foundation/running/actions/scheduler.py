@@ -106,8 +106,8 @@ def run_task(periodic: registry.PeriodicTask) -> int:
         return int(bool(periodic.run()))
     except (OperationalError, InterfaceError):
         raise  # no task can write: wait for the database
-    except Exception as error:
-        logger.warning("periodic task failed", extra={"task": periodic.name, "error": type(error).__name__})
+    except Exception:
+        logger.warning("periodic task failed", extra={"task": periodic.name}, exc_info=True)
     if periodic.seconds > RETRY_DELAY_SECONDS:
         soon = clock.now() - timedelta(seconds=periodic.seconds - RETRY_DELAY_SECONDS)
         Heartbeat.objects.filter(name=periodic.name).update(at=soon)

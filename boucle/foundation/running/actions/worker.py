@@ -41,9 +41,9 @@ class WorkerThread:
                 if not self.work():
                     self.sleep_until_change(self.pause(), version)
                 failures = 0
-            except Exception as error:
+            except Exception:
                 failures += 1
-                logger.warning("worker thread failed", extra={"job": self.thread.name, "error": type(error).__name__})
+                logger.warning("worker thread failed", extra={"job": self.thread.name}, exc_info=True)
                 connection.close()
                 self.is_stopping.wait(min(MAX_BACKOFF_SECONDS, 2.0 ** min(failures, 8) / 2))
         connection.close()

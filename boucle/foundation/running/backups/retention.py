@@ -87,8 +87,8 @@ def create_nightly_backup() -> Path | None:
     try:
         dump.create_backup(target=path)
         _prune_backups()
-    except Exception as error:
-        logger.warning("nightly backup failed", extra={"error": type(error).__name__})
+    except Exception:
+        logger.warning("nightly backup failed", exc_info=True)
         return None
     return path
 
@@ -101,8 +101,8 @@ def create_pre_restore_backup() -> Path | None:
         if not tables.has_user_data():
             return None
         dump.create_backup(target=path)
-    except (BackupError, DatabaseError) as error:
-        logger.warning("pre-restore backup failed", extra={"error": type(error).__name__})
+    except (BackupError, DatabaseError):
+        logger.warning("pre-restore backup failed", exc_info=True)
         return None
     return path
 

@@ -111,8 +111,8 @@ def _run_with_heartbeat(draw: Draw) -> None:
     heartbeat.start()
     try:
         _draw_and_save_result(draw)
-    except Exception as error:  # retried later; other draws continue
-        logger.warning("draw failed", extra={"error": type(error).__name__})
+    except Exception:  # retried later; other draws continue
+        logger.warning("draw failed", exc_info=True)
     finally:
         finished.set()
         heartbeat.join()

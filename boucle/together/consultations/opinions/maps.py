@@ -240,5 +240,5 @@ def refresh_maps(consultations: list[Consultation]) -> None:
     for consultation in consultations:
         try:
             refresh_map(consultation)
-        except Exception as error:  # retried at the next run; other maps continue
-            logger.warning("opinion map failed", extra={"error": type(error).__name__})
+        except Exception:  # retried at the next run; other maps continue
+            logger.warning("opinion map failed", exc_info=True)

@@ -74,8 +74,8 @@ def _poll_sources(sources: Sequence[Source]) -> None:
         POLLERS.get(sources[0].variety, _poll_feeds)(sources)
     except FetchError as failure:
         _record_failure(sources, failure)
-    except Exception as error:
-        logger.warning("source poll failed", extra={"source": sources[0].pk, "error": type(error).__name__})
+    except Exception:
+        logger.warning("source poll failed", extra={"source": sources[0].pk}, exc_info=True)
         _record_failure(sources, FetchError("unexpected"))
 
 

@@ -98,7 +98,7 @@ def run_next_load() -> bool:
     except OSError as error:
         progress.save(LoadStatus.FAILED, archive.format_filesystem_error(error))
     except Exception as error:
-        logger.warning("dataset failed", extra={"error": type(error).__name__})
+        logger.warning("dataset failed", exc_info=True)
         progress.save(LoadStatus.FAILED, _("Unexpected error: %(error)s.") % {"error": type(error).__name__})
     _delete_upload(load.upload)
     return True
