@@ -46,15 +46,9 @@ def setup_database(name: str) -> None:
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
     import django
     from django.core.management import call_command
-    from django.db import connection
 
     django.setup()
-    from boucle.foundation.running.actions.schema import create_tables
-
-    if connection.introspection.table_names():
-        call_command("migrate", verbosity=0)
-    else:
-        create_tables()
+    call_command("migrate", verbosity=0)
     call_command("collectstatic", verbosity=0, interactive=False)  # a kept database may predate new files
 
 

@@ -1,6 +1,6 @@
 """Template databases, built once and copied for each worker: one migrated, one with the demo data.
 
-The first takes 30 CPU seconds to build, the second a minute. They are cached in `var/tests` (a file for SQLite; for
+The second takes a minute to build. They are cached in `var/tests` (a file for SQLite; for
 PostgreSQL a data folder, see `tests.postgresql`, and a dump) under a hash of their inputs, so a new migration gives a
 new file.
 """
@@ -25,7 +25,7 @@ from django.utils import timezone, translation
 ROOT = Path(__file__).resolve().parents[1]
 KEPT = ROOT / "var" / "tests"
 BRANCHES = 6  # each may have its own migrations
-MIGRATIONS = ("boucle/**/migrations/*.py", "boucle/foundation/running/actions/schema.py")
+MIGRATIONS = ("boucle/**/migrations/*.py", "boucle/foundation/running/schema.py", "boucle/**/tables.sql")
 # Files that determine the demo data.
 TELLING = (
     "boucle/**/*.py",
@@ -196,18 +196,12 @@ def seed_demo_database(name: str) -> None:
 
 
 def migrate(name: str) -> None:
-    """Run every migration, even where the schema script would do, so that each is tested."""
-    from django.core.management.sql import emit_post_migrate_signal
-    from django.db.migrations.executor import MigrationExecutor
-
-    from boucle.foundation.running.actions.schema import run_migrations
+    from boucle.foundation.running import schema
 
     original = connection.settings_dict["NAME"]
     switch_database(name)
     try:
-        executor = MigrationExecutor(connection)
-        run_migrations(executor, executor.loader.graph.nodes)
-        emit_post_migrate_signal(verbosity=0, interactive=False, db=connection.alias)
+        schema.migrate()
     finally:
         switch_database(original)
 
@@ -261,5 +255,5 @@ if __name__ == "__main__":
     if connection.vendor == "sqlite":
         ensure_sqlite_template()
     else:
-        with connection.creation._nodb_cursor() as run_postgresql_tool:
-            ensure_postgresql_template(run_postgresql_tool)
+        with connection.creation._nodb_cursor() as cursor:
+            ensure_postgresql_template(cursor)

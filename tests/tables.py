@@ -1,17 +1,24 @@
 """Regenerate the schema script for new databases: `python -m tests.tables`, after each new migration."""
 
 import os
-import sqlite3
-from contextlib import closing
+import tempfile
+from pathlib import Path
 
 
-def describe_tables() -> str:
+def describe_tables(folder: str | Path) -> str:
     """Return the SQLite schema that the migrations produce."""
-    from boucle.foundation.running.actions.schema import build_schema_script
-    from tests import databases
+    from django.db import connection
+    from django.db.migrations.executor import MigrationExecutor
 
-    with closing(sqlite3.connect(databases.ensure_sqlite_template())) as migrated:
-        return build_schema_script(migrated)
+    from boucle.foundation.running import schema
+    from boucle.foundation.running.backups import staging
+
+    with staging.use_sqlite_file(Path(folder) / "migrated.sqlite3"):
+        with connection.cursor() as cursor:
+            cursor.execute("PRAGMA synchronous=OFF")
+        executor = MigrationExecutor(connection)
+        schema.run_migrations(executor, executor.loader.graph.nodes)
+        return schema.build_schema_script(connection.connection)
 
 
 def main() -> None:
@@ -19,9 +26,10 @@ def main() -> None:
     import django
 
     django.setup()
-    from boucle.foundation.running.actions.schema import SCHEMA_SCRIPT
+    from boucle.foundation.running.schema import SCHEMA_SCRIPT
 
-    SCHEMA_SCRIPT.write_text(describe_tables(), encoding="utf-8")
+    with tempfile.TemporaryDirectory() as folder:
+        SCHEMA_SCRIPT.write_text(describe_tables(folder), encoding="utf-8")
 
 
 if __name__ == "__main__":

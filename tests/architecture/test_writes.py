@@ -10,6 +10,7 @@ from django.apps import apps
 ROOT = Path(__file__).resolve().parents[2] / "boucle"
 
 EXCEPTIONS = {
+    "foundation/running/schema.py": "runs the migrations",
     "demo/": "seeds backdated rows, which no action may write",
     "foundation/running/backups/": "dumps and restores whole tables",
     "foundation/accounts/models.py": "Django expects `create_user` on the manager",

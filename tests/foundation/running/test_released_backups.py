@@ -29,7 +29,7 @@ from boucle.foundation.territories.models import Territory
 from tests import databases
 from tests.conftest import SHARED
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
 RELEASED = Path(__file__).parent / "released"
 BY_SQLITE, BY_POSTGRESQL = RELEASED / "release-0.1.0.backup", RELEASED / "release-0.1.0-postgresql.backup"
@@ -46,14 +46,14 @@ def cached_migrations(monkeypatch: pytest.MonkeyPatch) -> None:
     """Migrate each staged file once for all tests and both engines: it takes most of a minute."""
     migrate = staging.migrate
 
-    def migrate_once(path: Path) -> None:
+    def migrate_once(path: Path, on_progress) -> None:
         content = hashlib.sha256(path.read_bytes()).hexdigest()[:16]
         kept = databases.KEPT / f"staged-{content}-{databases.fingerprint(MIGRATING_CODE)}.sqlite3"
         with databases.locked(f"staged-{content}"):
             if kept.exists():
                 shutil.copyfile(kept, path)
             else:
-                migrate(path)
+                migrate(path, on_progress)
                 shutil.copyfile(path, kept.with_suffix(".unfinished")).rename(kept)
             kept.touch()
         for old in databases.list_stale_templates(databases.KEPT.glob("staged-*.sqlite3")):
@@ -62,13 +62,14 @@ def cached_migrations(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(staging, "migrate", migrate_once)
 
 
-def counts(tables: list[str]) -> dict[str, int]:
+def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
     with connection.cursor() as cursor:
         found = {}
         for table in tables:
             cursor.execute(f'SELECT count(*) FROM "{table}"')
             found[table] = cursor.fetchone()[0]
-    found["plans_measure"] -= Measure.objects.exclude(card=None).count()  # derived from action cards by a migration
+    if not has_card_measures:  # a migration derives them from the action cards
+        found["plans_measure"] -= Measure.objects.exclude(card=None).count()
     return found
 
 
@@ -87,10 +88,10 @@ def dump_rows() -> dict[str, list[Any]]:
     return content
 
 
-def check_restored(restored: restore.RestoreResult) -> None:
+def check_restored(restored: restore.RestoreResult, *, has_card_measures: bool = False) -> None:
     """Check that every row is present, the hash chains are valid and the schema is current."""
     rows = restored.manifest["rows"]
-    found = counts(list(rows))
+    found = counts(list(rows), has_card_measures=has_card_measures)
     assert {table: found[table] for table in rows if table not in ADDED} == {
         table: count for table, count in rows.items() if table not in ADDED
     }
@@ -143,7 +144,10 @@ def test_a_database_of_the_first_release_is_upgraded(tmp_path: Path, settings: S
 
 def check_upgrade(path: Path) -> None:
     before = len(diagnostics.list_missing_migrations())
-    done = upgrade.upgrade_database()
+    lines: list[str] = []
+    done = upgrade.upgrade_database(lines.append)
+    counted = [f"Migrations de la base de données\xa0: {number} sur {before}" for number in (1, before)]
+    assert [lines[0], lines[1], lines[-1]] == ["Sauvegarde des données actuelles…", *counted]
     assert (done.migrations, diagnostics.list_missing_migrations()) == (before, [])
     assert (done.backup is not None) == (before > 0)
     assert read_schema(path) == read_schema(databases.ensure_sqlite_template())
@@ -188,12 +192,13 @@ def test_a_played_exercise_is_restored_with_its_log_still_append_only() -> None:
 
 
 @pytest.mark.shared
-@pytest.mark.parametrize("name", ["demo-2026-12", "demo-6cbb49f"])
+@pytest.mark.parametrize("name", ["demo-2026-12", "demo-6cbb49f", "demo-c0bb95c"])
 def test_the_whole_demo_of_each_release_is_restored(name: str) -> None:
     folder = SHARED / "data" / "released"
     expected = json.loads((folder / f"{name}.counts.json").read_text(encoding="utf-8"))
-    check_restored(restore.restore_backup(source=folder / f"{name}.backup"))
-    assert counts(list(expected["tables"])) == expected["tables"]
+    has_card_measures = name == "demo-c0bb95c"
+    check_restored(restore.restore_backup(source=folder / f"{name}.backup"), has_card_measures=has_card_measures)
+    assert counts(list(expected["tables"]), has_card_measures=has_card_measures) == expected["tables"]
     kinds = Contribution.objects.values_list("kind", "state").order_by("kind", "state")
     found: dict[str, int] = {}
     for kind, state in kinds:

@@ -9,9 +9,9 @@ from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 
 from boucle.demo import liege_basin, seed, villeurbanne
+from boucle.foundation.core import progress
 from boucle.foundation.lifecycle import jobs
-from boucle.foundation.running.actions import bootstrap
-from boucle.foundation.running.actions.schema import create_tables
+from boucle.foundation.running import schema
 from boucle.foundation.territories.basemap import loader, tilefile
 
 
@@ -26,10 +26,7 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         if not settings.BOUCLE["DEMO"]:
             raise CommandError(_("The demo has a database of its own. Run: make demo, or set BOUCLE_DEMO=1."))
-        if bootstrap.has_tables():
-            call_command("migrate", verbosity=0, interactive=False)
-        else:
-            create_tables()
+        schema.migrate(on_progress=progress.print_to(self.stdout))
         if not seed.is_seeded():
             self.seed()
         if tilefile.get_basemap() is None:

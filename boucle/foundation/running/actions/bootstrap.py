@@ -6,7 +6,8 @@ from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Scope, User
-from boucle.foundation.running.actions.schema import create_tables
+from boucle.foundation.core import progress
+from boucle.foundation.running import schema
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories import actions as territories_actions
@@ -18,10 +19,10 @@ def has_tables() -> bool:
     return bool(connection.introspection.table_names())
 
 
-def initialize_database() -> None:
+def initialize_database(on_progress: progress.Callback = progress.ignore) -> None:
     """Create the tables and load communes, themes and templates, each only if missing."""
     if not has_tables():
-        create_tables()
+        schema.migrate(on_progress=on_progress)
     if not Territory.objects.exists():
         territories_actions.load_territories(places=data.list_places(countries=list(data.COUNTRIES)))
     if not Theme.objects.exists():

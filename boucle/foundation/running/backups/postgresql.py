@@ -1,7 +1,6 @@
 """Dump and restore PostgreSQL with COPY, in one transaction and without external programs."""
 
 import sqlite3
-from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
 from typing import Any
@@ -9,10 +8,10 @@ from typing import Any
 from django.db import DataError, connection, transaction
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core import progress
+from boucle.foundation.running import schema
 from boucle.foundation.running.backups import atomic_migrate, tables
 from boucle.foundation.running.backups.archive import DATABASE_FILE, BackupError
-
-ProgressCallback = Callable[[str], object]
 
 
 def dump_database(folder: Path, names: list[str]) -> dict[str, Any]:
@@ -45,7 +44,7 @@ def _quote_names(columns: list[str]) -> str:
     return ", ".join(f'"{column}"' for column in columns)
 
 
-def replace_database(folder: Path, manifest: dict[str, Any], on_table: ProgressCallback) -> None:
+def replace_database(folder: Path, manifest: dict[str, Any], on_progress: progress.Callback) -> None:
     """Replace all data in one transaction.
 
     Read the folder's SQLite file if it has one, and otherwise its COPY files.
@@ -53,16 +52,17 @@ def replace_database(folder: Path, manifest: dict[str, Any], on_table: ProgressC
     with transaction.atomic():
         if not tables.is_current_version(tables.get_applied_migrations()):
             _drop_tables()
-            atomic_migrate.migrate_in_transaction()
+            atomic_migrate.migrate_in_transaction(on_progress)
         names = tables.list_content_tables()
         with connection.cursor() as cursor:
             cursor.execute(f"TRUNCATE {_quote_names(names)} CASCADE")
+        counter = progress.Counter(_("Tables: %(done)d of %(total)d"), len(names), on_progress)
         if (folder / DATABASE_FILE).exists():
-            _load_from_sqlite(folder / DATABASE_FILE, names, on_table)
+            _load_from_sqlite(folder / DATABASE_FILE, names, counter)
         else:
-            _load_from_copy_files(folder, manifest, on_table)
+            _load_from_copy_files(folder, manifest, counter)
         _reset_sequences(names)
-        atomic_migrate.check_foreign_keys()
+        schema.check_foreign_keys()
 
 
 def _drop_tables() -> None:
@@ -81,10 +81,10 @@ def _drop_tables() -> None:
             cursor.execute(f"DROP FUNCTION {function}")
 
 
-def _load_from_sqlite(path: Path, names: list[str], on_table: ProgressCallback) -> None:
+def _load_from_sqlite(path: Path, names: list[str], counter: progress.Counter) -> None:
     with closing(sqlite3.connect(path)) as staged:
         for table in names:
-            on_table(table)
+            counter.advance()
             columns = _list_columns(table)
             rows = staged.execute(f'SELECT {_quote_names(columns)} FROM "{table}"')
             with connection.cursor() as cursor, cursor.copy(_build_copy_statement(table, columns)) as copy:
@@ -96,9 +96,9 @@ def _load_from_sqlite(path: Path, names: list[str], on_table: ProgressCallback) 
                     raise BackupError(_("PostgreSQL refuses a row of %(table)s: %(error)s") % params) from error
 
 
-def _load_from_copy_files(folder: Path, manifest: dict[str, Any], on_table: ProgressCallback) -> None:
+def _load_from_copy_files(folder: Path, manifest: dict[str, Any], counter: progress.Counter) -> None:
     for table in manifest["rows"]:
-        on_table(table)
+        counter.advance()
         columns = manifest.get("columns", {}).get(table) or _list_columns(table)
         with (
             (folder / f"{table}.copy").open("rb") as file,

@@ -2,7 +2,6 @@
 
 import os
 import secrets
-from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
@@ -14,7 +13,7 @@ from django.db import connection
 from django.db.models import F
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, progress
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.running.backups import archive, postgresql, retention, sqlite, staging, tables
@@ -41,25 +40,20 @@ class RestoreResult:
     safety_backup: Path | None  # the backup of the data that was replaced
 
 
-def restore_backup(
-    *,
-    source: Path,
-    on_table: Callable[[str], object] = lambda table: None,
-    on_progress: Callable[[str], object] = lambda message: None,
-) -> RestoreResult:
+def restore_backup(*, source: Path, on_progress: progress.Callback = progress.ignore) -> RestoreResult:
     """Verify, migrate and restore a backup. If this raises BackupError, nothing has changed."""
     with archive.temporary_folder(Path(settings.DATA)) as folder:
         on_progress(_("1/5 Verifying the backup…"))
         manifest = archive.extract_and_verify(source, folder)
-        on_progress(_("2/5 Upgrading it to this version, which takes a few minutes if it is old…"))
-        _prepare_staged_database(folder, manifest)
+        on_progress(_("2/5 Upgrading it to this version…"))
+        _prepare_staged_database(folder, manifest, on_progress)
         on_progress(_("3/5 Backing up the current data…"))
         safety_backup = retention.create_pre_restore_backup()
         on_progress(_("4/5 Replacing the data…"))
         if connection.vendor == "sqlite":
             sqlite.replace_database(folder / archive.DATABASE_FILE)
         else:
-            postgresql.replace_database(folder, manifest, on_table)
+            postgresql.replace_database(folder, manifest, on_progress)
         key = restore_secret_key(folder / archive.KEY_FILE)
         _restore_settings(folder / archive.SETTINGS_FILE)
         _restore_basemap(folder / archive.BASEMAP_FILE)
@@ -70,7 +64,7 @@ def restore_backup(
     return RestoreResult(manifest, contributions.count(), broken, key, safety_backup)
 
 
-def _prepare_staged_database(folder: Path, manifest: dict[str, Any]) -> None:
+def _prepare_staged_database(folder: Path, manifest: dict[str, Any], on_progress: progress.Callback) -> None:
     applied = staging.read_applied_migrations(folder, manifest)
     later = tables.find_unknown_migrations(applied)
     if later:
@@ -84,9 +78,9 @@ def _prepare_staged_database(folder: Path, manifest: dict[str, Any]) -> None:
         )
     is_earlier = not tables.is_current_version(applied)
     if manifest["engine"] == "postgresql" and (is_earlier or connection.vendor == "sqlite"):
-        staging.convert_to_sqlite(folder, manifest, applied)
+        staging.convert_to_sqlite(folder, manifest, applied, on_progress)
     if is_earlier:
-        staging.migrate(folder / archive.DATABASE_FILE)
+        staging.migrate(folder / archive.DATABASE_FILE, on_progress)
 
 
 def restore_secret_key(backed_up: Path) -> str:

@@ -7,11 +7,11 @@ from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Any
 
-from django.core.management import call_command
 from django.db import connection, connections
 from django.db.backends.sqlite3.base import DatabaseWrapper
 
-from boucle.foundation.running.actions.schema import create_tables, list_definitions
+from boucle.foundation.core import progress
+from boucle.foundation.running import schema
 from boucle.foundation.running.backups import copy_format, tables
 from boucle.foundation.running.backups.archive import DATABASE_FILE
 
@@ -29,9 +29,9 @@ def use_sqlite_file(path: Path) -> Iterator[None]:
         connections["default"] = original
 
 
-def migrate(path: Path) -> None:
+def migrate(path: Path, on_progress: progress.Callback = progress.ignore) -> None:
     with use_sqlite_file(path):
-        call_command("migrate", verbosity=0, interactive=False)
+        schema.migrate(on_progress=on_progress)
 
 
 def read_applied_migrations(folder: Path, manifest: dict[str, Any]) -> set[tables.Migration]:
@@ -42,13 +42,15 @@ def read_applied_migrations(folder: Path, manifest: dict[str, Any]) -> set[table
     return {(str(app), str(name)) for _, app, name, _ in rows}
 
 
-def convert_to_sqlite(folder: Path, manifest: dict[str, Any], applied: set[tables.Migration]) -> None:
+def convert_to_sqlite(
+    folder: Path, manifest: dict[str, Any], applied: set[tables.Migration], on_progress: progress.Callback
+) -> None:
     """Build an SQLite file from PostgreSQL COPY files, with the schema of the backup's version."""
     path = folder / DATABASE_FILE
     if connection.vendor == "sqlite" and tables.get_applied_migrations() == applied:
         _copy_current_schema(path)
     else:
-        create_schema_by_migrations(path, applied)
+        create_schema_by_migrations(path, applied, on_progress)
     with use_sqlite_file(path):
         connection.disable_constraint_checking()
         connection.ensure_connection()
@@ -63,13 +65,15 @@ def convert_to_sqlite(folder: Path, manifest: dict[str, Any], applied: set[table
 def _copy_current_schema(path: Path) -> None:
     current = sqlite3.connect(connection.settings_dict["NAME"])
     with closing(current), closing(sqlite3.connect(path)) as new:
-        for definition in list_definitions(current):
+        for definition in schema.list_definitions(current):
             new.execute(definition)
 
 
-def create_schema_by_migrations(path: Path, applied: set[tables.Migration]) -> None:
+def create_schema_by_migrations(
+    path: Path, applied: set[tables.Migration], on_progress: progress.Callback = progress.ignore
+) -> None:
     with use_sqlite_file(path):
-        create_tables(only=applied)
+        schema.migrate(only=applied, on_progress=on_progress)
 
 
 def _load_table(database: sqlite3.Connection, table: str, source: Path, manifest_columns: list[str] | None) -> None:

@@ -7,7 +7,9 @@ from pathlib import Path
 
 from django.conf import settings
 from django.db import connection
+from django.utils.translation import gettext as _
 
+from boucle.foundation.core import progress
 from boucle.foundation.running.backups import atomic_migrate, dump, retention, tables
 from boucle.foundation.running.models import StoredSetting
 from boucle.foundation.running.queries import diagnostics, stored_settings
@@ -25,7 +27,7 @@ class UpgradeResult:
     backup: Path | None  # made before the upgrade; None for a new database
 
 
-def upgrade_database() -> UpgradeResult:
+def upgrade_database(on_progress: progress.Callback = progress.ignore) -> UpgradeResult:
     """Back up, then migrate. If either step fails, raise BackupError or UpgradeError and change nothing."""
     missing = diagnostics.list_missing_migrations()
     if not missing:
@@ -33,10 +35,11 @@ def upgrade_database() -> UpgradeResult:
     with _maintenance_mode():
         backup = None
         if tables.list_content_tables():
+            on_progress(_("Backing up the current data…"))
             backup = retention.build_backup_path(retention.UPGRADE)
             dump.create_backup(target=backup)
         try:
-            atomic_migrate.migrate_atomically()
+            atomic_migrate.migrate_atomically(on_progress)
         except Exception as error:
             first_line = (str(error).splitlines() or [""])[0]
             raise UpgradeError(f"{type(error).__name__}: {first_line}") from error

@@ -11,7 +11,6 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from django.conf import settings
-from django.core.management import call_command
 from django.db import DatabaseError, connection, transaction
 from django.utils.translation import gettext as _
 
@@ -21,6 +20,7 @@ from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle import jobs as lifecycle_jobs
 from boucle.foundation.messages.enums import ErrorType as EmailError
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.running import schema
 from boucle.foundation.running.actions.settings import save_settings
 from boucle.foundation.running.backups import archive, sqlite, staging
 from boucle.foundation.running.models import StoredSetting
@@ -201,4 +201,4 @@ def upgrade_database() -> None:
         )
     if current.mode == Mode.RETURNING:
         state.change(mode=Mode.STANDBY, copy={})  # discard the copy, which is older than the takeover
-    call_command("migrate", verbosity=0, interactive=False)
+    schema.migrate()

@@ -11,7 +11,8 @@ from django.db import connection
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.foundation.running.actions import bootstrap, schema
+from boucle.foundation.running import schema
+from boucle.foundation.running.actions import bootstrap
 from boucle.foundation.running.backups import tables
 from boucle.standby.journals.actions import receive
 from boucle.standby.laptop import jobs, state
@@ -49,7 +50,7 @@ class Command(BaseCommand):
             raise StandbyError(message % {"folder": settings.DATA})
         state.change(host=host, port=port)
         if not bootstrap.has_tables():
-            schema.create_tables()
+            schema.migrate()
         elif not tables.is_current_version(tables.get_applied_migrations()):
             modes.upgrade_database()
         jobs.configure_process()

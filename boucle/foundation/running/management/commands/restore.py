@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
+from boucle.foundation.core import progress
 from boucle.foundation.running.backups import restore, retention
 from boucle.foundation.running.backups.archive import BackupError, format_file_size, format_filesystem_error
 from boucle.foundation.running.queries import diagnostics
@@ -49,7 +50,9 @@ class Command(BaseCommand):
         if not options["yes"]:
             raise CommandError(_("This replaces all the site’s data. To go ahead, run it again with --yes."))
         try:
-            restored = restore.restore_backup(source=options["file"].resolve(), on_progress=self.print_progress)
+            restored = restore.restore_backup(
+                source=options["file"].resolve(), on_progress=progress.print_to(self.stdout)
+            )
         except BackupError as error:
             raise CommandError(str(error)) from error
         except OSError as error:
@@ -61,10 +64,6 @@ class Command(BaseCommand):
         self.stdout.write(_("Restored the backup of %(made_at)s: %(rows)d rows.") % params)
         self.print_result(restored)
         return None
-
-    def print_progress(self, message: str) -> None:
-        self.stdout.write(message)
-        self.stdout.flush()
 
     def print_result(self, restored: restore.RestoreResult) -> None:
         params = {"intact": restored.histories - len(restored.broken), "total": restored.histories}

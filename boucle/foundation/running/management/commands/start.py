@@ -18,6 +18,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import rules
+from boucle.foundation.core import progress
 from boucle.foundation.running.actions import bootstrap, supervisor
 from boucle.foundation.running.actions.settings import WILDCARD_TO_LOOPBACK, save_listen_origin
 from boucle.foundation.running.queries import diagnostics
@@ -49,9 +50,9 @@ class Command(BaseCommand):
         if not bootstrap.has_tables():
             self.stdout.write(_("Creating the database and loading the communes: a minute at most…"))
         if options["only_make"]:
-            bootstrap.initialize_database()
+            bootstrap.initialize_database(progress.print_to(self.stdout))
         else:
-            _initialize_in_subprocess()
+            _initialize_in_subprocess(progress.print_to(self.stdout))
         if not bootstrap.is_site_configured():
             territory = (
                 self.resolve_territory(options["territory"]) if options["territory"] else self.prompt_territory()
@@ -123,10 +124,10 @@ class Command(BaseCommand):
         self.stdout.flush()
 
 
-def _initialize_in_subprocess() -> None:
+def _initialize_in_subprocess(on_progress: progress.Callback) -> None:
     """Set up the site in a child process, so that the server does not keep 100 MB of setup data in memory."""
     connections.close_all()
-    process = multiprocessing.get_context("fork").Process(target=bootstrap.initialize_database)
+    process = multiprocessing.get_context("fork").Process(target=bootstrap.initialize_database, args=[on_progress])
     process.start()
     process.join()
     if process.exitcode:

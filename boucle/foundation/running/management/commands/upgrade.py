@@ -6,6 +6,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.foundation.core import progress
 from boucle.foundation.running.backups import upgrade
 from boucle.foundation.running.backups.archive import BackupError, format_filesystem_error
 
@@ -16,7 +17,7 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         try:
-            result = upgrade.upgrade_database()
+            result = upgrade.upgrade_database(progress.print_to(self.stdout))
         except (BackupError, OSError) as error:
             reason = format_filesystem_error(error) if isinstance(error, OSError) else str(error)
             raise CommandError(_("No backup could be made, so nothing was changed.") + f" {reason}") from error

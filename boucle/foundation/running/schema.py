@@ -1,28 +1,33 @@
-"""Create the schema of an empty database, from a prebuilt script on SQLite and by migrations otherwise."""
+"""Bring a database to the current schema: by a prebuilt script if it is an empty SQLite file, else by migrations."""
 
 import re
 import sqlite3
 from collections.abc import Collection, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from pathlib import Path
 from typing import Any
 
-from django.core.management.sql import emit_post_migrate_signal
+from django.contrib.contenttypes.models import ContentType
+from django.core.management.sql import emit_post_migrate_signal, emit_pre_migrate_signal
 from django.db import connection
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.state import ModelState, ProjectState
+from django.db.migrations.utils import field_is_referenced
+from django.utils.translation import gettext as _
+
+from boucle.foundation.core import progress
 
 # Output of the SQLite migrations, which take most of a minute. Regenerate with `python -m tests.tables`.
-SCHEMA_SCRIPT = Path(__file__).resolve().parents[1] / "data" / "tables.sql"
+SCHEMA_SCRIPT = Path(__file__).resolve().parent / "data" / "tables.sql"
 RECORD_MIGRATION_SQL = "INSERT INTO django_migrations (app, name, applied) VALUES ('{}', '{}', CURRENT_TIMESTAMP)"
 Migration = tuple[str, str]  # (app label, name)
 
 
 class IncrementalState(ProjectState):
-    """A faster migration state, for a database without rows.
+    """A faster migration state.
 
-    When a model, a field, an index or a constraint is added, Django renders the related models again. That matters only
-    for deletes and joins, so this class renders the changed model alone.
+    When a model is added, or a field, an index or a constraint changes, Django renders the related models again. That
+    matters only for the deletes and joins of data migrations, so this class renders the changed model alone.
     """
 
     is_reloading_alone = False
@@ -50,6 +55,15 @@ class IncrementalState(ProjectState):
         with self._reloading_alone():
             super().add_constraint(*args)
 
+    def remove_constraint(self, *args: Any) -> None:
+        with self._reloading_alone():
+            super().remove_constraint(*args)
+
+    def alter_field(self, app_label: str, model_name: str, name: str, field: Any, preserve_default: bool) -> None:
+        is_target = field_is_referenced(self, (app_label, model_name), (name, field))  # foreign keys follow its type
+        with nullcontext() if is_target else self._reloading_alone():
+            super().alter_field(app_label, model_name, name, field, preserve_default)
+
     def reload_model(self, app_label: str, model_name: str, delay: bool = False) -> None:
         if not self.is_reloading_alone or "apps" not in self.__dict__:
             super().reload_model(app_label, model_name, delay)
@@ -74,25 +88,56 @@ class IncrementalState(ProjectState):
         return copy  # type: ignore[return-value]  # Django hard-codes its own class
 
 
-def create_tables(only: Collection[Migration] | None = None) -> None:
-    """Create the schema. Pass a set of migrations as `only` to build an earlier version's schema."""
+def migrate(*, only: Collection[Migration] | None = None, on_progress: progress.Callback = progress.ignore) -> None:
+    """Apply the missing migrations. Pass a set of migrations as `only` to build an earlier version's schema."""
     executor = MigrationExecutor(connection)
+    executor.loader.check_consistent_history(connection)
     wanted = set(executor.loader.graph.nodes if only is None else only)
-    script = SCHEMA_SCRIPT.read_text(encoding="utf-8") if connection.vendor == "sqlite" else ""
+    script = SCHEMA_SCRIPT.read_text(encoding="utf-8") if can_use_script() else ""
+    # The script is out of date if a library has gained a migration.
     if wanted == set(re.findall(r"^INSERT INTO django_migrations .*\('(\w+)', '(\w+)'", script, re.M)):
         with connection.cursor() as cursor:
             cursor.executescript(f"BEGIN; {script} COMMIT;")
-    else:  # the script is out of date for our migrations or a library's
-        run_migrations(executor, wanted)
+    else:
+        run_migrations(executor, wanted, on_progress)
     if only is None:
+        ContentType.objects.clear_cache()
         emit_post_migrate_signal(verbosity=0, interactive=False, db=connection.alias)
 
 
-def run_migrations(executor: MigrationExecutor, wanted: Collection[Migration]) -> None:
-    # A third faster than Django's `migrate`.
+def can_use_script() -> bool:
+    """The script commits its own transaction, so it cannot run inside another."""
+    return (
+        connection.vendor == "sqlite" and not connection.in_atomic_block and not connection.introspection.table_names()
+    )
+
+
+def run_migrations(
+    executor: MigrationExecutor, wanted: Collection[Migration], on_progress: progress.Callback = progress.ignore
+) -> None:
     leaves = executor.loader.graph.leaf_nodes()
     plan = [step for step in executor.migration_plan(leaves) if (step[0].app_label, step[0].name) in wanted]
-    executor.migrate(leaves, plan=plan, state=IncrementalState(real_apps=executor.loader.unmigrated_apps))
+    counter = progress.Counter(_("Database migrations: %(done)d of %(total)d"), len(plan), on_progress)
+
+    def on_event(action: str, *args: Any) -> None:
+        if action == "apply_success":
+            check_foreign_keys()
+            counter.advance()
+
+    executor.progress_callback = on_event
+    applied = executor._create_project_state(with_applied_migrations=True)  # type: ignore[attr-defined]  # not in the stubs
+    state = IncrementalState(applied.models, applied.real_apps)
+    if applied.models:  # Django renames the content types of renamed models from this signal
+        emit_pre_migrate_signal(verbosity=0, interactive=False, db=connection.alias, apps=state.apps, plan=plan)
+    executor.migrate(leaves, plan=plan, state=state)
+
+
+def check_foreign_keys() -> None:
+    """Run PostgreSQL's deferred checks now: it cannot alter a table while some are pending."""
+    if connection.vendor == "postgresql" and connection.in_atomic_block:
+        with connection.cursor() as cursor:
+            cursor.execute("SET CONSTRAINTS ALL IMMEDIATE")
+            cursor.execute("SET CONSTRAINTS ALL DEFERRED")
 
 
 def build_schema_script(database: sqlite3.Connection) -> str:
