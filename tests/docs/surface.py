@@ -1,4 +1,4 @@
-"""The public surface of the running code, in the format of `surface-6cbb49f.json`: one fact per line."""
+"""The public surface of the running code, in the format of the files in `released/`: one fact per line."""
 
 import argparse
 import inspect
@@ -51,8 +51,8 @@ def list_api():
             name = f"{method.upper()} {re.sub('{.*?}', '*', path)}"
             yield name
             for parameter in operation.get("parameters", ()):
-                if parameter["in"] == "query":
-                    yield f"{name} query {parameter['name']}"
+                if parameter["in"] != "path":
+                    yield f"{name} {parameter['in']} {parameter['name']}"
                     if parameter.get("required"):
                         yield f"{name} requires {parameter['name']}"
     for name, component in schema["components"]["schemas"].items():

@@ -1,13 +1,14 @@
 """Released commands, routes, API, settings, export columns and engine calls keep working."""
 
 import json
+from pathlib import Path
 
 import pytest
 from django.urls import resolve
 
-from tests.conftest import SHARED
 from tests.docs import surface
 
+RELEASES = [Path(__file__).parent / "released" / f"surface-{commit}.json" for commit in ("6cbb49f", "c0bb95c")]
 ADDRESSES = """/t/bron/ /t/bron/list/ /t/bron/search/ /t/bron/actors/ /t/bron/library/ /t/bron/lessons/
 /t/bron/consultations/ /t/bron/plans/ /t/bron/dominos/ /t/bron/situations/ /t/bron/feed.atom /f/7Q4K2ZB/ /b/7Q4K2ZB/
 /a/7Q4K2ZB/ /l/7Q4K2ZB/ /s/7Q4K2ZB/ /c/7Q4K2ZB/ /statement/7Q4K2ZB/ /testimonies/7Q4K2ZB/ /contest/7Q4K2ZB/
@@ -25,10 +26,10 @@ CORRECTED = {
 }
 
 
-@pytest.mark.shared
+@pytest.mark.parametrize("release", RELEASES, ids=lambda path: path.stem)
 @pytest.mark.parametrize("part", ["commands", "routes", "api", "settings", "exports", "engines"])
-def test_the_released_surface_is_unchanged(part, db) -> None:
-    released = set(json.loads((SHARED / "data/released/surface-6cbb49f.json").read_text("utf-8"))["surface"][part])
+def test_the_released_surface_is_unchanged(release, part, db) -> None:
+    released = set(json.loads(release.read_text("utf-8"))["surface"][part])
     if part == "engines":
         current = set(surface.list_engine_calls(fact for fact in released if " " not in fact))
     else:
