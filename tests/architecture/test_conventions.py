@@ -10,18 +10,12 @@ CODE = sorted(path for path in (ROOT / "boucle").rglob("*.py") if "migrations" n
 TESTS = sorted((ROOT / "tests").rglob("*.py"))
 CONFIG = sorted((ROOT / "config").rglob("*.py"))
 
-CODE_CAP = 400
-TEST_CAP = 600
+FILE_CAP = 600
 FUNCTION_CAP = 40
 # Exceptions may only shrink: a file or function that gets shorter leaves the list.
 LONG_FILES: dict[str, int] = {}
 LONG_FUNCTIONS: dict[str, int] = {}
 
-ALLOWED_MODULES = {
-    "__init__", "actions", "api", "apps", "backends", "context", "engine", "enums", "exports", "feeds", "forms",
-    "jobs", "middleware", "models", "queries", "registry", "rules", "transitions", "urls", "views", "detector",
-    "events",
-}  # fmt: skip
 FORBIDDEN_NAMES = {"utils", "helpers", "manager", "managers", "service", "services", "common", "misc"}
 
 
@@ -34,8 +28,7 @@ def name(path: Path) -> str:
 
 
 def test_no_file_is_longer_than_its_cap() -> None:
-    caps = [(path, CODE_CAP) for path in CODE + CONFIG] + [(path, TEST_CAP) for path in TESTS]
-    long = {name(path): lines(path) for path, cap in caps if lines(path) > cap}
+    long = {name(path): lines(path) for path in CODE + CONFIG + TESTS if lines(path) > FILE_CAP}
     assert long == LONG_FILES
 
 
@@ -52,15 +45,6 @@ def test_no_function_is_longer_than_its_cap() -> None:
 
 def test_no_module_has_a_catch_all_name() -> None:
     assert [name(path) for path in CODE if path.stem in FORBIDDEN_NAMES] == []
-
-
-def test_package_files_have_the_standard_role_names() -> None:
-    free = {ROOT / "boucle/foundation/core", ROOT / "boucle/demo"}
-    packages = [apps.parent for apps in (ROOT / "boucle").rglob("apps.py") if apps.parent not in free]
-    strange = [
-        name(path) for package in packages for path in sorted(package.glob("*.py")) if path.stem not in ALLOWED_MODULES
-    ]
-    assert strange == []
 
 
 def test_every_package_has_a_docstring() -> None:

@@ -5,6 +5,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
+import lxml.html
 import pytest
 from django.contrib.staticfiles import finders
 from django.core.management import get_commands
@@ -72,6 +73,10 @@ def test_an_unknown_place_is_reported(db: None, client: Client, entered: str) ->
     answer = client.get("/", {"ou": entered}, headers={"accept-language": "fr"})
     assert answer.status_code == 200
     assert b"<script>alert" not in answer.content
+    page = lxml.html.fromstring(answer.content.decode())
+    heading = page.get_element_by_id("trouves").text_content()
+    assert heading.startswith("Aucun lieu ne s’appelle")
+    assert entered[:40].strip("\x00") in heading
 
 
 def test_a_commune_has_a_home_only_inside_an_open_territory(db: None, client: Client) -> None:

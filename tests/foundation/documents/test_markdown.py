@@ -85,8 +85,16 @@ class Tags(HTMLParser):
         self.links += [value or "" for name, value in attrs if name == "href"]
 
 
-def test_deeply_nested_markup_renders_quickly() -> None:
-    assert len(engine.render_markdown("> " * 2000 + "[" * 2000 + "*" * 2000)) > 0
+def test_quotes_are_nested_twenty_deep_at_most() -> None:
+    """The limit bounds the parser's recursion."""
+    rendered = engine.render_markdown("> " * 2000 + "dedans")
+    assert (rendered.count("<blockquote>"), rendered.count("</blockquote>")) == (20, 20)
+    assert engine.to_plain_text("> " * 19 + "dedans\n\naprès") == "dedans après"
+
+
+def test_thousands_of_unclosed_marks_stay_text() -> None:
+    text = "[" * 2000 + "*" * 2000 + "fin"
+    assert engine.render_markdown(text).strip() == f"<p>{text}</p>"
 
 
 def test_plain_text_drops_markup_and_keeps_words() -> None:

@@ -10,6 +10,7 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
+import psutil
 import pytest
 
 from boucle.foundation.running.actions import supervisor
@@ -18,6 +19,8 @@ WEB = """
 import resource, sys, threading, time
 resource.setrlimit(resource.RLIMIT_NOFILE, (1024, resource.getrlimit(resource.RLIMIT_NOFILE)[1]))  # the usual default
 from boucle.foundation.running.actions import supervisor
+
+pytestmark = pytest.mark.slow
 stop = threading.Event()
 worker = supervisor.SupervisedWorker(stop, lambda: time.sleep(600))
 try:
@@ -35,9 +38,7 @@ def free_port() -> int:
 
 
 def children(process: int) -> set[int]:
-    """Of all its threads."""
-    listed = Path(f"/proc/{process}/task").glob("*/children")
-    return {int(each) for thread in listed for each in thread.read_text().split()}
+    return {child.pid for child in psutil.Process(process).children()}
 
 
 def wait_for(is_true: Callable[[], object], seconds: float = 60) -> None:
@@ -72,6 +73,7 @@ def test_what_is_killed_is_started_again_and_nothing_outlives_the_server(
     process, port = server
     wait_for(lambda: is_responding(port))
     before = children(process.pid)
+    assert len(before) >= 2  # the web server and the worker
     for child in before:
         os.kill(child, signal.SIGKILL)
     wait_for(lambda: len(children(process.pid) - before) == len(before) and is_responding(port))
@@ -81,7 +83,7 @@ def test_what_is_killed_is_started_again_and_nothing_outlives_the_server(
     os.kill(process.pid, signal.SIGTERM)
     assert process.wait(timeout=60) == 0
     assert "Traceback" not in (tmp_path / "said").read_text()
-    wait_for(lambda: not any(Path(f"/proc/{child}").exists() for child in left))
+    wait_for(lambda: not any(map(psutil.pid_exists, left)))
     supervisor.wait_for_port("127.0.0.1", port)
 
 
