@@ -1,4 +1,4 @@
-# Start with `make demo` or `make test`. CI also runs `make check`.
+# Start with `make demo` or `make test`. CI also runs `make check` and `make test-slow`.
 PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
@@ -10,7 +10,7 @@ COMPILE := $(BIN)/pip-compile --quiet --strip-extras --allow-unsafe --generate-h
 # Keep bytecode caching on: the test suite starts about a hundred processes, and each would recompile everything.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: demo test test-all check install lock translations screenshots
+.PHONY: demo test test-slow test-all tiers check install lock translations screenshots
 
 # $(1) is a lock file. pip installs uv, which installs the rest; pip takes over where uv fails.
 # uv is then removed, because it weighs 39 MB.
@@ -47,10 +47,17 @@ demo: $(VENV)/installed-runtime
 	@BOUCLE_DEMO=1 BOUCLE_DATA=$${BOUCLE_DATA:-var/demo} BOUCLE_ORIGIN=http://127.0.0.1:$(PORT) $(BIN)/boucle demo --port $(PORT)
 
 test: install
-	@BIN=$(BIN) sh tests/run.sh
+	@BIN=$(BIN) sh tests/run.sh quick
+
+test-slow: install
+	@BIN=$(BIN) sh tests/run.sh slow
 
 test-all: install
-	@ALL=1 BIN=$(BIN) sh tests/run.sh
+	@ALL=1 BIN=$(BIN) sh tests/run.sh all
+
+# Time the tests and rewrite tests/slow.txt. Run it when `make test` nears ten minutes.
+tiers: install
+	@$(BIN)/python -m pytest -q -n auto -m 'not browser and not shared and not exhaustive' --sort-tiers
 
 check: install
 	@BIN=$(BIN) sh tests/check.sh

@@ -22,8 +22,9 @@ from playwright.sync_api import Browser, ConsoleMessage, Page, Request, Response
 from pytest_django import DjangoDbBlocker
 from pytest_django.live_server_helper import LiveServer
 
-from tests import engines, scenes, statements, whitespace
+from tests import engines, scenes, statements, tiers, whitespace
 from tests.outages import page_with_worker, proxy  # noqa: F401  # fixtures
+from tests.site import axe
 
 # Playwright runs an event loop in the test's thread, where Django would reject database calls.
 os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"] = "true"
@@ -59,6 +60,7 @@ LACKING = pytest.mark.skip(reason="the folder of shared data is not beside the p
 STAGE = scenes.Stage()
 
 
+@pytest.hookimpl(tryfirst=True)  # before `-m` selects
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Mark the tests that use a browser or the database; the others do not depend on the engine."""
     for item in items:
@@ -69,6 +71,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
         fixtures = set(getattr(item, "fixturenames", ()))
         if "browser" in fixtures:
             item.add_marker(pytest.mark.browser)
+        if tiers.is_slow(item):
+            item.add_marker(pytest.mark.slow)
         is_about_looks = item.get_closest_marker("look") is not None  # same pages on both engines
         if not is_about_looks and (item.get_closest_marker("django_db") or fixtures & DATABASE_FIXTURES):
             item.add_marker(pytest.mark.database)
@@ -86,6 +90,15 @@ def pytest_collection_finish(session: pytest.Session) -> None:
     gc.collect()
     gc.freeze()
     gc.set_threshold(50_000, 20, 50)
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--sort-tiers", action="store_true", help="rewrite tests/slow.txt from this run's durations")
+
+
+def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
+    if config.getoption("--sort-tiers"):
+        tiers.rewrite_list((report.nodeid, report.duration) for report in terminalreporter.stats.get("passed", ()))
 
 
 def pytest_unconfigure() -> None:
@@ -201,6 +214,8 @@ def browser() -> Iterator[Browser]:
         # Without either program, Playwright runs the one that it downloaded: see browser.sh.
         path = os.pathsep.join([*os.get_exec_path(), str(Path(sys.executable).parent)])
         program = shutil.which("chromium-headless-shell", path=path) or shutil.which("chromium")
+        if not (program or os.environ.get("CI") or Path(playwright.chromium.executable_path).exists()):
+            pytest.skip("Chromium is not installed")
         chromium = playwright.chromium.launch(executable_path=program, args=CHROMIUM)
         yield chromium
         chromium.close()
@@ -236,6 +251,8 @@ def open_page(browser: Browser, server: LiveServer, **options: Any) -> Iterator[
     """Service workers are blocked: their requests escape `page.route` and request counts."""
     problems: list[str] = []
     context = browser.new_context(base_url=server.url, locale="fr-FR", service_workers="block", **options)
+    if options.get("java_script_enabled") is False:
+        axe.without_scripts.add(context)
     context.set_default_timeout(10_000)
     context.on("page", lambda page: record_page_problems(page, problems))
     yield context.new_page()

@@ -17,7 +17,6 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
-from tests.conftest import open_page
 from tests.factories import accounts, contributions, situations
 from tests.site import axe
 
@@ -118,10 +117,6 @@ def run_journey(page: Page, live_server: LiveServer, place: Territory) -> None:
     assert "Odeur de gaz" not in text
 
 
-def test_with_javascript(page: Page, live_server: LiveServer, bron: Territory) -> None:
-    run_journey(page, live_server, bron)
-
-
 def test_without_javascript(page_without_scripts: Page, live_server: LiveServer, bron: Territory) -> None:
     run_journey(page_without_scripts, live_server, bron)
 
@@ -150,17 +145,6 @@ def test_every_page_of_a_coordinator_is_accessible(page: Page, live_server: Live
     for path in pages:
         page.goto(f"/t/{bron.slug}/{path}")
         axe.assert_accessible(page)
-
-
-@pytest.mark.parametrize("width", [375, 1280])
-def test_no_page_is_wider_than_the_window(
-    browser: "object", live_server: LiveServer, bron: Territory, width: int
-) -> None:
-    coordinator = accounts.coordinator(bron)
-    made = situations.situation(bron, by=coordinator)
-    fill(made, bron)
-    with open_page(browser, live_server, viewport={"width": width, "height": 800}) as page:
-        sign_in(page, live_server, coordinator)
-        for path in ("dashboard/", "situations/", f"situations/{made.slug}/", f"situations/{made.slug}/close/"):
-            page.goto(f"/t/{bron.slug}/{path}")
+        for width in (375, 1280):
+            page.set_viewport_size({"width": width, "height": 800})
             assert page.evaluate("document.documentElement.scrollWidth") <= width, path

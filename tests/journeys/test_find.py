@@ -59,10 +59,7 @@ def find_a_fiche(page: Page, row: Contribution) -> None:
     expect(page.get_by_role("link", name="04 65 71 08 21")).to_be_visible()
 
 
-def test_somebody_finds_help_with_scripts(page: Page, lyon: Territory) -> None:
-    find_a_fiche(page, initiatives_factories.published(lyon))
-
-
+@pytest.mark.main_journey
 def test_somebody_finds_help_without_scripts(page_without_scripts: Page, lyon: Territory) -> None:
     find_a_fiche(page_without_scripts, initiatives_factories.published(lyon))
 

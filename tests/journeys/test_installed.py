@@ -20,6 +20,8 @@ import requests
 from benchmarks.bad_week_mail import MailServer
 from tests import databases
 
+pytestmark = pytest.mark.slow
+
 SOURCES = Path(__file__).resolve().parents[2]
 TAKEN = ("boucle", "config", "pyproject.toml", "setup.py", "README.md", "LICENSE")
 PIP = [sys.executable, "-m", "pip", "--disable-pip-version-check", "--quiet"]

@@ -27,7 +27,7 @@ HALF_WRITTEN = """
 """
 DOUBLES = "SELECT count(*) - count(DISTINCT title) FROM lifecycle_contribution"
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture

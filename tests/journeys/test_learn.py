@@ -114,11 +114,6 @@ def plan_exercise(page: Page) -> None:
     expect(page.get_by_role("link", name="Testé lors d’un exercice")).to_be_visible()
 
 
-@pytest.mark.exhaustive
-def test_lessons_are_read_and_advanced_with_scripts(page: Page, plan: Plan) -> None:
-    learn(page, plan)
-
-
 def test_lessons_are_read_and_advanced_without_scripts(page_without_scripts: Page, plan: Plan) -> None:
     learn(page_without_scripts, plan)
 

@@ -90,6 +90,7 @@ def test_a_referent_decides_on_everything_that_awaits_them(
         decide_them_all(page, scene)
 
 
+@pytest.mark.main_journey
 def test_a_referent_decides_without_javascript(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
     with open_page(browser, live_server, viewport=WIDE, java_script_enabled=False) as page:
         decide_them_all(page, scene)
@@ -254,19 +255,18 @@ def test_several_are_decided_at_once(browser: Browser, live_server: LiveServer, 
     assert [state(row) for row in scene.rows] == [State.PROPOSED, State.PUBLISHED, State.PUBLISHED]
 
 
-@pytest.mark.parametrize("viewport", [WIDE, NARROW], ids=["wide", "narrow"])
 @pytest.mark.look
-def test_the_pages_of_moderation_are_accessible(
-    browser: Browser, live_server: LiveServer, scene: Scene, viewport: dict[str, int]
-) -> None:
+def test_the_pages_of_moderation_are_accessible(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
     soup, double, _ = scene.rows
-    with open_page(browser, live_server, viewport=viewport) as page:
+    with open_page(browser, live_server, viewport=WIDE) as page:
         sign_in(page, scene.one)
         pages = ("", f"{soup.reference}/", f"{soup.reference}/merge/{double.reference}/", "bulk/", "?vue=prises")
         for path in pages:
             page.goto(f"/moderation/{path}")
             axe.assert_accessible(page)
-            assert page.evaluate("document.documentElement.scrollWidth") <= viewport["width"], path
+            for viewport in (NARROW, WIDE):
+                page.set_viewport_size(viewport)
+                assert page.evaluate("document.documentElement.scrollWidth") <= viewport["width"], path
 
 
 def test_a_stranger_is_refused_with_a_message(browser: Browser, live_server: LiveServer, scene: Scene) -> None:

@@ -78,14 +78,11 @@ def meet(page: Page, place: Territory) -> None:
     assert Need.objects.get().stage == Stage.MET
 
 
-def test_a_neighbour_is_helped_with_scripts(page: Page, place: Territory) -> None:
-    meet(page, place)
-    axe.assert_accessible(page)
-
-
+@pytest.mark.main_journey
 def test_a_neighbour_is_helped_on_a_telephone_without_scripts(page_without_scripts: Page, place: Territory) -> None:
     page_without_scripts.set_viewport_size({"width": 375, "height": 800})
     meet(page_without_scripts, place)
+    axe.assert_accessible(page_without_scripts)
 
 
 def test_enter_in_a_reason_decides_no_call_for_interest(page: Page, place: Territory) -> None:

@@ -66,6 +66,7 @@ def propose_and_follow(page: Page) -> Contribution:
     return row
 
 
+@pytest.mark.main_journey
 def test_somebody_proposes_follows_corrects_and_withdraws_with_scripts(page: Page) -> None:
     propose_and_follow(page)
 

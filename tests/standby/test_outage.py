@@ -13,7 +13,7 @@ from boucle.standby.journals import envelope
 from tests.journeys import servers
 from tests.standby import simulation
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 
 
 @pytest.fixture

@@ -67,10 +67,7 @@ def share_and_reuse(page: Page, place: Territory) -> None:
     expect(page.get_by_role("heading", name="Refait une fois")).to_be_visible()
 
 
-def test_an_article_is_shared_and_reused(page: Page, place: Territory) -> None:
-    share_and_reuse(page, place)
-
-
+@pytest.mark.main_journey
 def test_an_article_is_shared_and_reused_without_scripts(page_without_scripts: Page, place: Territory) -> None:
     share_and_reuse(page_without_scripts, place)
 

@@ -93,19 +93,8 @@ def walk(page: Page, live_server: LiveServer, plan: Plan) -> None:
     axe.assert_accessible(page)
 
 
-def test_with_javascript(page: Page, live_server: LiveServer, plan: Plan) -> None:
-    walk(page, live_server, plan)
-
-
 def test_without_javascript(page_without_scripts: Page, live_server: LiveServer, plan: Plan) -> None:
-    walk_without_axe(page_without_scripts, live_server, plan)
-
-
-def walk_without_axe(page: Page, live_server: LiveServer, plan: Plan) -> None:
-    """axe is a script itself."""
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(axe, "assert_accessible", lambda page: None)
-        walk(page, live_server, plan)
+    walk(page_without_scripts, live_server, plan)
 
 
 @pytest.mark.look

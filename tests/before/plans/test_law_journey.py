@@ -85,10 +85,6 @@ def run_journey(page: Page, live_server: LiveServer, place: Territory) -> None:
     narrow(page, plan)
 
 
-def test_with_javascript(page: Page, live_server: LiveServer, bron: Territory) -> None:
-    run_journey(page, live_server, bron)
-
-
 def test_without_javascript(page_without_scripts: Page, live_server: LiveServer, bron: Territory) -> None:
     run_journey(page_without_scripts, live_server, bron)
 

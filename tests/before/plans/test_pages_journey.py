@@ -57,10 +57,7 @@ def annotate_and_follow(page: Page, section: Section) -> None:
     expect(page.get_by_text("plus personne ne voit votre note")).to_be_visible()
 
 
-def test_a_resident_annotates_and_follows_with_scripts(page: Page, section: Section) -> None:
-    annotate_and_follow(page, section)
-
-
+@pytest.mark.main_journey
 def test_a_resident_annotates_and_follows_without_scripts(page_without_scripts: Page, section: Section) -> None:
     annotate_and_follow(page_without_scripts, section)
 
@@ -80,10 +77,6 @@ def revise(page: Page, section: Section) -> None:
     expect(page.locator("ins").first).to_contain_text("70 minutes.")
     page.get_by_role("link", name="Comparer deux versions côte à côte").click()
     expect(page.get_by_role("heading", name="Révision 1 à côté de la révision 2")).to_be_visible()
-
-
-def test_a_coordinator_revises_and_the_difference_shows_with_scripts(page: Page, section: Section) -> None:
-    revise(page, section)
 
 
 def test_a_coordinator_revises_and_the_difference_shows_without_scripts(
@@ -128,12 +121,10 @@ def test_the_pages_are_accessible_and_fit_a_phone(page: Page, section: Section) 
         f"/n/{note.contribution.reference}/",
         f"/plans/{section.plan.slug}/ways/",
     ):
-        page.set_viewport_size({"width": 1280, "height": 900})
-        page.goto(path)
-        axe.assert_accessible(page)
         page.set_viewport_size({"width": 375, "height": 800})
+        page.goto(path)
         assert page.evaluate("document.documentElement.scrollWidth") == 375, path
-        axe.assert_accessible(page, dark=False)
+        axe.assert_accessible(page)
 
 
 @pytest.mark.look

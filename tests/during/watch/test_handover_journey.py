@@ -1,5 +1,6 @@
 """A handover in a real browser."""
 
+import pytest
 from playwright.sync_api import Page, expect
 from pytest_django.live_server_helper import LiveServer
 
@@ -12,6 +13,7 @@ from tests.factories import watch
 from tests.site import axe
 
 
+@pytest.mark.main_journey
 def test_two_shifts_hand_over_on_a_telephone(page: Page, live_server: LiveServer) -> None:
     crew = watch.crew()
     for text, kind in (("Rappeler Mme Roux", EntryKind.PROMISE), ("Le lycée a-t-il des lits ?", EntryKind.QUESTION)):

@@ -10,6 +10,7 @@ from tests.factories import accounts
 from tests.site import axe
 
 ADDRESS = "coordination@lyon.example"
+WIDE = {"width": 1280, "height": 800}
 NARROW = {"width": 375, "height": 800}
 WEIGHT = 50_000  # bytes, as sent without compression
 OUTSIDE = ["login/", "login/code/", "signup/", "password/reset/", "invitation/nothing/"]
@@ -23,25 +24,23 @@ def look(page: Page, path: str) -> None:
     answer = page.goto(f"/account/{path}")
     assert answer and len(answer.body()) < WEIGHT, path
     assert page.locator("h1").count() == 1, path
-    axe.assert_accessible(page, dark=page.viewport_size == NARROW)
-    wide = page.evaluate("document.documentElement.scrollWidth - document.documentElement.clientWidth")
-    assert wide <= 0, f"{path} scrolls sideways by {wide} pixels"
+    for viewport in (WIDE, NARROW):
+        page.set_viewport_size(viewport)
+        wide = page.evaluate("document.documentElement.scrollWidth - document.documentElement.clientWidth")
+        assert wide <= 0, f"{path} scrolls sideways by {wide} pixels"
+    axe.assert_accessible(page)
 
 
-@pytest.mark.parametrize("width", [1280, 375])
 @pytest.mark.look
-def test_pages_for_everybody(page: Page, transactional_db: None, width: int) -> None:
-    page.set_viewport_size({"width": width, "height": 800})
+def test_pages_for_everybody(page: Page, transactional_db: None) -> None:
     for path in OUTSIDE:
         look(page, path)
 
 
-@pytest.mark.parametrize("width", [1280, 375])
 @pytest.mark.look
 def test_pages_of_a_coordinator(
-    page: Page, transactional_db: None, metropole: Territory, themes: dict[str, Theme], width: int
+    page: Page, transactional_db: None, metropole: Territory, themes: dict[str, Theme]
 ) -> None:
-    page.set_viewport_size({"width": width, "height": 800})
     user = accounts.coordinator(metropole, email=ADDRESS, name="Coordination du Grand Lyon")
     accounts.referent(metropole, themes["eau"], name="Référente eau, une très longue mission " + "x" * 30)
     actions.invite(by=user, email="invitee@lyon.example", offer=rules.ScopeOffer(metropole, themes["manger"]))

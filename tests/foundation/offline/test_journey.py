@@ -109,6 +109,7 @@ def test_lines_survive_a_502_a_lost_response_and_a_reload_and_arrive_once(
     assert all(began < entry.happened_at and entry.written_by == crew.phone for entry in entries)
 
 
+@pytest.mark.main_journey
 def test_a_resident_reads_dated_pages_and_is_told_that_nobody_has_their_request(
     phone: Page, proxy: Proxy, crew: Crew
 ) -> None:

@@ -17,7 +17,10 @@ from boucle.foundation.sms.models import IncomingSms, OutgoingSms
 from tests.foundation.sms.helpers import NUMBER, send
 
 ROOT = Path(sys.prefix) / "kannel" / "root"  # unpacked by tests/kannel.sh
-pytestmark = pytest.mark.skipif(not ROOT.exists() and not os.environ.get("CI"), reason="run tests/kannel.sh first")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(not ROOT.exists() and not os.environ.get("CI"), reason="run tests/kannel.sh first"),
+]
 # The fake SMSC's port cannot be bound to an interface, so it only accepts loopback clients.
 CONFIG = """
 group = core

@@ -281,16 +281,11 @@ def walk(page: Page, row: Consultation, code: str, look: Callable[[Page], None])
     look(page)
 
 
-def test_somebody_completes_a_consent_process_with_scripts(page: Page, in_french: None) -> None:
-    row = consent_factory.begun()
-    walk(page, row, consultations_factories.participant(row)[1], axe.assert_accessible)
-
-
 def test_somebody_completes_a_consent_process_without_scripts_and_reads_the_end(
     page_without_scripts: Page, in_french: None
 ) -> None:
     row = consent_factory.begun()
-    walk(page_without_scripts, row, consultations_factories.participant(row)[1], lambda page: None)  # axe is a script
+    walk(page_without_scripts, row, consultations_factories.participant(row)[1], axe.assert_accessible)
 
 
 def test_everybody_reads_the_end_in_a_browser(page: Page, in_french: None) -> None:

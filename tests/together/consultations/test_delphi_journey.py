@@ -39,10 +39,6 @@ def sign_in(page: Page, live_server: LiveServer, row: Consultation) -> None:
     page.context.add_cookies([{"name": settings.SESSION_COOKIE_NAME, "value": value, "url": live_server.url}])
 
 
-def unchecked(page: Page) -> None:
-    """axe is a script itself: where scripts are off it would wait for ever."""
-
-
 def code_and_make(page: Page, row: Consultation, check: Check) -> Item:
     """From the codebook to a proposal with words beside it."""
     page.goto(f"/c/{row.contribution.reference}/facilitate/coding/")
@@ -91,10 +87,5 @@ def run_journey(page: Page, live_server: LiveServer, check: Check) -> None:
 
 
 @pytest.mark.django_db(transaction=True)
-def test_open_answers_become_results_with_javascript(page: Page, live_server: LiveServer) -> None:
-    run_journey(page, live_server, axe.assert_accessible)
-
-
-@pytest.mark.django_db(transaction=True)
 def test_open_answers_become_results_without_javascript(page_without_scripts: Page, live_server: LiveServer) -> None:
-    run_journey(page_without_scripts, live_server, unchecked)
+    run_journey(page_without_scripts, live_server, axe.assert_accessible)

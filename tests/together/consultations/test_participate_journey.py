@@ -98,6 +98,7 @@ def vote_on_all(page: Page) -> None:
     expect(page.get_by_role("heading", level=1)).to_have_text("Mes votes")
 
 
+@pytest.mark.main_journey
 def test_votes_with_scripts(page: Page) -> None:
     vote_on_all(page)
 

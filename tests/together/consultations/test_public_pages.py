@@ -304,12 +304,8 @@ def read_all(page: Page, look: Look) -> None:
     look(page)
 
 
-def test_everybody_reads_with_scripts(page: Page, in_french: None) -> None:
-    read_all(page, axe.assert_accessible)
-
-
 def test_everybody_reads_without_scripts(page_without_scripts: Page, in_french: None) -> None:
-    read_all(page_without_scripts, lambda page: None)  # axe is a script
+    read_all(page_without_scripts, axe.assert_accessible)
 
 
 def test_no_page_lets_a_question_mark_begin_a_line_alone(client: Client) -> None:

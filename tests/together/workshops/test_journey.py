@@ -36,6 +36,7 @@ def write(page: Page, text: str) -> None:
     page.get_by_role("button", name="Ajouter au tableau").click()
 
 
+@pytest.mark.main_journey
 def test_cards_appear_on_every_screen_without_reloading(browser: Browser, live_server: LiveServer) -> None:
     made, user = workshops.workshop()
     with (

@@ -9,6 +9,8 @@ from boucle.before.dominos.engine import cases, draws, parallel, ranking
 from boucle.before.dominos.runs import cluster as runs_cluster
 from tests.before.dominos.engine.test_rankings import evening, valley
 
+pytestmark = pytest.mark.slow
+
 DAY = 24 * 60
 
 
