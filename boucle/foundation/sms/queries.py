@@ -45,9 +45,14 @@ def has_gateway() -> bool:
     return bool(backends.get_backend_name())
 
 
+def can_send_links() -> bool:
+    """Return whether an SMS may hold a link. If not, word it without one: links are removed from every text."""
+    return backends.get_capabilities().links
+
+
 def can_receive_replies() -> bool:
-    """Return whether people can reply to this site's SMS. They cannot if the sender is a name instead of a number."""
-    return not any(map(str.isalpha, str(settings.BOUCLE["SMS_SENDER"])))
+    """Return whether a reply to this site's SMS would reach it. If not, no text may ask for one."""
+    return backends.get_capabilities().replies
 
 
 def get_gateway_state() -> GatewayState:

@@ -17,6 +17,7 @@ from boucle.during.watch.enums import CapMessageType, CapStatus
 from boucle.during.watch.models import PublicAlert
 from boucle.during.watch.shelters.queries import list_closures
 from boucle.foundation.core import clock
+from boucle.foundation.sms import links
 from boucle.foundation.sms import queries as sms_queries
 
 MAX_NAMED_COMMUNES = 8
@@ -67,9 +68,15 @@ class AlertText:
 
     @cached_property
     def subscriber_sms(self) -> paste_texts.Paste:
+        """The SMS that this site's gateway sends. Without a link to the alert's page, it gives the expiry itself."""
+        text = self.short
+        if not sms_queries.can_send_links():
+            steps = [links.remove_links(step) for step in self.steps]
+            text = paste_texts.compose_sms(replace(self.paste_parts, steps=steps, address=""))
+            text = paste_texts.append_if_fits(text, self.until)
         if not sms_queries.can_receive_replies():
-            return self.short
-        return paste_texts.append_if_fits(self.short, phrases.get_phrase("opt_out", self.language))
+            return text
+        return paste_texts.append_if_fits(text, phrases.get_phrase("opt_out", self.language))
 
 
 @dataclass(frozen=True)

@@ -195,7 +195,7 @@ def _count_recipient(preview: Preview, audience: Audience, recipient: Recipient)
     preview.channels[channel] += 1
     preview.unlocated += not audience.area.can_locate(recipient)
     if channel == AlertChannel.SMS:
-        preview.segments += audience.get_text(recipient.language).short.size.texts
+        preview.segments += audience.get_text(recipient.language).subscriber_sms.size.texts
     for name in audience.area.list_streets(recipient):
         preview.streets[name] += 1
 

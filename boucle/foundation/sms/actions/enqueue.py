@@ -7,6 +7,7 @@ from django.db import connection, transaction
 from django.db.models import QuerySet
 
 from boucle.foundation.core import clock, sms, wakeup
+from boucle.foundation.sms import links, queries
 from boucle.foundation.sms.enums import ErrorType, Priority, Status
 from boucle.foundation.sms.models import IncomingSms, OptOut, OutgoingSms
 from boucle.foundation.territories.models import Territory
@@ -16,9 +17,13 @@ RETENTION = timedelta(days=30)
 
 
 def prepare_text(text: str, territory: Territory | None) -> str:
-    """Convert the text to the GSM alphabet and add the sender's name, since recipients do not know the number."""
+    """Convert the text to the GSM alphabet and add the sender's name, since recipients do not know the number.
+
+    Links are removed if the gateway blocks them.
+    """
     prefix = "" if territory is None or text.startswith(territory.name) else f"{territory.name}: "
-    return sms.transliterate(prefix + text)
+    text = sms.transliterate(prefix + text)
+    return text if queries.can_send_links() else links.remove_links(text)
 
 
 @transaction.atomic

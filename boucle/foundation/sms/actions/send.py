@@ -12,7 +12,7 @@ from django.conf import settings
 from django.db import transaction
 
 from boucle.foundation.core import ids
-from boucle.foundation.sms import backends, queries
+from boucle.foundation.sms import backends, links, queries
 from boucle.foundation.sms.actions import enqueue, outcome
 from boucle.foundation.sms.backends.base import MAX_CONNECTIONS, Backend, GatewayError
 from boucle.foundation.sms.enums import ErrorType, Priority
@@ -84,6 +84,8 @@ def _run_pipeline(backend: Backend, pool: ThreadPoolExecutor, rate: float) -> in
 
 def _attempt(backend: Backend, message: OutgoingSms) -> outcome.Outcome:
     try:
+        if not backend.get_capabilities().links:  # the settings may have changed since the message was queued
+            message.text = links.remove_links(message.text)
         return message, backend.send(message)
     except GatewayError as error:
         return message, error

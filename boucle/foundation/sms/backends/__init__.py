@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils.crypto import salted_hmac
 from django.utils.module_loading import import_string
 
-from boucle.foundation.sms.backends.base import Backend, Config, GatewayError
+from boucle.foundation.sms.backends.base import Backend, Capabilities, Config, GatewayError
 from boucle.foundation.sms.enums import ErrorType
 
 SHORT_NAMES = {
@@ -30,16 +30,19 @@ def get_backend_name() -> str:
 
 def get_backend() -> Backend:
     """Return the configured backend. Raise GatewayError, naming the setting, if it is unknown or incomplete."""
-    name = get_backend_name()
-    try:
-        backend_class: type[Backend] = import_string(SHORT_NAMES.get(name.lower(), name))
-    except ImportError as error:
-        raise GatewayError(ErrorType.CONFIGURATION, "BOUCLE_SMS_BACKEND") from error
-    values = {field: str(settings.BOUCLE[setting]) for field, setting in SETTING_NAMES.items()}
+    backend_class, config = _import_backend_class(), _build_config()
     for field in backend_class.required:
-        if not values[field]:
+        if not getattr(config, field):
             raise GatewayError(ErrorType.CONFIGURATION, f"BOUCLE_{SETTING_NAMES[field]}")
-    return backend_class(Config(**values, webhook_url=build_webhook_url()))
+    return backend_class(config)
+
+
+def get_capabilities() -> Capabilities:
+    """Return what the gateway can do. While its settings are wrong, assume the most: texts are checked when sent."""
+    try:
+        return get_backend().get_capabilities()
+    except GatewayError:
+        return Capabilities(replies=not _build_config().is_sender_a_name)
 
 
 def list_required_settings(short_name: str) -> list[str]:
@@ -53,3 +56,17 @@ def get_webhook_token() -> str:
 
 def build_webhook_url() -> str:
     return settings.ORIGIN.rstrip("/") + reverse("sms:webhook", args=[get_webhook_token()])
+
+
+def _import_backend_class() -> type[Backend]:
+    name = get_backend_name()
+    try:
+        backend_class: type[Backend] = import_string(SHORT_NAMES.get(name.lower(), name))
+    except ImportError as error:
+        raise GatewayError(ErrorType.CONFIGURATION, "BOUCLE_SMS_BACKEND") from error
+    return backend_class
+
+
+def _build_config() -> Config:
+    values = {field: str(settings.BOUCLE[setting]) for field, setting in SETTING_NAMES.items()}
+    return Config(**values, webhook_url=build_webhook_url())

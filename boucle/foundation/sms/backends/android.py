@@ -11,6 +11,7 @@ from django.utils.crypto import constant_time_compare
 from boucle.foundation.core import clock
 from boucle.foundation.sms.backends.base import (
     Backend,
+    Capabilities,
     ForgedWebhookError,
     Incoming,
     Receipt,
@@ -26,6 +27,11 @@ MIN_TTL_SECONDS = 60
 class AndroidBackend(Backend):
     default_rate = 1.0
     required = ("url", "user", "key")
+
+    def get_capabilities(self) -> Capabilities:
+        """SMS leave from the phone's own number, whatever the sender setting. The phone only calls HTTPS URLs."""
+        can_report = self.config.webhook_url.startswith("https://")
+        return Capabilities(replies=can_report, receipts=can_report)
 
     def send(self, message: OutgoingSms) -> str:
         body = {

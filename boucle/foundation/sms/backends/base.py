@@ -40,6 +40,21 @@ class Config:
     signing_key: str = ""
     webhook_url: str = ""
 
+    @property
+    def is_sender_a_name(self) -> bool:
+        return any(map(str.isalpha, self.sender))
+
+
+@dataclass(frozen=True)
+class Capabilities:
+    """What a gateway can do with its current settings."""
+
+    links: bool = True
+    replies: bool = True
+    receipts: bool = True
+    rights: tuple[str, ...] = ()  # the API calls that the key must be allowed to make
+    calling_code: str = ""  # such as "+33", if the sender reaches only one country
+
 
 @dataclass(frozen=True)
 class Receipt:
@@ -82,6 +97,13 @@ class Backend(ABC):
     def __init__(self, config: Config) -> None:
         self.config = config
         self.url = config.url or self.default_url
+
+    def get_capabilities(self) -> Capabilities:
+        """Declare what the gateway can do with these settings, without calling it. Nobody can reply to a name."""
+        return Capabilities(
+            replies=not self.config.is_sender_a_name,
+            receipts=type(self).parse_webhook is not Backend.parse_webhook,
+        )
 
     @abstractmethod
     def send(self, message: OutgoingSms) -> str:

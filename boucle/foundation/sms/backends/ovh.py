@@ -3,6 +3,7 @@
 import hashlib
 import time
 from collections.abc import Iterator
+from dataclasses import replace
 from functools import cached_property
 from typing import Any
 from urllib.parse import quote
@@ -13,6 +14,7 @@ from django.http import HttpRequest
 from boucle.foundation.core import sms
 from boucle.foundation.sms.backends.base import (
     Backend,
+    Capabilities,
     GatewayError,
     Incoming,
     Receipt,
@@ -27,6 +29,15 @@ IS_DELIVERED_BY_CODE = {"1": True, "2": False, "16": False}
 class OvhBackend(Backend):
     default_url = "https://eu.api.ovh.com/1.0"
     required = ("account", "user", "key", "consumer_key")
+
+    def get_capabilities(self) -> Capabilities:
+        """Without a sender, SMS leave from a short number, which takes replies but blocks links."""
+        found, account = super().get_capabilities(), f"/sms/{self.config.account}"
+        rights = [f"POST {account}/jobs", f"PUT {account}"]
+        if found.replies:
+            rights += [f"GET {account}/incoming", f"GET {account}/incoming/*", f"DELETE {account}/incoming/*"]
+        has_sender = bool(self.config.sender)
+        return replace(found, links=has_sender, rights=tuple(rights), calling_code="" if has_sender else "+33")
 
     def send(self, message: OutgoingSms) -> str:
         body = {
