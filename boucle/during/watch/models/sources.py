@@ -78,9 +78,10 @@ class ExternalAlert(models.Model):
     absences = models.PositiveSmallIntegerField(default=0)  # consecutive polls in which its feed did not list it
     subject = models.CharField(max_length=100, blank=True, default="")  # Vigicrues: section code; Ecowatt: period
 
-    # These two are not stored: `list_warnings` sets them for the territory that is shown.
+    # These three are not stored: `list_warnings` sets them for the territory that is shown.
     is_nearby = False  # issued for a neighbouring département or province
     is_uncertain = False  # kept as a precaution
+    is_from_meteoalarm = False  # its terms require a notice
 
     class Meta:
         db_table = "watch_outsidealert"

@@ -15,6 +15,7 @@ HULL_MARGIN_DEGREES = 0.03  # around the centres of a territory's communes
 # Without a border, a commune is assumed to extend this many radii from its centre, since few communes are round.
 REACH_RADII = 3
 DEFAULT_REACH_KM = 15.0  # for a commune of unknown area; some merged Belgian communes are this large
+MATCHING_VERSION = "2"  # change it with the matching rules, so that the alerts in force are checked again
 COUNTRY_NAMES = {"FR": ("France",), "BE": ("Belgique", "Belgium", "België")}
 
 
@@ -69,7 +70,7 @@ def lacks_borders(territory: Territory) -> bool:
 def compute_digest(footprint: areas.Footprint) -> str:
     """Return a value that changes when the territory's border or communes do."""
     shapes = [each.normalize().wkb_hex for each in (footprint.shape, footprint.margin) if each is not None]
-    return hashlib.sha256(" ".join([*shapes, *sorted(footprint.codes)]).encode()).hexdigest()
+    return hashlib.sha256(" ".join([MATCHING_VERSION, *shapes, *sorted(footprint.codes)]).encode()).hexdigest()
 
 
 def load_shape(territory: Territory) -> base.BaseGeometry | None:

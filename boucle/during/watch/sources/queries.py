@@ -85,7 +85,8 @@ def list_warnings(territory: Territory) -> list[ExternalAlert]:
 
     Orange and red warnings come first, then the others. Within each group, warnings for neighbouring areas come last.
     """
-    found = select_warnings(territory).order_by("is_inside", "pk")
+    found = select_warnings(territory).annotate(is_from_meteoalarm=Q(source__address__icontains="meteoalarm"))
+    found = found.order_by("is_inside", "pk")
     distinct = {(each.sender, each.subject or each.identifier): each for each in found}
     alerts = [period for each in distinct.values() for period in _split_periods(each)]
     if not alerts:

@@ -1,5 +1,6 @@
-"""Template tag that shows official sources on the staff home. That page's app cannot import `watch`."""
+"""Show official sources on pages whose app cannot import `watch`, such as the staff home."""
 
+from collections.abc import Iterable
 from typing import Any
 
 from django import template
@@ -18,3 +19,8 @@ def offer_sources(user: User) -> dict[str, Any]:
         for place in queries.list_watched_territories(user)
     ]
     return {"places": queries.list_unwatched_territories(user), "watched": watched}
+
+
+@register.filter
+def needs_meteoalarm_notice(warnings: Iterable[queries.LocalizedAlert]) -> bool:
+    return any(each.alert.is_from_meteoalarm for each in warnings)

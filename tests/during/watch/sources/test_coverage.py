@@ -85,3 +85,20 @@ def test_during_a_crisis_the_page_names_it(bron: Territory, server: Web, client:
     situations.situation(bron, name="Crue du Thier")
     page = client.get(ALERTS).text
     assert NO_ALERT not in page and "Crue du Thier" in page
+
+
+@pytest.mark.parametrize("path", ["/cap", "/feeds/meteoalarm-legacy-atom-france"])
+def test_meteoalarms_notice_goes_with_its_warnings_only(
+    bron: Territory, server: Web, client: Client, path: str
+) -> None:
+    server.pages[path] = Reply(sources.alert("a").encode())
+    Source.objects.update(address=server.address(path))
+    poller.poll_due_sources()
+    urls = [ALERTS, HOME, "/t/bron/search/", "/t/bron/embed/alerts/"]
+    pages = [client.get(url).text for url in urls]
+    situations.situation(bron)
+    for page in [*pages, client.get(HOME).text]:
+        assert "Vigilance orange" in page and "Météo" in page
+        assert ('href="https://www.meteoalarm.org"' in page, "Un décalage est possible" in page) == (
+            path != "/cap",
+        ) * 2

@@ -68,7 +68,7 @@ def test_every_real_alert_is_parsed_and_applies_to_its_area(name: str) -> None:
     if name != "irlande-mer-2025.xml":  # zones of the sea, whose outlines nobody gave
         lat, lon, country = REAL[name]
         assert areas.filter_relevant_infos(
-            alert.infos, areas.Footprint(areas.build_circle(lon, lat, 2), frozenset(), country)
+            alert.infos, areas.Footprint(areas.build_circle(lon, lat, 2), frozenset(), country, frozenset({"FR-06"}))
         )
     bron = areas.Footprint(areas.build_circle(4.913, 45.733, 2), frozenset({"bron", "rhone", "france"}), "FR")
     assert areas.filter_relevant_infos(alert.infos, bron) == []

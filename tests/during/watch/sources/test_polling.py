@@ -10,6 +10,7 @@ from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import Message, Source
 from boucle.during.watch.sources import fetchers
 from boucle.during.watch.sources.actions import poller
+from boucle.during.watch.sources.engine import backoff
 from boucle.foundation.core import clock, http_client
 from boucle.foundation.situations import actions as situations_actions
 from tests import scenes
@@ -105,6 +106,7 @@ def test_two_territories_that_watch_one_feed_fetch_it_once(crew: Crew, server: W
     ("reply", "trouble", "minutes", "is_on"),
     [
         (Reply(status=500), "500", 10, True),
+        (Reply(status=503, headers={"Retry-After": "7200"}), "503", 10, True),
         (Reply(status=404), "404", 10, True),
         (Reply(status=429, headers={"Retry-After": "7200"}), "429", 120, True),
         (Reply(status=410), "410", 10, False),
@@ -123,18 +125,24 @@ def test_a_failure_is_recorded_and_the_source_backs_off(
     assert (source.trouble, source.is_on) == (trouble, is_on)
 
 
-def test_a_failing_source_is_polled_less_and_less_and_recovers_after_one_success(crew: Crew, server: Web) -> None:
+def test_a_failing_source_is_retried_within_ten_minutes_and_recovers_after_one_success(crew: Crew, server: Web) -> None:
     source = sources.watch(crew.room.situation.territory, server.address("/flux"))
     waits = []
     for _time in range(8):
         Source.objects.update(next_at=clock.now())
         poller.poll_due_sources()
         waits.append(wait_minutes(source))
-    assert waits == [10, 20, 40, 80, 160, 320, 360, 360]
+    assert waits == [10] * 8
     server.pages["/flux"] = sources.rss(("1", "Pont coupé"))
     Source.objects.update(next_at=clock.now())
     poller.poll_due_sources()
     assert (wait_minutes(source), source.failures, source.trouble) == (5, 0, "")
+
+
+@pytest.mark.parametrize("variety", SourceType.values)
+def test_only_ecowatts_rate_limit_delays_a_retry_beyond_ten_minutes(variety: str) -> None:
+    waits = {backoff.compute_backoff(variety, failures, timedelta(), is_throttled=False) for failures in range(1, 30)}
+    assert max(waits) == timedelta(minutes=16 if variety == SourceType.ECOWATT else 10)
 
 
 def test_a_hanging_or_oversized_feed_affects_only_its_own_poll(

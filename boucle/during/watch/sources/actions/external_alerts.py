@@ -128,7 +128,7 @@ def _supersedes(fields: Mapping[str, Any], existing: ExternalAlert) -> bool:
         return False
     if not existing.texts or fields["sent_at"] != existing.sent_at:
         return not existing.texts or bool(fields["sent_at"] > existing.sent_at)
-    if fields["texts"] and fields["is_here"] != existing.is_here:  # the borders have changed
+    if fields["texts"] and (fields["is_here"], fields["codes"]) != (existing.is_here, existing.codes):  # new borders
         return not existing.is_over
     # Some issuers edit an alert without updating its date.
     return bool(fields["texts"]) and (

@@ -209,9 +209,10 @@ def _record_failure(sources: Sequence[Source], failure: FetchError) -> None:
     now = clock.now()
     for source in sources:
         # A 429 response with a retry time does not count as a failure.
-        is_throttled = failure.code == "429" and backoff.parse_retry_after(failure.headers, now)
+        asked = backoff.parse_retry_after(failure.headers, now)
+        is_throttled = failure.code == "429" and bool(asked)
         failures = source.failures + (0 if is_throttled else 1)
-        wait = backoff.compute_backoff(source.variety, failures, failure.headers, now)
+        wait = backoff.compute_backoff(source.variety, failures, asked, is_throttled=is_throttled)
         Source.objects.filter(pk=source.pk).update(
             failures=min(failures, 1000), trouble=failure.code, next_at=now + wait, is_on=failure.code != "410"
         )

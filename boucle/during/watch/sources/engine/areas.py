@@ -1,13 +1,13 @@
-"""Decide whether an external alert concerns a territory. Its geometry is tried first, then its codes, then names."""
+"""Decide whether an external alert concerns a territory.
 
-import gzip
+A warning zone's code is tried first, then the geometry, then other codes, then names.
+"""
+
 import json
 import math
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import cache
-from pathlib import Path
 from typing import Any, Literal
 
 import shapely
@@ -17,10 +17,8 @@ from boucle.during.watch.sources.engine import geocodes
 from boucle.during.watch.sources.engine.cap import Area, Info
 from boucle.foundation.core import text
 
-ZONES_PATH = Path(__file__).parents[2] / "data" / "zones.json.gz"  # see ATTRIBUTION.md beside it
 POINT = re.compile(r"([-+]?\d+(?:\.\d+)?)\s*,\s*([-+]?\d+(?:\.\d+)?)")
 KM_PER_DEGREE = 111.2  # along a meridian
-MIN_OVERLAP = 0.1  # share of the smaller shape; zone borders are rough, so neighbours overlap a little
 COUNTRY_CODE_SYSTEMS = ("EMMA_ID", "NUTS")  # systems whose codes begin with a country
 MAX_POINTS = 400
 MIN_ZONE_AREA = 0.05  # in square degrees (about 400 km²); a smaller shape is assumed to be precise
@@ -89,13 +87,6 @@ def may_touch_territory(area: Area, footprint: Footprint) -> bool | None:
     codes = geocodes.resolve_codes(area.codes)
     if codes & footprint.codes:
         return True
-    zones = [zone for system, code in area.codes if (zone := _find_zone(system, code)) is not None]
-    if zones and footprint.shape is not None:
-        if any(_has_significant_overlap(zone, footprint.shape) for zone in zones):
-            return True
-        # A zone's rough border may leave out one of its own communes.
-        is_named = bool(list_place_names(area.description) & footprint.names)
-        return is_named and any(zone.intersects(footprint.reach) for zone in zones)
     countries = {code[:2] for system, code in area.codes if system.upper().startswith(COUNTRY_CODE_SYSTEMS)}
     return False if codes or (countries and footprint.country not in countries) else None
 
@@ -106,10 +97,7 @@ def is_stored_area_relevant(shape: dict[str, Any] | None, codes: Collection[str]
         return not codes or not footprint.codes.isdisjoint(codes)
     if footprint.shape is None:
         return True
-    stored = shapely.make_valid(shapely.geometry.shape(shape))
-    if _has_significant_overlap(stored, footprint.shape):
-        return True
-    return any(part.area < MIN_ZONE_AREA and part.intersects(footprint.reach) for part in shapely.get_parts(stored))
+    return bool(shapely.make_valid(shapely.geometry.shape(shape)).intersects(footprint.reach))
 
 
 def assess_stored_area(
@@ -117,8 +105,8 @@ def assess_stored_area(
 ) -> Literal["here", "maybe", "neighbour"]:
     """Return how certainly a stored alert applies to the territory: "here", "maybe" or "neighbour".
 
-    "neighbour": the alert is issued for another département or province. `zones` holds the normalized names of all
-    départements and provinces.
+    "neighbour": the alert draws and names another département or province. `zones` holds the normalized names of
+    all départements and provinces.
 
     "maybe": the alert's shape does not touch the territory's. The alert may still apply, because a territory's shape is
     approximate until its border is loaded.
@@ -127,7 +115,7 @@ def assess_stored_area(
     if shape is None or footprint.shape is None or names & footprint.names or not footprint.codes.isdisjoint(codes):
         return "here"
     stored = shapely.make_valid(shapely.geometry.shape(shape))
-    if stored.area >= MIN_ZONE_AREA and (codes or (names and names <= set(zones))):
+    if stored.area >= MIN_ZONE_AREA and names and names <= set(zones):
         return "neighbour"
     return "here" if stored.intersects(footprint.shape) else "maybe"
 
@@ -141,14 +129,10 @@ def list_territory_codes(infos: Iterable[Info]) -> list[str]:
     return sorted(geocodes.resolve_codes(code for area in coded for code in area.codes))
 
 
-def _has_significant_overlap(zone: base.BaseGeometry, footprint: base.BaseGeometry) -> bool:
-    if not zone.intersects(footprint):
-        return False
-    smaller = min(zone.area, footprint.area)
-    return bool(zone.intersection(footprint).area >= MIN_OVERLAP * smaller)
-
-
 def _build_area_geometry(area: Area) -> base.BaseGeometry | None:
+    """Return the area's geometry, or None for a warning zone: its drawing is too rough to place a commune."""
+    if geocodes.resolve_zones(area.codes):
+        return None
     shapes = [*map(_parse_polygon, area.polygons), *map(_parse_circle, area.circles)]
     valid = [shape for shape in shapes if shape is not None and not shape.is_empty]
     return shapely.union_all(valid) if valid else None
@@ -185,27 +169,8 @@ def _parse_points(text: str) -> Iterator[tuple[float, float]]:
             yield float(lon), float(lat)
 
 
-@cache
-def _load_zones() -> dict[tuple[str, str], base.BaseGeometry]:
-    data: dict[str, Any] = json.loads(gzip.decompress(ZONES_PATH.read_bytes()))
-    zones = {}
-    for code, zone in data.items():
-        shape = shapely.make_valid(shapely.geometry.shape(zone["geometry"]))
-        zones["EMMA_ID", code] = shape
-        if zone["nuts"]:
-            zones["NUTS3", zone["nuts"]] = shape
-    return zones
-
-
-def _find_zone(system: str, code: str) -> base.BaseGeometry | None:
-    return _load_zones().get((system.upper(), code.upper()))
-
-
 def build_geojson(infos: Iterable[Info]) -> dict[str, Any] | None:
-    shapes = []
-    for area in {area for info in infos for area in info.areas}:
-        geometry = _build_area_geometry(area)
-        shapes += [geometry] if geometry is not None else [_find_zone(*code) for code in area.codes]
+    shapes = map(_build_area_geometry, {area for info in infos for area in info.areas})
     valid = [shape for shape in shapes if shape is not None]
     return simplify_to_geojson(shapely.union_all(valid)) if valid else None
 

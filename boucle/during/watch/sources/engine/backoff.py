@@ -16,21 +16,27 @@ POLL_INTERVALS = {
 # Caps the servers' cache hints, which often say a day even for hourly content.
 MAX_POLL_INTERVAL = timedelta(minutes=30)
 MAX_RETRY_AFTER = timedelta(days=1)
-MAX_BACKOFF_BY_TYPE = {"feed": timedelta(hours=6), "mastodon": timedelta(hours=6)}
-DEFAULT_MAX_BACKOFF = timedelta(hours=1)  # for official sources, which must be retried sooner
+# A BE-Alert message may be listed for only an hour, and MeteoAlarm's terms allow a delay of ten minutes.
+MAX_URGENT_INTERVAL = timedelta(minutes=10)
+NEWS_TYPES = ("feed", "mastodon")
 MIN_REMAINING_QUOTA = 30  # requests (Mastodon allows 300 per five minutes per IP address)
 
 
 def compute_poll_delay(source_type: str, headers: Mapping[str, str], ttl_minutes: int, now: datetime) -> timedelta:
     """Return the delay after a successful poll. `ttl_minutes` is the feed's own hint."""
     hinted = max(timedelta(minutes=ttl_minutes), _parse_max_age(headers))
-    return max(POLL_INTERVALS[source_type], min(hinted, MAX_POLL_INTERVAL), parse_retry_after(headers, now))
+    limit = MAX_POLL_INTERVAL if source_type in NEWS_TYPES else MAX_URGENT_INTERVAL
+    return max(POLL_INTERVALS[source_type], min(hinted, limit), parse_retry_after(headers, now))
 
 
-def compute_backoff(source_type: str, failures: int, headers: Mapping[str, str], now: datetime) -> timedelta:
-    """Return the retry delay, which doubles with each failure in a row. `failures` includes the current one."""
-    wait: timedelta = POLL_INTERVALS[source_type] * 2 ** min(failures, 10)
-    return max(min(wait, MAX_BACKOFF_BY_TYPE.get(source_type, DEFAULT_MAX_BACKOFF)), parse_retry_after(headers, now))
+def compute_backoff(source_type: str, failures: int, asked: timedelta, *, is_throttled: bool) -> timedelta:
+    """Return the retry delay: ten minutes at most, unless the service's rate limit requires more.
+
+    `failures` includes the current one. `asked` is the delay that the server asked for.
+    """
+    interval = POLL_INTERVALS[source_type]
+    wait: timedelta = min(max(interval * 2 ** min(failures, 10), asked), MAX_URGENT_INTERVAL)
+    return max(wait, interval, asked if is_throttled else timedelta())
 
 
 def _parse_max_age(headers: Mapping[str, str]) -> timedelta:

@@ -1,34 +1,45 @@
-"""Translate the area codes of alerts (INSEE, NIS, Belgian NUTS) into territory codes."""
+"""Translate the area codes of alerts (INSEE, NIS, NUTS, EMMA_ID) into territory codes."""
 
 import re
 from collections.abc import Iterable
 
-BELGIAN_NUTS = {
-    "BE1": "04000", "BE10": "04000", "BE100": "04000", "BE2": "02000", "BE3": "03000",
-    "BE21": "10000", "BE22": "70000", "BE23": "40000", "BE24": "20001", "BE25": "30000",
-    "BE31": "20002", "BE32": "50000", "BE33": "60000", "BE34": "80000", "BE35": "90000",
-}  # fmt: skip
+from boucle.during.watch.sources.engine import warning_zones
+
+FRENCH_COMMUNE = re.compile(r"(?=.{5}$)(9[78]\d|\d[\dAB])\d+")  # captures the département
 CITY_DISTRICTS = {r"751\d\d": "75056", r"6938\d": "69123", r"132(0\d|1[0-6])": "13055"}  # Paris, Lyon, Marseille
 
 
 def resolve_codes(codes: Iterable[tuple[str, str]]) -> set[str]:
     """Return the territory codes of (system, code) pairs, ignoring unknown systems."""
-    return {found for system, code in codes if (found := _resolve_code(system.upper(), code.upper()))}
+    pairs = list(codes)
+    official = {found for system, code in pairs if (found := _resolve_code(system.upper(), code.upper()))}
+    return official | resolve_zones(pairs)
+
+
+def resolve_zones(codes: Iterable[tuple[str, str]]) -> set[str]:
+    """Return the codes of the territories that make up the warning zones among these (system, code) pairs."""
+    found: set[str] = set()
+    for system, code in codes:
+        if "NUTS" in system.upper():
+            found.update(warning_zones.BY_NUTS.get(code.upper(), ()))
+        elif "EMMA" in system.upper():
+            found.update(warning_zones.BY_EMMA_ID.get(code.upper(), ()))
+    return found
 
 
 def add_districts(territory_codes: Iterable[str]) -> frozenset[str]:
-    """Return the territory codes, plus the code of each Belgian commune's arrondissement.
+    """Return the territory codes, plus those that a commune's code implies: its arrondissement or its département.
 
-    Alerts may name an arrondissement, but Boucle has no territory at that level.
+    Alerts may name a Belgian arrondissement, but Boucle has no territory at that level.
     """
     codes = set(territory_codes)
-    return frozenset(codes | {f"{code[:5]}000" for code in codes if code.startswith("BE-")})
+    districts = {f"{code[:5]}000" for code in codes if code.startswith("BE-")}
+    departments = {f"FR-{found[1]}" for code in codes if (found := FRENCH_COMMUNE.fullmatch(code))}
+    return frozenset(codes | districts | departments)
 
 
 def _resolve_code(system: str, code: str) -> str:
     words = set(re.findall(r"[A-Z]+", system))
-    if "NUTS" in words and code in BELGIAN_NUTS:
-        return f"BE-{BELGIAN_NUTS[code]}"
     if words & {"NIS", "INS", "REFNIS"} and re.fullmatch(r"\d{4,5}", code):
         return f"BE-{code.zfill(5)}"
     if "INSEE" not in words:
