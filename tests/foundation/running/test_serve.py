@@ -15,12 +15,12 @@ import pytest
 
 from boucle.foundation.running.actions import supervisor
 
+pytestmark = pytest.mark.slow
 WEB = """
 import resource, sys, threading, time
 resource.setrlimit(resource.RLIMIT_NOFILE, (1024, resource.getrlimit(resource.RLIMIT_NOFILE)[1]))  # the usual default
 from boucle.foundation.running.actions import supervisor
 
-pytestmark = pytest.mark.slow
 stop = threading.Event()
 worker = supervisor.SupervisedWorker(stop, lambda: time.sleep(600))
 try:

@@ -32,6 +32,7 @@ def references(urls):
     return {url.split("/")[-2] for url in urls}
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not OGR2OGR and not os.environ.get("CI"), reason="run tests/gdal.sh first")
 def test_gdal_and_owslib_read_the_layers(flood, site, client):
     from owslib.ogcapi.features import Features
