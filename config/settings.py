@@ -244,6 +244,7 @@ EMAIL_ENCRYPTED = environment.get_bool("BOUCLE_SMTP_TLS", default=EMAIL_PORT in 
 EMAIL_USE_SSL, EMAIL_USE_TLS = environment.choose_mail_encryption(EMAIL_PORT, EMAIL_ENCRYPTED)
 EMAIL_TIMEOUT = 20
 DEFAULT_FROM_EMAIL = SERVER_EMAIL = environment.get_str("BOUCLE_MAIL_FROM", "Boucle <boucle@localhost>")
+OUTAGE_CHECK_SECONDS: float | None = 5  # how often pages check that emails and SMS can leave; None: never
 
 # Logs: one JSON object per line on standard error, never personal data
 

@@ -20,6 +20,7 @@ WHITENOISE_USE_FINDERS = True
 WHITENOISE_AUTOREFRESH = True
 EMAIL_BACKEND = "django.core.mail.backends.locmem.EmailBackend"
 QUEUED_EMAIL_BACKEND = None  # use each test's EMAIL_BACKEND
+OUTAGE_CHECK_SECONDS = None  # tests have no worker; the `outage_checks` fixture turns the checks on
 ALLOWED_HOSTS = ["*"]
 BOUCLE = {**BOUCLE, "DEMO": False, "BACKUP_DIR": ""}
 

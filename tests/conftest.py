@@ -338,6 +338,16 @@ def gateway(request, monkeypatch, settings):
         yield server
 
 
+@pytest.fixture
+def outage_checks(settings, db):
+    """Staff pages check at each request that emails and SMS can leave. A worker has just been seen."""
+    from boucle.foundation.core import clock
+    from boucle.foundation.running.models import Heartbeat
+
+    settings.OUTAGE_CHECK_SECONDS = 0
+    Heartbeat.objects.update_or_create(name="worker", defaults={"at": clock.now()})
+
+
 @pytest.fixture(autouse=True)
 def discarded_stored_settings() -> Iterator[None]:
     from boucle.foundation.running.queries import stored_settings

@@ -1,4 +1,4 @@
-"""Routes of the health check, metrics and status page."""
+"""Routes of the health and readiness checks, metrics and status page."""
 
 from django.urls import path
 
@@ -7,6 +7,7 @@ from boucle.foundation.running import views
 app_name = "running"
 urlpatterns = [
     path("health", views.health, name="health"),
+    path("ready", views.ready, name="ready"),
     path("metrics", views.metrics, name="metrics"),
     path("state/", views.status_page, name="state"),
 ]

@@ -16,7 +16,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.running.actions import mail_check
-from boucle.foundation.running.queries import diagnostics, mail_server
+from boucle.foundation.running.queries import diagnostics, mail_server, outages
 from boucle.foundation.running.queries import health as running_health
 
 TEST_EMAIL_TIMEOUT_SECONDS = 8
@@ -30,6 +30,17 @@ def health(request: HttpRequest) -> HttpResponse:
         return JsonResponse(running_health.get_health())
     except DatabaseError:
         return JsonResponse({"status": "no database"}, status=503)
+
+
+@require_safe
+@never_cache
+def ready(request: HttpRequest) -> HttpResponse:
+    """Tell an uptime monitor whether the site can save data and send messages: 200, or 503 with the problems."""
+    try:
+        problems = outages.detect_outage().codes
+    except DatabaseError:
+        problems = ["no database"]
+    return JsonResponse({"ready": not problems, "problems": problems}, status=503 if problems else 200)
 
 
 @require_safe

@@ -14,13 +14,14 @@ from pathlib import Path
 import pytest
 from django.core import signing
 from django.core.management import CommandError, call_command
-from django.db import connection
+from django.db import OperationalError, connection, connections
 from pytest_django import Settings
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages.models import MailboxMail
-from boucle.foundation.running.backups import archive, dump, restore, tables
+from boucle.foundation.running import schema
+from boucle.foundation.running.backups import archive, dump, restore, staging, tables
 from boucle.foundation.running.backups.archive import BackupError
 from boucle.foundation.territories.models import Territory
 
@@ -65,6 +66,27 @@ def test_a_restore_returns_the_backed_up_data_and_drops_later_data(tmp_path: Pat
         cursor.execute(f"DELETE FROM {tables.MIGRATIONS_TABLE} WHERE app = 'next'")
     assert restored.safety_backup is not None
     assert dump.verify_backup(source=restored.safety_backup)["rows"]["territories_territory"] == 2
+
+
+def test_a_backup_to_another_disk_writes_nothing_in_the_data_folder(tmp_path: Path, settings: Settings) -> None:
+    settings.DATA = tmp_path / "full"
+    settings.DATA.touch()  # nothing can be created under a file
+    add_places("A")
+    assert dump.create_backup(target=tmp_path / "other" / "copy.tar.gz")["rows"]["territories_territory"] == 1
+
+
+def test_a_stopped_site_is_backed_up_when_sqlite_has_no_room_to_open_it(tmp_path: Path) -> None:
+    def refuse() -> None:
+        raise OperationalError("disk I/O error")
+
+    with staging.use_sqlite_file(tmp_path / "stopped.sqlite3"), pytest.MonkeyPatch.context() as patch:
+        schema.migrate()
+        add_places("A")
+        connection.close()
+        patch.setattr(connections["default"], "ensure_connection", refuse)
+        manifest = dump.create_backup(target=tmp_path / "other" / "copy.tar.gz")
+    assert manifest["rows"]["territories_territory"] == 1
+    assert [path.name for path in (tmp_path / "other").iterdir()] == ["copy.tar.gz"]
 
 
 def test_links_in_emails_work_after_a_restore_into_another_folder(tmp_path: Path, settings: Settings) -> None:

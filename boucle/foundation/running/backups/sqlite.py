@@ -1,7 +1,8 @@
 """Dump and restore SQLite with its online backup API."""
 
 import sqlite3
-from contextlib import closing
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -19,15 +20,28 @@ def _get_database_path() -> Path:
 
 
 def dump_database(folder: Path, names: list[str]) -> dict[str, Any]:
-    """Back up the database in a single step, because SQLite restarts a step-by-step backup at every write."""
+    with _copy_database(folder, "NORMAL") as copy:
+        return {"rows": archive.count_rows(copy, names)}
+
+
+def create_snapshot(folder: Path) -> Path:
+    """Copy the database under an exclusive lock, with which SQLite needs no space for its shared-memory file."""
+    with _copy_database(folder, "EXCLUSIVE"):
+        return folder / DATABASE_FILE
+
+
+@contextmanager
+def _copy_database(folder: Path, locking_mode: str) -> Iterator[sqlite3.Connection]:
+    """Copy the database in a single step, because SQLite restarts a step-by-step backup at every write."""
     try:
         with (
             closing(sqlite3.connect(_get_database_path(), timeout=BUSY_TIMEOUT_SECONDS)) as live,
             closing(sqlite3.connect(folder / DATABASE_FILE)) as copy,
         ):
+            live.execute(f"PRAGMA locking_mode={locking_mode}")
             live.backup(copy)
             copy.execute("PRAGMA journal_mode=DELETE")
-            return {"rows": archive.count_rows(copy, names)}
+            yield copy
     except sqlite3.DatabaseError as error:  # corrupt, or disk full
         raise BackupError(
             _("The database cannot be backed up (%(error)s). Run: boucle doctor") % {"error": error}

@@ -1,6 +1,7 @@
 """The checks of `boucle doctor`; each returns a `Finding` rather than raising."""
 
 import shutil
+import sqlite3
 import sys
 from collections.abc import Callable, Iterator
 from datetime import datetime, timedelta
@@ -24,7 +25,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle.models import Delivery
 from boucle.foundation.running.backups import retention
-from boucle.foundation.running.queries import failures, health, servers, stored_settings
+from boucle.foundation.running.queries import failures, health, outages, servers, stored_settings
 from boucle.foundation.running.queries.email_diagnostics import diagnose_email_queue, diagnose_mail
 from boucle.foundation.running.queries.findings import Finding
 from boucle.foundation.running.queries.sms_diagnostics import diagnose_sms
@@ -36,6 +37,8 @@ from boucle.foundation.territories.models import Territory
 MAX_LISTED_NAMES = 5  # per finding
 MIN_FREE_BYTES = 512 * 1024 * 1024
 MAX_BACKUP_AGE_HOURS = 30
+# The WAL-reset bug (sqlite.org/wal.html) is fixed from this version on, and in two older branches.
+WAL_FIX, WAL_BACKPORTS = (3, 51, 3), ((3, 50, 7), (3, 44, 6))
 
 
 def run_diagnostics() -> Iterator[Finding]:
@@ -57,6 +60,7 @@ def run_diagnostics() -> Iterator[Finding]:
     if database_finding.level == "ok":
         tables = diagnose_migrations()
         yield tables
+        checks += [diagnose_sqlite_version] if connection.vendor == "sqlite" else []
         checks += [diagnose_integrity]
         if tables.level == "ok":
             checks += [
@@ -142,6 +146,18 @@ def diagnose_integrity() -> Finding:
             "problem", _("The database file is damaged"), _("Stop the server and run: boucle restore BACKUP")
         )
     return Finding("ok", _("The database file is intact"))
+
+
+def diagnose_sqlite_version() -> Finding:
+    version = sqlite3.sqlite_version_info
+    name = f"SQLite {'.'.join(map(str, version))}"
+    if version >= WAL_FIX or any(version[:2] == fix[:2] and version >= fix for fix in WAL_BACKPORTS):
+        return Finding("ok", name)
+    return Finding(
+        "advice",
+        _("%(name)s has a rare bug that can damage the database (WAL-reset bug)") % {"name": name},
+        _("Install SQLite 3.51.3 or later, unless your system has fixed it. Keep backups on another disk."),
+    )
 
 
 def _diagnose_secret_key() -> Finding:
@@ -314,6 +330,8 @@ def _diagnose_coordinators() -> Finding:
 def diagnose_worker() -> Finding:
     if not health.is_worker_alive():
         return Finding("problem", _("No worker is running"), _("Run: boucle serve, or boucle work"))
+    if outages.is_queue_stalled():
+        return Finding("problem", _("The sending queue is stalled"), _("Read the worker's log, then restart the site."))
     return Finding("ok", _("A worker is running"))
 
 

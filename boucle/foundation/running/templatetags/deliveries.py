@@ -8,33 +8,49 @@ from django.conf import settings
 from django.db.models import Q
 
 from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.messages.enums import DeliveryState, ErrorType, Template
 from boucle.foundation.messages.models import MAX_PENDING, OutgoingEmail
-from boucle.foundation.running.queries import mail_server
-from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.running.queries import mail_server, outages
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
 register = template.Library()
 
 
-@register.inclusion_tag("running/mail_outage.html")
-def mail_outage(otherwise: str = "") -> dict[str, object]:
-    """Show a warning if emails are delayed or no mail server is set up. Show the text `otherwise` if all is well."""
-    stuck = Q(trouble=ErrorType.CONNECTION, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
+@register.inclusion_tag("running/outage.html", takes_context=True)
+def outage_notice(context: dict[str, Any], is_wrapped: bool = False) -> dict[str, object]:
+    """Tell staff that emails or SMS are not leaving, and whom to phone. `is_wrapped` adds the page's margins."""
+    request: Any = context.get("request")
+    user = getattr(request, "user", None)
+    if not isinstance(user, User) or not (outage := outages.get_recent_outage()):
+        return {}
+    posts = set(accounts_queries.list_scopes(user).values_list("post", flat=True))
+    if not (posts or user.is_staff):
+        return {}
+    request.shown_outage = outage
     return {
-        "is_down": OutgoingEmail.objects.filter(stuck).exists() or mail_server.is_unconfigured(),
-        "otherwise": otherwise,
+        "outage": outage,
+        "is_wrapped": is_wrapped,
+        "is_coordinator": Post.COORDINATOR in posts,
+        "coordinators": outages.list_coordinators_to_phone(user, getattr(request, "territory", None)),
     }
 
 
-@register.inclusion_tag("running/sms_outage.html")
-def sms_outage() -> dict[str, object]:
-    """Show a warning if queued SMS cannot be sent."""
-    return {"error": sms_queries.get_blocking_error() if sms_queries.has_gateway() else None}
+@register.inclusion_tag("running/mail_outage.html", takes_context=True)
+def mail_outage(context: dict[str, Any], otherwise: str = "") -> dict[str, object]:
+    """Show a warning if emails are delayed or no mail server is set up. Show the text `otherwise` if all is well.
+
+    Show nothing if `outage_notice` has already said so on this page.
+    """
+    if getattr(context.get("request"), "shown_outage", outages.Outage()).stops_email:
+        return {}
+    stuck = Q(trouble=ErrorType.CONNECTION, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
+    is_down = OutgoingEmail.objects.filter(stuck).exists() or mail_server.is_unconfigured()
+    return {"is_down": is_down or outages.get_recent_outage().stops_email, "otherwise": otherwise}
 
 
 @register.simple_tag
