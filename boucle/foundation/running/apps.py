@@ -1,4 +1,4 @@
-"""App configuration; registers backups, SQLite statistics, server heartbeats and error counting."""
+"""App configuration; registers backups, SQLite statistics, server heartbeats, the time zone and error counting."""
 
 from django.apps import AppConfig
 
@@ -14,8 +14,9 @@ class RunningConfig(AppConfig):
 
         from boucle.foundation.core import counters
         from boucle.foundation.lifecycle import registry
-        from boucle.foundation.running.actions import failures, servers, statistics
+        from boucle.foundation.running.actions import failures, servers, settings, statistics
         from boucle.foundation.running.backups import retention
+        from boucle.foundation.territories.events import territory_opened
 
         registry.register_periodic(
             registry.PeriodicTask("copies", retention.CHECK_INTERVAL_SECONDS, retention.start_if_due)
@@ -24,5 +25,6 @@ class RunningConfig(AppConfig):
         registry.register_periodic(
             registry.PeriodicTask("servers", servers.POLL_SECONDS, servers.sync_with_other_servers)
         )
+        territory_opened.connect(settings.save_time_zone, dispatch_uid="time_zone")
         counters.register(failures.FAILURES_COUNTER, failures.save_failure_counts)
         got_request_exception.connect(failures.record_failure, dispatch_uid="failures")

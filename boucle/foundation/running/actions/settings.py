@@ -8,6 +8,7 @@ from django.db import transaction
 from boucle.foundation.core import images, wakeup
 from boucle.foundation.running.models import StoredSetting
 from boucle.foundation.running.queries import stored_settings
+from boucle.foundation.territories.queries import time_zones
 
 logger = logging.getLogger("boucle.settings")
 WILDCARD_TO_LOOPBACK = {"0.0.0.0": "127.0.0.1", "::": "::1"}
@@ -31,6 +32,13 @@ def save_settings(*, values: Mapping[str, str]) -> None:
             logger.info("settings changed: %s", ", ".join(sorted(changed)))
             wakeup.wake_workers()
     stored_settings.refresh()
+
+
+def save_time_zone(**_signal: object) -> None:
+    """Adopt the time zone of the open territories. If they have several, keep the current one if it is among them."""
+    zones = time_zones.list_open_time_zones()
+    if zones and stored_settings.load().get(stored_settings.TIME_ZONE, time_zones.MAINLAND) not in zones:
+        save_settings(values={stored_settings.TIME_ZONE: zones[0]})
 
 
 def save_logo(*, logo: images.EncodedImage) -> None:

@@ -9,6 +9,7 @@ from importlib import metadata
 from importlib.util import find_spec
 from pathlib import Path
 from pkgutil import iter_modules
+from zoneinfo import ZoneInfo
 
 from django.apps import apps
 from django.conf import settings
@@ -33,6 +34,7 @@ from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.basemap.tile_source import get_tile_config
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import time_zones
 
 MAX_LISTED_NAMES = 5  # per finding
 MIN_FREE_BYTES = 512 * 1024 * 1024
@@ -66,6 +68,7 @@ def run_diagnostics() -> Iterator[Finding]:
             checks += [
                 diagnose_proxy,
                 diagnose_territories,
+                diagnose_time_zone,
                 diagnose_addresses,
                 _diagnose_themes,
                 _diagnose_coordinators,
@@ -325,6 +328,25 @@ def _diagnose_coordinators() -> Finding:
             _("Run: boucle member EMAIL --territory CODE --post coordinator"),
         )
     return Finding("ok", _("A coordinator is appointed"))
+
+
+def diagnose_time_zone() -> Finding:
+    """Name the site's time zone, and warn of open territories whose clocks differ in either half of the year."""
+    instants = [clock.now() + timedelta(days=days) for days in (0, 91, 182, 273)]
+
+    def list_offsets(zone: str) -> list[timedelta | None]:
+        return [instant.astimezone(ZoneInfo(zone)).utcoffset() for instant in instants]
+
+    own = settings.TIME_ZONE
+    others = [zone for zone in time_zones.list_open_time_zones() if list_offsets(zone) != list_offsets(own)]
+    if not others:
+        return Finding("ok", _("Time zone: %(zone)s") % {"zone": own})
+    return Finding(
+        "advice",
+        _("All times are shown and entered in the zone %(zone)s, even for territories in: %(others)s")
+        % {"zone": own, "others": ", ".join(others)},
+        _("Run one site per time zone, or choose this site’s zone with BOUCLE_TIME_ZONE."),
+    )
 
 
 def diagnose_worker() -> Finding:

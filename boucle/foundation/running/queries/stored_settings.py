@@ -12,6 +12,7 @@ from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.db import DatabaseError, connection
+from django.utils import timezone
 
 from boucle.foundation.core.page_cache import Application
 from boucle.foundation.running.models import StoredSetting
@@ -20,6 +21,7 @@ RECHECK_SECONDS = 1.0
 ORIGIN, HOSTS, PROXY = "BOUCLE_ORIGIN", "BOUCLE_HOSTS", "BOUCLE_BEHIND_PROXY"
 SMTP_PORT, SMTP_TLS = "BOUCLE_SMTP_PORT", "BOUCLE_SMTP_TLS"
 LISTEN_ORIGIN = "listen_origin"  # the URL on which `boucle serve` listens; the default for ORIGIN
+TIME_ZONE = "BOUCLE_TIME_ZONE"  # stored from the open territories, not by a form
 LOGO = "logo"
 MAINTENANCE = "maintenance"  # its value says who turned it on
 
@@ -29,6 +31,7 @@ ATTRIBUTES = {
     "BOUCLE_SMTP_USER": ("EMAIL_HOST_USER",),
     "BOUCLE_SMTP_PASSWORD": ("EMAIL_HOST_PASSWORD",),
     "BOUCLE_MAIL_FROM": ("DEFAULT_FROM_EMAIL", "SERVER_EMAIL"),
+    TIME_ZONE: ("TIME_ZONE",),
 }
 # Environment variable → its key in `settings.BOUCLE`.
 KEYS = {
@@ -91,6 +94,7 @@ def apply(stored: Mapping[str, str]) -> None:
             _originals.setdefault(name, getattr(settings, name))
         for name in list(_originals):
             setattr(settings, name, overlay[name] if name in overlay else _originals.pop(name))
+        timezone.get_default_timezone.cache_clear()  # type: ignore[attr-defined]  # the stubs omit its cache
         _applied = values
 
 

@@ -8,6 +8,7 @@ from django.db.models.functions import Greatest
 from django.utils.text import slugify
 
 from boucle.foundation.core import clock, text
+from boucle.foundation.territories import events
 from boucle.foundation.territories.engine import names
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import PostalName, Territory, Within
@@ -88,6 +89,7 @@ def open_territory(*, territory: Territory) -> Territory:
     territory.is_open = True
     territory.save(update_fields=["is_open"])
     bump_revision(territory_id=territory.pk)
+    events.territory_opened.send(sender=Territory)
     return territory
 
 

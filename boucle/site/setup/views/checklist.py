@@ -10,7 +10,7 @@ from boucle.foundation.accounts.views import administrator, current_user
 from boucle.foundation.core.attachments import IMAGE_CONTENT_TYPE
 from boucle.foundation.running.actions.settings import save_settings
 from boucle.foundation.running.models import StoredSetting
-from boucle.foundation.running.queries import stored_settings
+from boucle.foundation.running.queries import diagnostics, stored_settings
 from boucle.foundation.territories.models import Territory
 from boucle.site.setup import queries
 
@@ -30,7 +30,8 @@ def checklist(request: HttpRequest) -> HttpResponse:
         save_settings(values={f"{queries.POSTPONED}{key}": "1" for key in keys})
         return redirect("site:setup")
     serves_france = Territory.objects.filter(is_open=True, country="FR").exists()
-    return render(request, "site/setup/checklist.html", {"checklist": found, "serves_france": serves_france})
+    context = {"checklist": found, "serves_france": serves_france, "time_zone": diagnostics.diagnose_time_zone()}
+    return render(request, "site/setup/checklist.html", context)
 
 
 @require_safe

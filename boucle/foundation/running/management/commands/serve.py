@@ -10,7 +10,7 @@ from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
 from boucle.foundation.running.actions import preload, servers, static_files, supervisor
-from boucle.foundation.running.actions.settings import save_listen_origin
+from boucle.foundation.running.actions.settings import save_listen_origin, save_time_zone
 from boucle.foundation.running.backups import archive
 from boucle.foundation.running.queries import diagnostics
 
@@ -35,6 +35,7 @@ class Command(BaseCommand):
             raise CommandError(str(error)) from error
         servers.register_server()
         save_listen_origin(host=options["host"], port=options["port"])
+        save_time_zone()
         archive.delete_abandoned_folders(Path(settings.DATA))
         static_files.collect_if_changed()
         self.prepare_metrics()

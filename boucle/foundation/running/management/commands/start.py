@@ -20,7 +20,7 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts import rules
 from boucle.foundation.core import progress
 from boucle.foundation.running.actions import bootstrap, supervisor
-from boucle.foundation.running.actions.settings import WILDCARD_TO_LOOPBACK, save_listen_origin
+from boucle.foundation.running.actions.settings import WILDCARD_TO_LOOPBACK, save_listen_origin, save_time_zone
 from boucle.foundation.running.queries import diagnostics
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
@@ -62,6 +62,7 @@ class Command(BaseCommand):
                 _("%(name)s is open; %(email)s is the coordinator.") % {"name": territory, "email": user.email}
             )
         save_listen_origin(host=options["host"], port=options["port"])
+        save_time_zone()
         if options["only_make"]:
             self.print_welcome()
             return
