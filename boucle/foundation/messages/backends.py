@@ -2,6 +2,7 @@
 
 import smtplib
 from collections.abc import Sequence
+from contextlib import suppress
 
 from django.conf import settings
 from django.core import mail
@@ -9,7 +10,7 @@ from django.core.mail import EmailMessage
 from django.core.mail.backends import smtp
 from django.core.mail.backends.base import BaseEmailBackend
 
-from boucle.foundation.messages import queries
+from boucle.foundation.messages import oauth, queries
 from boucle.foundation.messages.actions.enqueue import enqueue_prerendered
 from boucle.foundation.messages.actions.mailbox import save_sms_to_mailbox, save_to_mailbox
 from boucle.foundation.sms.backends.base import Backend
@@ -49,9 +50,18 @@ class SMTPBackend(smtp.EmailBackend):
 
     def open(self) -> bool | None:
         """Connect and send EHLO at once, so that an unresponsive server is reported as a connection failure."""
+        if oauth.is_enabled():
+            self.password = ""  # or Django would sign in with it
         is_new = super().open()
         if is_new and self.connection is not None:
-            self.connection.ehlo_or_helo_if_needed()
+            try:
+                self.connection.ehlo_or_helo_if_needed()
+                if oauth.is_enabled():
+                    oauth.sign_in(self.connection)
+            except OSError:  # includes SMTP errors; the next attempt must not reuse this session
+                with suppress(OSError):
+                    self.close()
+                raise
         return is_new
 
 

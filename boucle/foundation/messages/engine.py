@@ -19,6 +19,8 @@ SERVICE_CLOSING = 421  # at any step: the server closes the connection
 BAD_SENDER_DETAILS = {7, 8}  # X.1.7, X.1.8: our own address is rejected
 BAD_RECIPIENT_DETAILS = {0, 1, 2, 3, 4, 5, 6, 9, 10}  # X.1.z: bad, ambiguous, moved, null MX (RFC 7505)
 MAILBOX_DISABLED, TOO_LONG_FOR_MAILBOX, TOO_BIG = 1, 3, 4  # X.2.1, X.2.3, X.3.4
+# Microsoft 365 also uses X.2.z for the sender's mailbox: its quota, or a sender address that it may not use.
+OWN_MAILBOX_PATTERN = re.compile(r"\s*[45]\.2\.25\d\b|\s*[45]\.2\.[02]\b.*STOREDRV\.Submission", re.DOTALL)
 # If a reply has no enhanced status, these words show that the problem is our sender or quota, not the mailbox.
 SERVER_POLICY_PATTERN = re.compile(
     r"\b(relay|quota|storage|space|sender|spam|polic|block|black|reput|rate|limit|authen|helo|dns|spf|dkim|dmarc)"
@@ -67,6 +69,9 @@ def classify_smtp_error(step: str, code: int, reply: str) -> ErrorClassification
     if step == STEP_CONNECT or code == SERVICE_CLOSING:
         return ErrorClassification(ErrorType.CONNECTION, step == STEP_CONNECT)
     match = ENHANCED_STATUS.match(reply)
+    is_unspecified = match is not None and match.groups() == ("2", "0") and (code == 554 or step != STEP_RCPT)
+    if is_unspecified or OWN_MAILBOX_PATTERN.match(reply):
+        return ErrorClassification(ErrorType.SERVER, False)
     error_type, is_permanent = (
         _classify_enhanced_status(*map(int, match.groups())) if match else _classify_basic_code(step, code, reply)
     )

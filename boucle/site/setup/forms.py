@@ -191,10 +191,27 @@ class EmailForm(SettingsForm):
         required=False,
     )
     smtp_user = _build_line_field(gettext_lazy("User name"), gettext_lazy("Usually the full email address."))
-    smtp_password = SecretField(label=gettext_lazy("Mailbox password"))
+    smtp_password = SecretField(
+        label=gettext_lazy("Mailbox password"),
+        help_text=gettext_lazy("Microsoft 365 is switching off passwords: fill in its three fields below instead."),
+    )
     mail_from = _build_line_field(
         gettext_lazy("Sender"), gettext_lazy("An email address, or: Name of the commune <address>"), required=True
     )
+    smtp_tenant = _build_line_field(gettext_lazy("Microsoft 365: directory (tenant) ID"))
+    smtp_client_id = _build_line_field(gettext_lazy("Microsoft 365: application (client) ID"))
+    smtp_client_secret = SecretField(
+        label=gettext_lazy("Microsoft 365: client secret"), help_text=gettext_lazy("Its value, not its ID.")
+    )
+
+    def clean(self) -> None:
+        """Require all the OAuth 2 settings once one of the two identifiers is given."""
+        if self.errors or not (self.cleaned_data["smtp_tenant"] or self.cleaned_data["smtp_client_id"]):
+            return
+        values = self.get_values()
+        for name in ("smtp_user", "smtp_tenant", "smtp_client_id", "smtp_client_secret"):
+            if not values[get_variable_name(name)] and not self.fields[name].disabled:
+                self.add_error(name, _("Microsoft 365 needs this too."))
 
     def clean_mail_from(self) -> str:
         name, address = parseaddr(self.cleaned_data["mail_from"])

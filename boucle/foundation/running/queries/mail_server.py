@@ -10,7 +10,7 @@ from email.utils import parseaddr
 from django.conf import settings
 from django.utils.translation import gettext as _
 
-from boucle.foundation.messages import engine
+from boucle.foundation.messages import engine, oauth
 from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.running.queries import os_errors, stored_settings
@@ -71,6 +71,9 @@ def _connect(timeout: float) -> smtplib.SMTP:
 
 def _authenticate(server: smtplib.SMTP) -> None:
     server.ehlo_or_helo_if_needed()
+    if oauth.is_enabled():
+        _authenticate_with_oauth(server)
+        return
     if not settings.EMAIL_HOST_USER:
         return
     try:
@@ -79,13 +82,45 @@ def _authenticate(server: smtplib.SMTP) -> None:
         raise MailServerError(
             _("The mail server refuses the account: %(reply)s")
             % {"reply": _format_reply(error.smtp_code, error.smtp_error)},
-            _("Check BOUCLE_SMTP_USER and BOUCLE_SMTP_PASSWORD; some providers require an app password."),
+            get_password_warning()
+            or _("Check BOUCLE_SMTP_USER and BOUCLE_SMTP_PASSWORD; some providers require an app password."),
         ) from error
     except smtplib.SMTPNotSupportedError as error:
         raise MailServerError(
             _("The mail server does not accept authentication on this port"),
             _("Set BOUCLE_SMTP_PORT to one of %(ports)s, or leave BOUCLE_SMTP_USER out.") % {"ports": SUBMISSION_PORTS},
         ) from error
+
+
+def _authenticate_with_oauth(server: smtplib.SMTP) -> None:
+    try:
+        oauth.sign_in(server)
+    except oauth.TokenError as error:
+        raise MailServerError(
+            _("Microsoft issued no access token (%(code)s)") % {"code": error},
+            _("Check BOUCLE_SMTP_TENANT, BOUCLE_SMTP_CLIENT_ID and BOUCLE_SMTP_CLIENT_SECRET, which may have expired."),
+        ) from error
+    except (oauth.UnencryptedError, smtplib.SMTPNotSupportedError) as error:
+        raise MailServerError(
+            _("OAuth 2 needs an encrypted connection to a server that offers it"),
+            _("Set BOUCLE_SMTP_HOST to smtp.office365.com and BOUCLE_SMTP_PORT to 587."),
+        ) from error
+    except smtplib.SMTPResponseException as error:
+        raise MailServerError(
+            _("The mail server refuses the account: %(reply)s")
+            % {"reply": _format_reply(error.smtp_code, error.smtp_error)},
+            _("The application needs the SMTP.SendAsApp permission, and access to the mailbox BOUCLE_SMTP_USER."),
+        ) from error
+
+
+def get_password_warning() -> str:
+    """Return a warning if the site signs in to Microsoft 365 with a password, else an empty string."""
+    if not oauth.is_password_for_microsoft():
+        return ""
+    return _(
+        "Microsoft 365 is switching off passwords for sending. "
+        "Use OAuth 2: set BOUCLE_SMTP_TENANT, BOUCLE_SMTP_CLIENT_ID and BOUCLE_SMTP_CLIENT_SECRET."
+    )
 
 
 def _send_mail_from(server: smtplib.SMTP) -> None:

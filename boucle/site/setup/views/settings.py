@@ -22,7 +22,7 @@ from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.running.actions import mail_check
 from boucle.foundation.running.actions.settings import save_logo, save_settings
 from boucle.foundation.running.queries import stored_settings
-from boucle.foundation.running.queries.mail_server import MailServerError
+from boucle.foundation.running.queries.mail_server import MailServerError, get_password_warning
 from boucle.foundation.running.views import TEST_EMAIL_TIMEOUT_SECONDS
 from boucle.foundation.sms import backends
 from boucle.foundation.sms.actions import outcome
@@ -59,6 +59,8 @@ def _test_email(request: HttpRequest, form: forms.SettingsForm) -> str:
     save_settings(values={queries.EMAIL_TESTED: "1"})
     messages_actions.retry_emails(messages_queries.list_failed_emails())
     messages.success(request, result)
+    if warning := get_password_warning():
+        messages.warning(request, form.replace_variables_with_labels(warning))
     return "site:setup"
 
 
