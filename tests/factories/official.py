@@ -1,4 +1,4 @@
-"""Local servers that enforce the documented contracts of Vigicrues, Hub'Eau and Ecowatt."""
+"""Local servers that enforce the documented contracts of Météo-France, Vigicrues, Hub'Eau, KiWIS and Ecowatt."""
 
 import base64
 from datetime import UTC, datetime, time, timedelta
@@ -139,3 +139,96 @@ class Ecowatt:
         midnight = datetime.combine(ServerClock.now.astimezone(PARIS).date() + timedelta(days=day), time(), PARIS)
         values = [{"pas": hour, "hvalue": self.hours.get((day, hour), hour % 2)} for hour in range(24)]
         return {"jour": midnight.isoformat(), "dvalue": max(each["hvalue"] for each in values), "values": values}
+
+
+class Vigilance:
+    """The key goes in the `apikey` header. Times are in UTC. Floods come without hours, and a coast is a domain."""
+
+    PATH, KEY = "/public/DPVigilance/v1/cartevigilance/encours", "eyJ4." + "k" * 2500
+
+    def __init__(self, web: Web) -> None:
+        self.key, self.start = self.KEY, clock.now().astimezone(UTC).replace(hour=5, minute=0)
+        # By domain and phenomenon: (colour, first hour, last hour), counted from `start`. Tomorrow begins at 18.
+        self.colours: dict[str, dict[str, list[tuple[Any, int, int]]]] = {"FRA": {}, "69": {}, "29": {}}
+        web.pages[self.PATH] = self.get_map
+
+    def get_map(self, asked: RecordedRequest) -> Reply:
+        if asked.headers.get("apikey") != self.key:
+            return build_json({"code": "900901", "message": "Invalid Credentials"}, 401)
+        periods = [self.build_day("J", 0, 18), self.build_day("J1", 18, 42)]
+        return build_json({"product": {"update_time": self.format_hour(0), "periods": periods}})
+
+    def format_hour(self, hour: int) -> str:
+        return f"{self.start + timedelta(hours=hour):%Y-%m-%dT%H:%M:%SZ}"
+
+    def build_day(self, name: str, first: int, last: int) -> dict[str, Any]:
+        domains = []
+        for code, phenomena in self.colours.items():
+            items = [self.build_item(number, spans, first, last) for number, spans in {"1": [], **phenomena}.items()]
+            highest = max(each["phenomenon_max_color_id"] or 1 for each in items)
+            domains.append({"domain_id": code, "max_color_id": highest, "phenomenon_items": items})
+        times = {"begin_validity_time": self.format_hour(first), "end_validity_time": self.format_hour(last)}
+        return {"echeance": name, **times, "timelaps": {"domain_ids": domains}}
+
+    def build_item(self, number: str, spans: list[tuple[Any, int, int]], first: int, last: int) -> dict[str, Any]:
+        hours = [
+            {
+                "begin_time": self.format_hour(max(a, first)),
+                "end_time": self.format_hour(min(b, last)),
+                "color_id": colour,
+            }
+            for colour, a, b in spans
+            if a < last and b > first
+        ]
+        highest = max((each["color_id"] for each in hours), default=1)
+        return {
+            "phenomenon_id": number,
+            "phenomenon_max_color_id": highest,
+            "timelaps_items": [] if number == "4" else hours,
+        }
+
+
+class Kiwis:
+    """Metres, possibly null, in local time with an offset. Each network has its own datasource and group."""
+
+    NETWORKS = (("SPW", "0", "1962373"), ("VMM", "1", "192780"), ("HIC", "4", "156154"))
+    SERIES = (  # network, id, series, unit, station number and name, longitude, latitude, days since its last value
+        ("SPW", "11", "05-Hauteur.Complet", "m", "6228", "Chaudfontaine", 5.65, 50.59, 0),
+        ("SPW", "12", "10-Hauteur.1h.Moyen", "m", "6228", "Chaudfontaine", 5.65, 50.59, 0),
+        ("SPW", "13", "05-Hauteur.Complet", "m", "L0001", "Fermée", 5.69, 50.57, 900),
+        ("SPW", "14", "05-Debit.Complet", "m³/s", "L0002", "Débit seul", 5.69, 50.57, 0),
+        ("SPW", "15", "05-Hauteur.Complet", "m", "9109", "Sans position", "", "", 0),
+        ("VMM", "21", "P.15", "m", "L11_047", "Moelingen/Berwijn", 5.72, 50.75, 0),
+        ("HIC", "31", "Pv", "m", "zes57a-1066", "Melle/Zeeschelde", 3.80, 51.00, 0),
+    )
+
+    def __init__(self, web: Web) -> None:
+        self.heights: dict[str, list[tuple[datetime, float | None]]] = {each[1]: [] for each in self.SERIES}
+        self.now = clock.now()
+        web.pages.update({f"/{network}/KiWIS": self.answer for network, _source, _group in self.NETWORKS})
+
+    def answer(self, asked: RecordedRequest) -> Reply:
+        network, datasource, group = next(each for each in self.NETWORKS if each[0] in asked.path)
+        query, common = asked.query, {"service": "kisters", "type": "queryServices", "format": "json"}
+        own = [each for each in self.SERIES if each[0] == network]
+        if query.items() >= {**common, "datasource": datasource}.items():
+            if query["request"] == "getTimeseriesValueLayer" and query["timeseriesgroup_id"] == group:
+                return build_json([self.describe(each, query["md_returnfields"].split(",")) for each in own])
+            if query["request"] == "getTimeseriesValues" and query["ts_id"] in [each[1] for each in own]:
+                since, until = datetime.fromisoformat(query["from"]), datetime.fromisoformat(query["to"])
+                rows = [[self.format(at), value] for at, value in self.heights[query["ts_id"]] if since <= at <= until]
+                return build_json([{"ts_id": query["ts_id"], "columns": "Timestamp,Value", "data": rows}])
+        return build_json({"code": "InvalidParameterValue"}, 400)
+
+    def describe(self, series: tuple[Any, ...], fields: list[str]) -> dict[str, Any]:
+        _network, *values, lon, lat, days = series
+        known = dict(zip(("ts_id", "ts_name", "ts_unitsymbol", "station_no", "station_name"), values, strict=True))
+        always = {
+            "station_longitude": lon,
+            "station_latitude": lat,
+            "timestamp": self.format(self.now - timedelta(days)),
+        }
+        return always | {name: known[name] for name in fields}
+
+    def format(self, at: datetime) -> str:
+        return at.astimezone(PARIS).isoformat(timespec="milliseconds")

@@ -130,9 +130,10 @@ class SourceType(models.TextChoices):
     FLOODS = "floods", _("flood warnings")
     GAUGE = "gauge", _("river gauge")
     ECOWATT = "ecowatt", _("power grid warnings")
+    WEATHER = "weather", _("weather warnings")
 
 
-WARNING_SOURCE_TYPES = (SourceType.ALERTS, SourceType.FLOODS, SourceType.ECOWATT)
+WARNING_SOURCE_TYPES = (SourceType.ALERTS, SourceType.WEATHER, SourceType.FLOODS, SourceType.ECOWATT)
 OFFICIAL_SOURCE_TYPES = (*WARNING_SOURCE_TYPES, SourceType.GAUGE)  # polled outside situations too
 
 

@@ -22,6 +22,7 @@ TIMEOUT_SECONDS = 15.0  # for the whole response
 MAX_SILENCE_SECONDS = 300.0  # during a long download
 MAX_BYTES = 5_000_000
 CHUNK_BYTES = 64 * 1024
+SECRET_HEADERS = ("authorization", "apikey")
 REDIRECT_STATUSES, PERMANENT_REDIRECT_STATUSES = frozenset({301, 302, 303, 307, 308}), frozenset({301, 308})
 MAX_REDIRECTS = 5
 DEFAULT_PROXY_PORT = 3128
@@ -143,7 +144,9 @@ class _Fetcher:
             codes.append(response.status)
             previous, url = url, normalize_url(urljoin(url, response.headers["location"]))
             if urlsplit(url)[:2] != urlsplit(previous)[:2]:  # never send credentials to another origin
-                self.headers = {name: value for name, value in self.headers.items() if name.lower() != "authorization"}
+                self.headers = {
+                    name: value for name, value in self.headers.items() if name.lower() not in SECRET_HEADERS
+                }
         raise FetchError("redirections")
 
     def request(self, url: str) -> Response:

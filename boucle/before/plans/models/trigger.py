@@ -17,7 +17,7 @@ class Trigger(models.Model):
     # The trigger also fires at higher levels.
     level = models.PositiveSmallIntegerField(choices=WarningLevel.choices, null=True, blank=True)
     phenomenon = models.CharField(max_length=9, choices=Phenomenon.choices, blank=True)  # empty: any
-    station = models.CharField(max_length=10, blank=True)  # Hub'Eau code
+    station = models.CharField(max_length=40, blank=True)  # a Hub'Eau code, or a Belgian one: "SPW:L7150"
     station_name = models.CharField(max_length=120, blank=True)
     height_mm = models.IntegerField(null=True, blank=True)
 

@@ -19,13 +19,14 @@ class Source(models.Model):
     name = models.CharField(max_length=120)
     address = models.URLField(max_length=500)
     query = models.CharField(max_length=120, blank=True)  # Mastodon: hashtag without #, or account; gauge: station code
+    api_key = models.TextField(blank=True, default="")  # Météo-France; a secret, never displayed
     is_on = models.BooleanField(default=True)
     next_at = models.DateTimeField()
     read_at = models.DateTimeField(null=True, blank=True)
     news_at = models.DateTimeField(null=True, blank=True)  # when a poll last found something new
     etag = models.CharField(max_length=200, blank=True)
     modified = models.CharField(max_length=60, blank=True)  # Last-Modified header
-    cursor = models.CharField(max_length=200, blank=True)  # latest item fetched
+    cursor = models.CharField(max_length=200, blank=True)  # latest item fetched; KiWIS: the series' id
     failures = models.PositiveSmallIntegerField(default=0)  # consecutive
     trouble = models.CharField(max_length=300, blank=True)  # code of the last fetch error
     # For Vigicrues: the river sections near the territory.

@@ -17,13 +17,14 @@ from boucle.foundation.territories.models import Territory
 
 # A source not read for this long counts as failing, even without an error: the worker may have stopped.
 STALE_AFTER = backoff.MAX_POLL_INTERVAL + timedelta(minutes=10)
+GENERAL_TYPES = (SourceType.ALERTS, SourceType.WEATHER)  # the others report one phenomenon
 
 
 @dataclass(frozen=True)
 class Coverage:
     current: list[Source]
     failing: list[Source]  # unreadable, stale or never read
-    is_whole: bool  # True if a CAP source covers the whole territory, and not only one commune
+    is_whole: bool  # True if a CAP or weather source covers the whole territory, and not only one commune
 
     @property
     def is_reliable(self) -> bool:
@@ -39,7 +40,7 @@ def get_coverage(territory: Territory) -> Coverage:
     return Coverage(
         current=[source for source in sources if is_current(source)],
         failing=[source for source in sources if not is_current(source)],
-        is_whole=any(source.is_around and source.variety == SourceType.ALERTS for source in sources),
+        is_whole=any(source.is_around and source.variety in GENERAL_TYPES for source in sources),
     )
 
 

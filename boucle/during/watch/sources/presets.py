@@ -15,15 +15,22 @@ METEOALARM_URL = "https://feeds.meteoalarm.org/feeds/meteoalarm-legacy-atom"
 BE_ALERT_URL = "https://publicalerts.be/CapGateway/feed?outdated=false"
 VIGICRUES_URL = "https://www.vigicrues.gouv.fr/services/1/InfoVigiCru.geojson"
 HUBEAU_URL = "https://hubeau.eaufrance.fr/api/v2/hydrometrie"
+VIGILANCE_URL = "https://public-api.meteofrance.fr/public/DPVigilance/v1/cartevigilance/encours"
+KIWIS_URLS = {
+    "SPW": "https://hydrometrie.wallonie.be/services/KiWIS/KiWIS",
+    "VMM": "https://download.waterinfo.be/tsmdownload/KiWIS/KiWIS",
+    "HIC": "https://hicws.vlaanderen.be/KiWIS/KiWIS",
+}
 RTE_URL = "https://digital.iservices.rte-france.com"
 PUBLIC_URLS = {
+    SourceType.WEATHER: "https://vigilance.meteofrance.fr/",
     SourceType.FLOODS: "https://www.vigicrues.gouv.fr/",
     SourceType.GAUGE: "https://hubeau.eaufrance.fr/page/api-hydrometrie",
     SourceType.ECOWATT: "https://www.monecowatt.fr/",
 }
 OFFICIAL_SITES = {
     "FR": [
-        ("Vigilance Météo-France", "https://vigilance.meteofrance.fr/"),
+        ("Vigilance Météo-France", PUBLIC_URLS[SourceType.WEATHER]),
         ("Vigicrues", PUBLIC_URLS[SourceType.FLOODS]),
     ],
     "BE": [("IRM", "https://www.meteo.be/"), ("BE-Alert", "https://www.be-alert.be/")],
@@ -41,6 +48,10 @@ class SourcePreset:
     @property
     def lacks_credentials(self) -> bool:
         return self.variety == SourceType.ECOWATT and not get_ecowatt_credentials()
+
+    @property
+    def needs_key(self) -> bool:
+        return self.variety == SourceType.WEATHER
 
 
 def get_ecowatt_credentials() -> str:
@@ -60,10 +71,12 @@ def list_presets(territory: Territory) -> list[SourcePreset]:
     if territory.country != "FR" or _is_overseas(territory):
         return []
     weather = _("Storms, rain and floods, snow, heat: the official warnings of each département.")
+    direct = _("The same warnings as MeteoAlarm, straight from Météo-France. With both on, each is shown twice.")
     floods = _("The flood warning level of the monitored rivers near the territory.")
     power = _("Strain on the national power grid and the risk of cuts, up to three days ahead.")
     return [
         SourcePreset("meteoalarm", "Météo-France (MeteoAlarm)", SourceType.ALERTS, f"{METEOALARM_URL}-france", weather),
+        SourcePreset("vigilance", "Vigilance Météo-France", SourceType.WEATHER, VIGILANCE_URL, direct),
         SourcePreset("vigicrues", "Vigicrues", SourceType.FLOODS, VIGICRUES_URL, floods),
         SourcePreset("ecowatt", "Ecowatt (RTE)", SourceType.ECOWATT, RTE_URL, power),
     ]
@@ -80,9 +93,14 @@ def _is_overseas(territory: Territory) -> bool:
 
 
 def list_unused_presets(territory: Territory, watched: Sequence[Source]) -> list[SourcePreset]:
-    watched_urls = {source.address.partition("?")[0] for source in watched}
+    """Return the presets that are not followed yet, and those whose key was refused and must be replaced."""
+    watched_urls = {source.address.partition("?")[0] for source in watched if source.trouble != "key"}
     return [each for each in list_presets(territory) if each.address.partition("?")[0] not in watched_urls]
 
 
 def has_gauges(territory: Territory) -> bool:
-    return territory.country == "FR"
+    return territory.country in ("FR", "BE")
+
+
+def name_gauge_networks(territory: Territory) -> str:
+    return ", ".join(KIWIS_URLS) if territory.country == "BE" else "Hub’Eau"

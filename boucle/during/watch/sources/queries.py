@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from boucle.during.watch.enums import OFFICIAL_SOURCE_TYPES, CapSeverity, CapStatus, SourceType
 from boucle.during.watch.models import ExternalAlert, Source
 from boucle.during.watch.sources import footprints, presets
-from boucle.during.watch.sources.engine import areas, mastodon
+from boucle.during.watch.sources.engine import areas, kiwis, mastodon
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import clock
@@ -139,6 +139,8 @@ def select_warnings(territory: Territory) -> QuerySet[Any]:
 
 
 def get_public_url(source: Source) -> str:
+    if source.variety == SourceType.GAUGE and (network := kiwis.get_network(source.query)):
+        return kiwis.NETWORKS[network].website
     if source.variety != SourceType.MASTODON:
         return presets.PUBLIC_URLS.get(SourceType(source.variety), source.address)
     return mastodon.build_public_url(mastodon.Timeline(source.address, source.query))

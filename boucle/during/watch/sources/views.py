@@ -6,6 +6,7 @@ from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
+from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.watch import actions
@@ -69,6 +70,7 @@ def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "can_change": accounts_rules.can(user, Right.DECIDE, territory_id=territory.pk, theme_id=None),
         "presets": presets.list_unused_presets(territory, sources),
         "has_gauges": presets.has_gauges(territory),
+        "networks": presets.name_gauge_networks(territory),
         "credentials_help": error_messages.format_error("no credentials"),
         "has_open_situation": list_open_situations().filter(territory=territory).exists(),
     }
@@ -117,6 +119,7 @@ def create_source(request: HttpRequest, slug: str) -> HttpResponseBase:
     return render(request, "watch/sources/preview.html", context, status=form_actions.get_form_status(form))
 
 
+@sensitive_post_parameters("api_key")
 @require_POST
 @room_view
 def enable_preset(request: HttpRequest, slug: str) -> HttpResponseBase:
@@ -128,7 +131,9 @@ def enable_preset(request: HttpRequest, slug: str) -> HttpResponseBase:
     form_actions.run_with_message(
         request,
         _("It is now being followed."),
-        lambda: sources_actions.add_preset(territory=territory, user=user, preset=preset),
+        lambda: sources_actions.add_preset(
+            territory=territory, user=user, preset=preset, api_key=request.POST.get("api_key", "")
+        ),
     )
     return redirect("watch:sources", territory.slug)
 

@@ -20,10 +20,14 @@ def server(monkeypatch: pytest.MonkeyPatch) -> Iterator[Web]:
             "BE_ALERT_URL": "/CapGateway/feed?outdated=false",
             "VIGICRUES_URL": official.Vigicrues.PATH,
             "HUBEAU_URL": official.HubEau.PATH,
+            "VIGILANCE_URL": official.Vigilance.PATH,
             "RTE_URL": "",
         }
         for name, path in paths.items():
             monkeypatch.setattr(presets, name, made.address(path))
+        monkeypatch.setattr(
+            presets, "KIWIS_URLS", {name: made.address(f"/{name}/KiWIS") for name in presets.KIWIS_URLS}
+        )
         yield made
 
 

@@ -1,7 +1,7 @@
-"""Store the levels of Vigicrues (flood warnings) and Ecowatt (power grid warnings) as external alerts.
+"""Store the levels of Météo-France (weather), Vigicrues (floods) and Ecowatt (power grid) as external alerts.
 
-These services publish current levels rather than messages. An alert lasts while its river section or period keeps the
-same level.
+These services publish current levels rather than messages. An alert lasts while its river section, period or weather
+phenomenon keeps the same level.
 """
 
 from collections.abc import Callable, Collection, Sequence
@@ -18,8 +18,62 @@ from boucle.during.watch.enums import CapMessageType, CapStatus, SourceType
 from boucle.during.watch.models import ExternalAlert, Source
 from boucle.during.watch.sources import footprints, presets
 from boucle.during.watch.sources.actions import external_alerts
-from boucle.during.watch.sources.engine import areas, awareness, ecowatt, vigicrues
+from boucle.during.watch.sources.engine import areas, awareness, ecowatt, vigicrues, vigilance, warning_zones
 from boucle.foundation.core import clock, ids
+from boucle.foundation.territories.models import Territory
+
+
+def save_weather_levels(*, source: Source, bulletin: vigilance.Bulletin) -> str:
+    """Save the warnings of the territory's départements. Return an error code if a colour is unknown, else ""."""
+    codes = footprints.load_footprint(source.territory).codes
+    departments = {each for each in warning_zones.DEPARTMENTS if f"FR-{each}" in codes}
+    names = dict(Territory.objects.filter(code__in=[f"FR-{each}" for each in departments]).values_list("code", "name"))
+    alerts = []
+    for (department, phenomenon), periods in bulletin.periods.items():
+        if department in departments and (remaining := [each for each in periods if each.ends_at > clock.now()]):
+            alert = _build_weather_alert(phenomenon, remaining)
+            alert.subject, alert.sent_at = f"{department} {phenomenon}", min(bulletin.issued_at, clock.now())
+            alert.codes, alert.area = [f"FR-{department}"], names.get(f"FR-{department}", department)
+            alerts.append(alert)
+    unknown = departments - bulletin.complete
+    # Where a colour is unknown, a warning that the map no longer gives is kept: it may still be in force.
+    dropped = {*source.alerts.filter(is_over=False).values_list("subject", flat=True)} - {a.subject for a in alerts}
+    _replace_alerts(source, alerts, unchanged={each for each in dropped if each.split()[0] in unknown})
+    return "partial" if unknown else "" if departments else "no position"
+
+
+def _build_weather_alert(phenomenon: str, periods: Sequence[vigilance.Period]) -> ExternalAlert:
+    """Build one alert for a phenomenon, at the level of its worst period."""
+    texts = {each: _translate(partial(_describe_weather, phenomenon, each.level), each.begins_at) for each in periods}
+    worst = max(periods, key=lambda each: each.level)
+    return ExternalAlert(
+        sender="Météo-France",
+        severity=awareness.SEVERITIES[worst.level],
+        expires_at=periods[-1].ends_at,
+        phenomena=list(vigilance.PHENOMENA.get(phenomenon, ())),
+        texts=texts[worst],
+        periods=[
+            {"severity": awareness.SEVERITIES[each.level], "expires_at": each.ends_at.isoformat(), "texts": texts[each]}
+            for each in periods
+        ],
+    )
+
+
+def _describe_weather(phenomenon: str, level: int) -> dict[str, str]:
+    names = [str(Phenomenon(each).label) for each in vigilance.PHENOMENA.get(phenomenon, ())]
+    name = _("rain and flooding") if len(names) > 1 else names[0] if names else _("dangerous weather")
+    instructions = {
+        awareness.YELLOW: _("Take care if your activities are exposed to the weather, and follow the forecast."),
+        awareness.ORANGE: _("Dangerous conditions are expected. Stay informed and follow the authorities’ advice."),
+        awareness.RED: _("Exceptionally dangerous conditions are expected. Obey the authorities’ instructions."),
+    }
+    return {
+        "headline": _("Weather warning, %(level)s level: %(phenomenon)s")
+        % {"level": WarningLevel(level).label, "phenomenon": name},
+        "instruction": instructions[level],
+        "sender": "Météo-France",
+        "web": presets.PUBLIC_URLS[SourceType.WEATHER],
+    }
 
 
 def save_flood_levels(*, source: Source, bulletin: vigicrues.Bulletin) -> str:
@@ -110,8 +164,8 @@ def _translate(describe: Callable[[], dict[str, str]], begins_at: datetime) -> l
 def _replace_alerts(source: Source, alerts: Sequence[ExternalAlert], *, unchanged: Collection[str]) -> None:
     """Replace the source's alerts in force with `alerts`.
 
-    Alerts are matched by `subject`: a river section's code, or a period's start. Stored alerts whose subject is in
-    `unchanged` are left as they are.
+    Alerts are matched by `subject`: a river section's code, a period's start, or a département and a phenomenon.
+    Stored alerts whose subject is in `unchanged` are left as they are.
     """
     now, wanted = clock.now(), {alert.subject: alert for alert in alerts}
     has_changed = False
@@ -119,15 +173,15 @@ def _replace_alerts(source: Source, alerts: Sequence[ExternalAlert], *, unchange
         alert = wanted.get(stored.subject)
         if alert is not None and alert.severity == stored.severity:
             del wanted[stored.subject]
-            if alert.expires_at == stored.expires_at:
+            if (alert.expires_at, alert.periods) == (stored.expires_at, stored.periods):
                 continue
-            stored.expires_at = alert.expires_at
+            stored.expires_at, stored.periods = alert.expires_at, alert.periods
             stored.sent_at = alert.sent_at
         else:
             stored.is_over = True
             if alert is None:  # if there is a replacement, it is logged below instead
                 external_alerts.log_alert(source, stored, now)
-        stored.save(update_fields=["expires_at", "sent_at", "is_over"])
+        stored.save(update_fields=["expires_at", "periods", "sent_at", "is_over"])
         has_changed = True
     for alert in wanted.values():
         alert.source, alert.status, alert.type = source, CapStatus.ACTUAL, CapMessageType.ALERT

@@ -20,7 +20,7 @@ from boucle.during.watch.models import ServiceQuota, Source
 from boucle.during.watch.signals.actions import ingest
 from boucle.during.watch.sources import clients, coverage, fetchers, footprints, rooms
 from boucle.during.watch.sources.actions import external_alerts, levels
-from boucle.during.watch.sources.engine import areas, backoff, revisions
+from boucle.during.watch.sources.engine import areas, backoff, kiwis, revisions
 from boucle.during.watch.sources.engine.feeds import Entry
 from boucle.during.watch.sources.fetchers import FetchError, FetchResult
 from boucle.during.watch.sources.gauges import actions as gauges_actions
@@ -64,7 +64,7 @@ def _claim_sources() -> list[Source]:
     ):
         return []
     same = _select_polled_sources().filter(variety=first.variety, address=first.address, query=first.query)
-    others = same.exclude(pk=first.pk)
+    others = same.filter(api_key=first.api_key).exclude(pk=first.pk)
     others.update(next_at=now + LEASE_DURATION)
     return [first, *others.select_related("territory")]
 
@@ -89,6 +89,12 @@ def _poll_feeds(sources: Sequence[Source]) -> None:
         _save_fetch_result(source, result)
 
 
+def _poll_weather(sources: Sequence[Source]) -> None:
+    bulletin = clients.fetch_weather_bulletin(sources[0].api_key)
+    for source in sources:
+        _record_poll(source, FetchResult(), levels.save_weather_levels(source=source, bulletin=bulletin))
+
+
 def _poll_floods(sources: Sequence[Source]) -> None:
     bulletin = clients.fetch_flood_bulletin()
     for source in sources:
@@ -96,12 +102,27 @@ def _poll_floods(sources: Sequence[Source]) -> None:
 
 
 def _poll_gauges(sources: Sequence[Source]) -> None:
+    if network := kiwis.get_network(sources[0].query):
+        _poll_kiwis(sources, network)
+        return
     heights = clients.fetch_heights(sources[0].query, gauges_actions.find_resume_time(sources))
     for source in sources:
         _record_poll(source, FetchResult(), gauges_actions.save_heights(source=source, heights=heights))
     station = sources[0].query
     if heights and any(source.name == station for source in sources) and (name := clients.fetch_station_name(station)):
         gauges_actions.name_station(station=station, name=name)
+
+
+def _poll_kiwis(sources: Sequence[Source], network: str) -> None:
+    """Poll a Belgian gauge. Its series is looked up once, because the networks ration their downloads."""
+    station, series_id = sources[0].query, max(source.cursor for source in sources)
+    if not series_id or any(source.name == station and not source.cursor for source in sources):
+        series = clients.fetch_series(station)
+        series_id = series_id or series.id
+        gauges_actions.name_station(station=station, name=series.name)
+    heights = clients.fetch_series_heights(network, series_id, gauges_actions.find_resume_time(sources))
+    for source in sources:
+        _record_poll(source, FetchResult(cursor=series_id), gauges_actions.save_heights(source=source, heights=heights))
 
 
 def _poll_grid(sources: Sequence[Source]) -> None:
@@ -123,6 +144,7 @@ def _poll_grid(sources: Sequence[Source]) -> None:
 
 
 POLLERS: dict[str, Callable[[Sequence[Source]], None]] = {
+    SourceType.WEATHER: _poll_weather,
     SourceType.FLOODS: _poll_floods,
     SourceType.GAUGE: _poll_gauges,
     SourceType.ECOWATT: _poll_grid,

@@ -1,5 +1,7 @@
 """Add, enable, disable and remove sources."""
 
+import re
+
 from django.db import transaction
 from django.utils.translation import gettext as _
 
@@ -7,6 +9,7 @@ from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import Source
 from boucle.during.watch.sources import error_messages, presets
 from boucle.during.watch.sources.actions import external_alerts
+from boucle.during.watch.sources.engine import kiwis
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
@@ -15,6 +18,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
 MAX_SOURCES = 50  # per territory
+API_KEY = re.compile(r"[!-~]{1,8000}")  # what an HTTP header can hold
 
 
 def check_manage_sources(territory: Territory, user: User) -> None:
@@ -62,12 +66,21 @@ def delete_source(*, source: Source, user: User) -> None:
     external_alerts.invalidate_pages([source.territory_id])
 
 
-def add_preset(*, territory: Territory, user: User, preset: presets.SourcePreset) -> Source:
-    """Add an official source, or raise NotAllowedError if it needs credentials that the site lacks."""
+@transaction.atomic
+def add_preset(*, territory: Territory, user: User, preset: presets.SourcePreset, api_key: str = "") -> Source:
+    """Add an official source, or replace its key. Raise NotAllowedError if it needs credentials that are missing."""
     check_manage_sources(territory, user)
     if preset.lacks_credentials:
         raise NotAllowedError(error_messages.format_error("no credentials"))
-    return add_source(territory=territory, user=user, variety=preset.variety, address=preset.address, name=preset.name)
+    api_key = "".join(api_key.split()) if preset.needs_key else ""  # a long key is often pasted with line breaks
+    if preset.needs_key and not API_KEY.fullmatch(api_key):
+        raise NotAllowedError(_("Paste the API key from your account at portail-api.meteofrance.fr."))
+    source = add_source(
+        territory=territory, user=user, variety=preset.variety, address=preset.address, name=preset.name
+    )
+    source.api_key = api_key
+    source.save(update_fields=["api_key"])
+    return source
 
 
 def add_gauge(*, territory: Territory, user: User, station: str, name: str) -> Source:
@@ -75,7 +88,7 @@ def add_gauge(*, territory: Territory, user: User, station: str, name: str) -> S
         territory=territory,
         user=user,
         variety=SourceType.GAUGE,
-        address=presets.HUBEAU_URL,
+        address=presets.KIWIS_URLS.get(kiwis.get_network(station), presets.HUBEAU_URL),
         query=station,
         name=name or station,
     )

@@ -9,6 +9,7 @@ POLL_INTERVALS = {
     "feed": timedelta(minutes=5),
     "mastodon": timedelta(minutes=2),
     "alerts": timedelta(minutes=5),
+    "weather": timedelta(minutes=5),
     "floods": timedelta(minutes=10),  # 2 MB each time
     "gauge": timedelta(minutes=10),
     "ecowatt": timedelta(minutes=16),  # RTE allows one call in 15 minutes

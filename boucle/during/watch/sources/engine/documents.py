@@ -10,11 +10,14 @@ from boucle.during.watch.sources.engine import charsets
 
 def parse_object(content: bytes) -> dict[str, Any]:
     """Parse a JSON object. Anything else, such as a maintenance page, gives an empty object."""
-    try:
-        found = orjson.loads(charsets.decode_body(content))
-    except ValueError:
-        return {}
+    found = _parse(content)
     return found if isinstance(found, dict) else {}
+
+
+def parse_list(content: bytes) -> list[dict[str, Any]]:
+    """Parse a JSON list of objects. Anything else gives an empty list."""
+    found = _parse(content)
+    return [each for each in found if isinstance(each, dict)] if isinstance(found, list) else []
 
 
 def get_objects(parent: dict[str, Any], name: str) -> list[dict[str, Any]] | None:
@@ -28,3 +31,10 @@ def parse_number(value: Any) -> float | None:
     except ValueError:
         return None
     return number if math.isfinite(number) else None
+
+
+def _parse(content: bytes) -> Any:
+    try:
+        return orjson.loads(charsets.decode_body(content))
+    except ValueError:
+        return None

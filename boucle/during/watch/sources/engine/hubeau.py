@@ -35,14 +35,18 @@ def parse_stations(content: bytes, shape: base.BaseGeometry) -> list[Station] | 
     rows = documents.get_objects(documents.parse_object(content), "data")
     if rows is None:
         return None
-    centre, stations = shape.centroid, []
+    stations = []
     for row in rows:
         lon, lat = (documents.parse_number(row.get(name)) for name in ("longitude_station", "latitude_station"))
         if lon is not None and lat is not None and (code := str(row.get("code_station") or "")):
-            degrees = math.hypot((lon - centre.x) * math.cos(math.radians(lat)), lat - centre.y)
             name = text.clean_line(str(row.get("libelle_station") or code))[:120]
-            stations.append(Station(code, name, degrees * areas.KM_PER_DEGREE))
+            stations.append(Station(code, name, measure_km(shape, lon, lat)))
     return sorted(stations, key=lambda each: (each.km, each.code))
+
+
+def measure_km(shape: base.BaseGeometry, lon: float, lat: float) -> float:
+    centre = shape.centroid
+    return math.hypot((lon - centre.x) * math.cos(math.radians(lat)), lat - centre.y) * areas.KM_PER_DEGREE
 
 
 def build_station_url(root: str, station: str) -> str:

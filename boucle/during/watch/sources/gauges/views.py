@@ -12,9 +12,9 @@ from boucle.before.plans import rules as plans_rules
 from boucle.before.plans.models import Scenario
 from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import Source
-from boucle.during.watch.sources import clients, error_messages
+from boucle.during.watch.sources import clients, error_messages, presets
 from boucle.during.watch.sources.actions import sources as sources_actions
-from boucle.during.watch.sources.fetchers import FetchError
+from boucle.during.watch.sources.engine import kiwis
 from boucle.during.watch.sources.gauges import charts, queries
 from boucle.during.watch.sources.gauges.forms import GaugeForm
 from boucle.during.watch.sources.views import get_territory_and_user
@@ -26,7 +26,7 @@ from boucle.foundation.lifecycle.views import form_actions
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def choose_gauge(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Add a river gauge by its code. With `search`, ask Hub'Eau for the stations near the territory."""
+    """Add a river gauge by its code. With `search`, ask the country's networks for the stations near the territory."""
     territory, user = get_territory_and_user(request, slug)
     sources_actions.check_manage_sources(territory, user)
     is_search = "search" in request.POST
@@ -37,10 +37,10 @@ def choose_gauge(request: HttpRequest, slug: str) -> HttpResponseBase:
         messages.success(request, _("It is now being followed."))
         return redirect("watch:sources", territory.slug)
     context: dict[str, Any] = {"place": territory, "form": form, "is_search": is_search}
-    try:
-        context["stations"] = clients.search_stations(territory) if is_search else []
-    except FetchError as error:
-        context["error"] = error_messages.format_error(error.code)
+    context["networks"] = presets.name_gauge_networks(territory)
+    if is_search:
+        context["stations"], errors = clients.search_stations(territory)
+        context["errors"] = [(network, error_messages.format_error(code)) for network, code in errors.items()]
     return render(request, "watch/sources/stations.html", context, status=form_actions.get_form_status(form))
 
 
@@ -60,6 +60,7 @@ def gauge_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBa
     context = {
         "place": territory,
         "gauge": queries.Gauge(source, readings[-1] if readings else None),
+        "network": kiwis.get_network(source.query) or "Hub’Eau",
         "error": error_messages.format_error(source.trouble),
         "chart": charts.build_height_chart(readings, thresholds) if readings else None,
         "thresholds": thresholds,

@@ -20,7 +20,7 @@ from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import ExternalAlert, Proposal, Worsening
 from boucle.during.watch.sources import coverage
 from boucle.during.watch.sources import queries as sources_queries
-from boucle.during.watch.sources.engine import awareness
+from boucle.during.watch.sources.engine import awareness, vigilance
 from boucle.during.watch.sources.gauges import queries as gauges_queries
 from boucle.during.watch.sources.proposals import on_call
 from boucle.foundation.core.open_items import ItemSource, OpenItem
@@ -32,8 +32,9 @@ EPISODE_GAP = timedelta(hours=1)  # a warning that is renewed within this delay 
 IS_MET = Q(ended_at=None, cleared_at=None)
 LEVELS = {severity: level for level, severity in awareness.SEVERITIES.items()}
 SOURCE_TYPES: dict[str, set[str]] = {  # the source types that report each phenomenon; default: CAP only
-    "": {SourceType.ALERTS, SourceType.FLOODS, SourceType.ECOWATT},
-    Phenomenon.FLOOD: {SourceType.ALERTS, SourceType.FLOODS},
+    **{name: {SourceType.ALERTS, SourceType.WEATHER} for names in vigilance.PHENOMENA.values() for name in names},
+    "": {SourceType.ALERTS, SourceType.WEATHER, SourceType.FLOODS, SourceType.ECOWATT},
+    Phenomenon.FLOOD: {SourceType.ALERTS, SourceType.WEATHER, SourceType.FLOODS},
     Phenomenon.POWER: {SourceType.ECOWATT},
 }
 
