@@ -115,3 +115,11 @@ def test_an_sms_names_its_sender_and_ends_with_the_link() -> None:
     short, whole = paste_texts.compose_sms(parts), paste_texts.compose_full(parts)
     assert short.text.startswith("Trooz: Inondation. Montez à l'étage.") and short.text.endswith(parts.address)
     assert whole.size.fits_broadcast and all(sms.transliterate(step) in whole.text for step in steps)
+
+
+def test_coastal_and_overseas_hazards_have_a_cap_category_and_instructions() -> None:
+    labels = ("Cyclone", "Submersion marine", "Tsunami", "Séisme", "Éruption volcanique")
+    categories = [phrases.get_cap_category(phrases.find_event_code(each)) for each in labels]
+    assert categories == ["Met", "Met", "Geo", "Geo", "Geo"]
+    steps = ["eye", "shore", "heights", "aftershocks", "ash"]
+    assert phrases.list_response_types(steps) == ["Shelter", "Avoid", "Evacuate", "Execute"]
