@@ -237,3 +237,9 @@ def test_a_zone_is_drawn_on_a_phone(page, client, crew, live_server):
     page.get_by_role("button", name="Publier et voir").click()
     page.get_by_role("link", name="Visible du public", exact=True).wait_for()
     assert len(Zone.objects.get().geometry["coordinates"][0]) == 5
+
+
+@pytest.mark.parametrize("kind", ["road", "flood"])
+def test_a_drawing_outside_the_territory_is_refused(client, crew, kind):
+    response = post_zone(client, crew, kind=kind, streets="Le Bas", drawing="14.6,-61.1 14.7,-61.1 14.7,-61.0")
+    assert response.status_code == 422 and not Zone.objects.exists()

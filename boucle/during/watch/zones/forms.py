@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.before.dominos.models import Service
+from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.enums import ZoneKind
 from boucle.during.watch.verification.notices import personal_data
 from boucle.during.watch.workspace.forms import KeyedForm
@@ -85,6 +86,8 @@ class ZoneForm(KeyedForm):
         except ValueError as error:
             message = _("A road needs 2 points, and a zone 3 that are not in a line. Draw it again, or erase it.")
             raise forms.ValidationError(message) from error
+        if not alerts_queries.list_communes_in_polygon(self.territory, engine.add_margin(shape).convex_hull):
+            raise forms.ValidationError(_("This place is outside %(place)s.") % {"place": self.territory.name})
         if is_crossing:
             self.warnings.append(_("The outline crosses itself: every part that it encloses was kept."))
         return shape
