@@ -18,6 +18,9 @@ OVERSEAS_PREFIXES = {
     "RE": ("262", "263", "692", "693"),
     "YT": ("269", "639"),
 }
+# These collectivities have their own numbering plans. By the first digits of their INSEE codes:
+COLLECTIVITIES = {"975": "PM", "986": "WF", "987": "PF", "988": "NC"}
+SHARED_MOBILE_PREFIX = "709"  # divided among the overseas départements
 FICTIONAL_PREFIX = "63998"  # reserved by ARCEP for fiction, under +33
 # libphonenumber would read letters as keypad digits, and so find a number in any sentence.
 WRITTEN_NUMBER = re.compile(r"\(?\+?[\d\s./()\-\u2010-\u2015]+")
@@ -37,6 +40,15 @@ def to_e164(text: str, country: str = "FR") -> str:
     """Return a number in E.164 format ("+33639980011"), or "" if `text` is not exactly one complete number."""
     number = _parse(text, country)
     return phonenumbers.format_number(number, PhoneNumberFormat.E164) if number else ""
+
+
+def get_region(country: str, territory_code: str) -> str:
+    """Return the `country` to assume for the numbers that are written in a territory."""
+    return COLLECTIVITIES.get(territory_code.removeprefix("FR-")[:3], country) if country == "FR" else country
+
+
+def get_calling_code(region: str) -> str:
+    return f"+{phonenumbers.country_code_for_region(region)}"
 
 
 def list_numbers(text: str, country: str = "FR") -> list[str]:
@@ -191,6 +203,9 @@ def _parse(text: str, country: str) -> PhoneNumber | None:
     text = text.strip()
     if len(text) > MAX_LENGTH or not WRITTEN_NUMBER.fullmatch(text):
         return None
+    if country in COLLECTIVITIES.values():  # residents write both local and mainland numbers
+        local = _parse_complete(text, country)
+        return local if local and phonenumbers.is_valid_number(local) else _parse(text, "FR")
     digits = re.sub(r"\D", "", text.replace("(0)", ""))
     candidates = [_parse_complete(text, country or "FR")]
     if not digits.startswith("0") and "+" not in text and len(digits) > (9 if digits.startswith("32") else 10):
@@ -216,6 +231,12 @@ def _parse_complete(text: str, country: str) -> PhoneNumber | None:
         return None  # a mobile number with a digit missing could otherwise pass for a landline
     if number.country_code == 33 and not national.startswith(FICTIONAL_PREFIX):
         for region, prefixes in OVERSEAS_PREFIXES.items():
-            if national.startswith(prefixes):
+            if national.startswith(prefixes) or _is_in_shared_range(national, region):
                 number.country_code = phonenumbers.country_code_for_region(region)
     return number
+
+
+def _is_in_shared_range(national: str, region: str) -> bool:
+    return national.startswith(SHARED_MOBILE_PREFIX) and phonenumbers.is_valid_number(
+        phonenumbers.parse(national, region)
+    )

@@ -9,7 +9,14 @@ from boucle.during.watch.models.room import FieldMember, Room, Seat
 from boucle.during.watch.models.shelters import Household, RegisterAccess, Shelter
 from boucle.during.watch.models.signals import Check, Message, Notice, Observation, Signal, SimilarityKey
 from boucle.during.watch.models.sources import ExternalAlert, GaugeReading, Proposal, ServiceQuota, Source, Worsening
-from boucle.during.watch.models.subscribers import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, Unsubscription
+from boucle.during.watch.models.subscribers import (
+    AlertCall,
+    AlertDispatch,
+    AlertPush,
+    AlertSubscriber,
+    ReplacedSubscriber,
+    Unsubscription,
+)
 from boucle.during.watch.models.zones import Zone
 
 __all__ = [
@@ -34,6 +41,7 @@ __all__ = [
     "PublicAlert",
     "Reader",
     "RegisterAccess",
+    "ReplacedSubscriber",
     "RequestStep",
     "Resource",
     "ResourceRequest",

@@ -51,6 +51,16 @@ class AlertSubscriber(models.Model):
         return f"{self.channel} {self.pk}"
 
 
+class ReplacedSubscriber(models.Model):
+    """The id of a subscription that was merged into another, so that the links already sent keep working."""
+
+    id = models.BigIntegerField(primary_key=True)
+    subscriber = models.ForeignKey(AlertSubscriber, models.CASCADE, related_name="replaced")
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
 class AlertDispatch(models.Model):
     """The progress of sending one alert.
 

@@ -18,7 +18,7 @@ from boucle.foundation.territories.forms import PlaceForm
 from boucle.foundation.territories.models import Territory
 
 # Codes go only to France, its overseas departments, Belgium and their neighbours, because fraudsters request codes for
-# costly networks.
+# costly networks. A territory with its own calling code, such as New Caledonia, also allows that one.
 CODE_PREFIXES = ("+33", "+262", "+590", "+594", "+596", "+32", "+31", "+34", "+39", "+41", "+49", "+352", "+377")
 
 
@@ -29,7 +29,7 @@ class SubscriberForm(PlaceForm):
     def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
         super().__init__(*args, **options)
         self.home = self.place = territory
-        self.channel = AlertChannel.EMAIL
+        self.channel, self.region = AlertChannel.EMAIL, phones.get_region(territory.country, territory.code)
         language = self.fields["language"]
         assert isinstance(language, forms.ChoiceField)
         language.choices, language.initial = phrases.list_languages(territory.country), (get_language() or "fr")[:2]
@@ -40,7 +40,7 @@ class SubscriberForm(PlaceForm):
         value: str = self.cleaned_data["destination"]
         if "@" in value or not value:
             return str(EmailField(required=False).clean(value)).lower()
-        if not (number := phones.to_e164(value, self.home.country)):
+        if not (number := phones.to_e164(value, self.region)):
             raise forms.ValidationError(_("Enter a complete phone number, or an email address."))
         self.channel = AlertChannel.SMS if phones.is_mobile(number) else AlertChannel.CALL
         return number
@@ -73,7 +73,8 @@ class SignUpForm(SubscriberForm):
             raise forms.ValidationError(
                 _("A landline cannot receive the code. Ask the town hall to put it on the call list.")
             )
-        if self.channel == AlertChannel.SMS and not (sms_queries.has_gateway() and value.startswith(CODE_PREFIXES)):
+        prefixes = (*CODE_PREFIXES, phones.get_calling_code(self.region))
+        if self.channel == AlertChannel.SMS and not (sms_queries.has_gateway() and value.startswith(prefixes)):
             raise forms.ValidationError(
                 _("We cannot send a code to this number. Use your email address, or ask the town hall.")
             )

@@ -138,3 +138,17 @@ def has_unsubscribed(destination: str) -> bool:
     """Return whether this number or email address unsubscribed and has not subscribed again since."""
     has_left = Unsubscription.objects.filter(digest=hash_destination(destination)).exists()
     return has_left and not AlertSubscriber.objects.filter(destination=destination, confirmed_at__isnull=False).exists()
+
+
+def find_by_link(token: str) -> AlertSubscriber | None:
+    """Return the subscription that a private link names, or the one that replaced it."""
+    pk = MANAGE_SIGNER.unsign(token)
+    return find_subscriber(MANAGE_SIGNER, token) or (
+        AlertSubscriber.objects.filter(replaced=pk).first() if pk else None
+    )
+
+
+def select_other_addresses(subscriber: AlertSubscriber) -> QuerySet[AlertSubscriber]:
+    """Return the other addresses that the owner signed up for. Those enrolled by staff may be somebody else's."""
+    same = AlertSubscriber.objects.filter(territory=subscriber.territory_id, destination=subscriber.destination)
+    return same.filter(enrolled_by=None, confirmed_at__isnull=False).exclude(pk=subscriber.pk)

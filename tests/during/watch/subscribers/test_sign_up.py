@@ -8,11 +8,14 @@ from django.core import mail
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from boucle.during.watch.models import AlertSubscriber
+from boucle.during.watch.subscribers import queries
 from boucle.during.watch.subscribers.actions import subscriptions
+from boucle.during.watch.subscribers.forms import SignUpForm
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.models import OptOut
+from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.during.watch.subscribers.helpers import subscribe, work
 from tests.factories import watch
@@ -36,12 +39,12 @@ def list_confirmed(*names):
 
 
 def test_a_code_confirms_a_number_replaces_its_details_and_lifts_a_stop(crew, gateway, client):
-    subscribe(crew, NUMBER, address="1 rue Haute")
+    subscribe(crew, NUMBER, address="2 Rue Basse")
     AlertSubscriber.objects.update(enrolled_by=None)
     OptOut.objects.create(number=NUMBER, created_at=clock.now())
     url = sign_up(client, "+33 (0)6 39 98 00 01", address="2 rue Basse").url
     assert client.post(url, {"code": "é"}).status_code in (409, 422)
-    assert list_confirmed("address") == [("1 rue Haute",)]
+    assert list_confirmed("address") == [("2 Rue Basse",)]
     page = client.post(url, {"code": re.search(r"\d{6}", gateway.sent[0][1])[0]}, follow=True)
     assert "est confirmée" in page.text and list_confirmed("address") == [("2 rue Basse",)]
     assert not sms_queries.has_opted_out(NUMBER)
@@ -136,3 +139,43 @@ def test_an_import_never_enrols_again_somebody_who_left(crew, client):
         assert ("+33465710003",) in list_confirmed("destination")
         subscriptions.unsubscribe(AlertSubscriber.objects.filter(destination="+33639980002"))
     assert (report.added, report.known) == (0, 1) and "Anne Essai" in report.skipped[0]
+
+
+def confirm(client, address):
+    url = sign_up(client, "resident@example.org", address=address).url
+    return client.post(url, {"code": queries.compute_code(AlertSubscriber.objects.latest("pk"))}).url
+
+
+@pytest.mark.parametrize("address", ["1 rue Haute", "2 rue Basse", ""])
+def test_an_old_link_unsubscribes_after_signing_up_again(crew, client, address):
+    first = confirm(client, "1 rue Haute")
+    confirm(client, address)
+    confirm(client, address)
+    client.post(first, {"List-Unsubscribe": "One-Click"})
+    assert list_confirmed("pk") == []
+
+
+def test_a_second_address_is_added_and_the_first_can_be_removed(crew, client):
+    first, second = confirm(client, "1 rue Haute"), confirm(client, "2 rue Basse")
+    assert "1 rue Haute" in client.get(second).text and len(list_confirmed("pk")) == 2
+    client.post(second, {"remove": AlertSubscriber.objects.earliest("pk").pk})
+    assert list_confirmed("address") == [("2 rue Basse",)] and "2 rue Basse" in client.get(first).text
+
+
+@pytest.mark.parametrize(
+    ("code", "written", "number"),
+    [
+        ("98818", "75 12 34", "+687751234"),
+        ("98735", "87 12 34 56", "+68987123456"),
+        ("97502", "+508 55 12 34", "+508551234"),
+        ("98818", "06 39 98 00 01", NUMBER),
+        ("97411", "07 09 20 12 34", "+262709201234"),
+        ("69029", "+687 75 12 34", None),
+    ],
+)
+def test_an_overseas_mobile_gets_a_code_in_its_own_territory(crew, gateway, code, written, number):
+    place = Territory.objects.get(slug="bron")
+    place.code = code
+    form = SignUpForm({"destination": written, "language": "fr"}, territory=place)
+    form.is_valid()
+    assert form.cleaned_data.get("destination") == number

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 from django.conf import settings
 from django.db import transaction
-from django.db.models import F, Q, QuerySet
+from django.db.models import F, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.crypto import constant_time_compare
@@ -134,18 +134,30 @@ def _select_same_destination(territory_id: int, destination: str) -> QuerySet[Al
 def _confirm_subscriber(subscriber: AlertSubscriber) -> AlertSubscriber:
     """Confirm a subscription, and merge into it the earlier subscriptions of the same number, email or device.
 
-    An earlier subscription stays separate if staff enrolled it for a different street address.
+    An earlier subscription for a different street address, such as a parent's home, stays separate.
     """
     earlier = _select_same_destination(subscriber.territory_id, subscriber.destination).exclude(pk=subscriber.pk)
-    for previous in earlier.filter(Q(enrolled_by=None) | Q(address__in=("", subscriber.address))):
+    earlier.filter(enrolled_by=None).update(language=subscriber.language, push_keys=subscriber.push_keys)
+    for previous in earlier:
+        is_covered = not subscriber.address and previous.enrolled_by_id is None  # no address: every alert is sent
+        if not is_covered and previous.address and text.tokenize(previous.address) != text.tokenize(subscriber.address):
+            continue
         previous.calls.exclude(alert__in=subscriber.calls.values("alert")).update(subscriber=subscriber)
         subscriber.name = subscriber.name or previous.name
         subscriber.remarks = _merge_lines(subscriber.remarks, previous.remarks)
         subscriber.other_numbers = list(dict.fromkeys([*subscriber.other_numbers, *previous.other_numbers]))
-        remove_subscribers(AlertSubscriber.objects.filter(pk=previous.pk))
+        replace_subscriber(previous, by=subscriber)
     subscriber.confirmed_at = subscriber.confirmed_at or clock.now()
     subscriber.save(update_fields=["confirmed_at", "name", "remarks", "other_numbers"])
     return subscriber
+
+
+@transaction.atomic
+def replace_subscriber(previous: AlertSubscriber, *, by: AlertSubscriber) -> None:
+    """Delete a subscription. Its private links then open the other one."""
+    previous.replaced.update(subscriber=by)
+    by.replaced.get_or_create(pk=previous.pk)
+    remove_subscribers(AlertSubscriber.objects.filter(pk=previous.pk))
 
 
 @transaction.atomic
@@ -191,7 +203,7 @@ def _merge_lines(*texts: str) -> str:
 @transaction.atomic
 def remove_subscribers(subscribers: QuerySet[AlertSubscriber]) -> int:
     contact_ids = list(subscribers.exclude(contact=None).values_list("contact", flat=True))
-    count = subscribers.delete()[0]
+    count = subscribers.delete()[1].get("watch.AlertSubscriber", 0)
     Contact.objects.filter(pk__in=contact_ids).delete()
     return count
 

@@ -12,6 +12,7 @@ from boucle.during.watch.subscribers import queries, web_push
 from boucle.during.watch.subscribers.actions import subscriptions
 from boucle.during.watch.subscribers.forms import CodeForm, SignUpForm
 from boucle.during.watch.views import get_watched_territory
+from boucle.foundation.core.params import get_post_int
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -81,12 +82,16 @@ def confirm_subscription(request: HttpRequest, token: str) -> HttpResponseBase:
 @never_cache
 @require_http_methods(FORM_METHODS)
 def subscription_detail(request: HttpRequest, token: str) -> HttpResponseBase:
-    """Show a subscription to its owner; POST ends it."""
+    """Show a subscription to its owner; POST ends it, or with `remove` drops one of its other addresses."""
     if not queries.MANAGE_SIGNER.unsign(token):
         raise Http404
-    subscriber = queries.find_subscriber(queries.MANAGE_SIGNER, token)
+    subscriber = queries.find_by_link(token)
     if subscriber is not None:
         layout.set_nearest_page_context(request, subscriber.territory)
+        if "remove" in request.POST:
+            for other in queries.select_other_addresses(subscriber).filter(pk=get_post_int(request, "remove")):
+                subscriptions.replace_subscriber(other, by=subscriber)
+            return redirect(request.path)
         if request.method == "POST":
             subscriptions.unsubscribe(
                 AlertSubscriber.objects.filter(territory=subscriber.territory_id, destination=subscriber.destination)
@@ -94,6 +99,7 @@ def subscription_detail(request: HttpRequest, token: str) -> HttpResponseBase:
             subscriber = None
     context = {
         "subscriber": subscriber,
+        "others": queries.select_other_addresses(subscriber) if subscriber else (),
         "has_opted_out": subscriber and sms_queries.has_opted_out(subscriber.destination),
     }
     return render(request, "watch/subscribers/subscription.html", context)
