@@ -7,12 +7,15 @@ import re
 import threading
 import time
 from contextlib import contextmanager, suppress
+from fnmatch import fnmatch
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from boucle.foundation.core import sms
 
 KEY, USER, CONSUMER, ACCOUNT = "a key", "boucle", "a consumer", "sms-ab12-1"
 CLOCK_OFFSET = 3600  # OVHcloud's clock differs from ours
+GUIDE_RIGHTS = ["GET /sms", "GET /sms/*/jobs", "POST /sms/*/jobs"]  # of the key that OVHcloud's guides create
+LINK = re.compile(r"://|\w\.[a-z]{2}")
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -59,6 +62,9 @@ class Handler(BaseHTTPRequestHandler):
             sms.measure_message(body["content"]).non_gsm and not body["unicodeEnabled"]
         ):
             return 400, {"code": "invalid_parameter"}
+        if "STOP" in body["content"]:  # advertising, which is held back at night
+            self.server.blocked.append(body["content"])
+            return 201, {"messageId": 1}
         self.server.webhooks["receipt"] = body["webUrl"]
         return 201, {"messageId": self.server.accept(f"+{body['recipient']}", body["content"])}
 
@@ -73,11 +79,11 @@ class Handler(BaseHTTPRequestHandler):
             return 403, {"errorCode": "INVALID_KEY"}
         if self.headers["X-Ovh-Signature"] != signature or abs(int(stamp) - now) > 180:
             return 400, {"errorCode": "INVALID_SIGNATURE"}
+        if not any(fnmatch(f"{self.command} {self.path}", right) for right in server.rights):
+            return 403, {"errorCode": "NOT_GRANTED_CALL", "message": "This call has not been granted"}
         match self.command, self.path.removeprefix(f"/sms/{ACCOUNT}").split("/")[1:]:
             case "POST", ["jobs"] if body["noStopClause"] and ("sender" in body) != ("senderForResponse" in body):
-                invalid = [number for number in body["receivers"] if number in server.invalid]
-                ids = [server.accept(number, body["message"]) for number in body["receivers"] if number not in invalid]
-                return 200, {"ids": ids, "invalidReceivers": invalid}
+                return self.answer_ovh_job()
             case "GET", ["incoming"]:
                 return 200, list(server.inbox)
             case "GET", ["incoming", number]:
@@ -90,15 +96,30 @@ class Handler(BaseHTTPRequestHandler):
                 return 200, None
         return 404, {}
 
+    def answer_ovh_job(self):
+        server, text, numbers = self.server, self.body["message"], self.body["receivers"]
+        is_short_number = "senderForResponse" in self.body
+        if len(text) > 918:
+            return 400, {"message": "Message is too long"}
+        if is_short_number and LINK.search(text):  # accepted, and never sent
+            server.blocked.append(text)
+            return 200, {"ids": [1], "invalidReceivers": []}
+        invalid = [each for each in numbers if each in server.invalid or (is_short_number and each[:3] != "+33")]
+        ids = [server.accept(number, text) for number in numbers if number not in invalid]
+        return 200, {"ids": ids, "invalidReceivers": invalid}
+
     def answer_android(self):
         if self.headers["Authorization"] != "Basic " + base64.b64encode(f"{USER}:{KEY}".encode()).decode():
             return 401, b""
         if self.path == "/webhooks":
+            if not self.body["url"].startswith("https://"):
+                return 400, {"message": "url must start with https://"}
             self.server.webhooks[self.body["event"]] = self.body["url"]
             return 201, self.body
         [number] = self.body["phoneNumbers"]
         if self.path != "/message" or number in self.server.invalid or self.body["ttl"] < 5:
             return 400, {"message": "invalid phone number"}
+        self.server.priorities.append(self.body.get("priority", 0))
         return 202, {"id": str(self.server.accept(number, self.body["textMessage"]["text"])), "state": "Pending"}
 
 
@@ -112,6 +133,7 @@ class Gateway(ThreadingHTTPServer):
         self.provider, self.url = provider, f"http://127.0.0.1:{self.server_port}"
         self.sent, self.times, self.invalid, self.webhooks, self.inbox = [], [], set(), {}, {}
         self.failure, self.latency, self.rate = None, 0.0, 0
+        self.rights, self.blocked, self.priorities = ["*"], [], []
         self.lock, self.released = threading.Lock(), threading.Event()
 
     def accept(self, number, text):

@@ -10,6 +10,7 @@ from aiosmtpd.smtp import AuthResult
 from django.conf import settings as live
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
+from django.urls import reverse
 from PIL import Image
 
 from boucle.foundation.accounts import rules
@@ -20,6 +21,7 @@ from boucle.foundation.running.actions.settings import save_listen_origin
 from boucle.foundation.running.models import StoredSetting
 from boucle.foundation.running.queries import stored_settings
 from boucle.site.setup import queries
+from tests import gateways
 from tests.factories import accounts, contributions
 from tests.factories.lesson_pages import client_for
 
@@ -180,3 +182,12 @@ def test_confirming_the_password_reopens_the_settings(user):
     confirmation = admin.get("/setup/backups/").url
     admin.post(confirmation, {"password": PASSWORD})
     assert admin.get("/setup/backups/").status_code == 200
+
+
+def test_the_sms_page_lists_the_rights_and_the_rate_of_the_gateway(admin):
+    with gateways.serve("ovh") as gateway:
+        gateway.rights = gateways.GUIDE_RIGHTS
+        values = {name.lower(): value for name, value in gateway.settings.items()} | {"sms_sender": ""}
+        assert f"(PUT /sms/{gateways.ACCOUNT})" in save(admin, "sms", **values).text
+    page = admin.get(reverse("site:settings", args=["sms"])).text
+    assert f"GET /sms/{gateways.ACCOUNT}/incoming" in page and "SMS par heure" in page

@@ -23,14 +23,21 @@ class ErrorType(models.TextChoices):
     """Why an SMS was not delivered, classified by who can fix it."""
 
     CONFIGURATION = "config", _("the SMS gateway rejects this site’s settings or credentials")
+    RIGHT = "right", _("the SMS gateway’s key lacks a right")
     CREDIT = "credit", _("the SMS account has no credit left")
     RATE = "rate", _("the SMS gateway asks this site to slow down")
     UNAVAILABLE = "down", _("the SMS gateway does not respond")
+    PHONE_LIMIT = "own_limit", _("the phone that sends the SMS has reached its own sending limit")
+    PHONE_ERROR = "own_error", _("the phone that sends the SMS reports a failure, such as no network or no SIM card")
     LIMIT = "limit", _("the daily SMS limit has been reached")
     RECIPIENT = "recipient", _("this number cannot receive the SMS")
     OPTED_OUT = "stop", _("this person replied STOP")
+    COUNTRY = "country", _("this site’s SMS sender cannot reach this country")
+    TOO_LONG = "too_long", _("the text is too long for the SMS gateway")
     EXPIRED = "expired", _("the SMS could not be sent in time")
 
 
 # These errors concern one message, and are not retried. Every other error concerns the whole queue.
-FINAL_ERRORS = (ErrorType.RECIPIENT, ErrorType.OPTED_OUT, ErrorType.EXPIRED)
+FINAL_ERRORS = (ErrorType.RECIPIENT, ErrorType.OPTED_OUT, ErrorType.COUNTRY, ErrorType.TOO_LONG, ErrorType.EXPIRED)
+# The gateway reports these after it has accepted a message, so accepting another does not prove that they are over.
+LATE_ERRORS = (ErrorType.PHONE_LIMIT, ErrorType.PHONE_ERROR)

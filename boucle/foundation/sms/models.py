@@ -16,7 +16,7 @@ MAX_PENDING = timedelta(minutes=2)
 class OutgoingSms(models.Model):
     batch = models.CharField(max_length=60)  # groups the messages of one sending, such as "alert:12"
     number = models.CharField(max_length=16, db_index=True)
-    text = models.TextField(blank=True)  # cleared after sending, because it may hold a private link
+    text = models.TextField(blank=True)  # may hold a private link, so it is cleared once no retry is possible
     segments = models.PositiveSmallIntegerField()  # what the gateway bills
     priority = models.PositiveSmallIntegerField(choices=Priority.choices)
     territory = models.ForeignKey(Territory, models.CASCADE, null=True, blank=True, related_name="+", db_index=False)
@@ -90,6 +90,9 @@ class GatewayState(models.Model):
     day = models.DateField(null=True, blank=True)  # the day that the next two fields refer to
     segments_used = models.PositiveIntegerField(default=0)
     is_limit_lifted = models.BooleanField(default=False)
+    # Why replies cannot be fetched. This never pauses the queue.
+    reply_error = models.CharField(max_length=9, choices=ErrorType.choices, blank=True)
+    reply_detail = models.CharField(max_length=60, blank=True)
     webhook_accepted_at = models.DateTimeField(null=True, blank=True)
     webhook_refused_at = models.DateTimeField(null=True, blank=True)
 

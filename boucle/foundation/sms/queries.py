@@ -10,6 +10,7 @@ from django.db.models import Count, Min, QuerySet
 
 from boucle.foundation.core import clock
 from boucle.foundation.sms import backends
+from boucle.foundation.sms.backends.base import GatewayError
 from boucle.foundation.sms.enums import ErrorType, Priority, Status
 from boucle.foundation.sms.models import GatewayState, IncomingSms, OptOut, OutgoingSms
 from boucle.foundation.territories.models import Territory
@@ -52,7 +53,22 @@ def can_send_links() -> bool:
 
 def can_receive_replies() -> bool:
     """Return whether a reply to this site's SMS would reach it. If not, no text may ask for one."""
-    return backends.get_capabilities().replies
+    capabilities = backends.get_capabilities()
+    if not capabilities.replies or not capabilities.rights:
+        return capabilities.replies
+    state = get_gateway_state()
+    return not (state.reply_error == ErrorType.RIGHT and state.reply_detail.startswith("GET "))
+
+
+def can_mention_stop() -> bool:
+    """Return whether a text may say "reply STOP": the reply must arrive, and the word must not delay the text."""
+    return backends.get_capabilities().stop_wording and can_receive_replies()
+
+
+def get_reply_error() -> GatewayError | None:
+    """Return why replies cannot be fetched from the gateway, for display to staff."""
+    state = get_gateway_state()
+    return GatewayError(ErrorType(state.reply_error), state.reply_detail) if state.reply_error else None
 
 
 def get_gateway_state() -> GatewayState:

@@ -55,7 +55,10 @@ def receive_webhook(request: HttpRequest, token: str) -> HttpResponse:
         return HttpResponse(status=503)
     except (KeyError, TypeError, ValueError):
         return HttpResponse(status=400)
-    receive.record_events(received)
+    try:
+        receive.record_events(received)
+    except receive.EarlyReceiptError:
+        return HttpResponse(status=503)
     receive.record_webhook_call(is_accepted=True)
     return HttpResponse(content_type="text/plain")  # empty, because Kannel would send the body as a reply
 
@@ -84,6 +87,7 @@ def gateway_status(request: HttpRequest) -> HttpResponse:
         "backend": backends.get_backend_name(),
         "state": queries.get_gateway_state(),
         "error": queries.get_blocking_error(),
+        "reply_error": queries.get_reply_error(),
         "usage": queries.get_usage(),
         "counts": queries.count_by_status(),
         "last_test": OutgoingSms.objects.filter(batch__startswith="test/").last(),

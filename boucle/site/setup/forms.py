@@ -243,7 +243,12 @@ class SmsForm(SettingsForm):
         validators=[RegexValidator(r"^https?://\S+$", gettext_lazy("Begin with http:// or https://."))],
     )
     sms_account = _build_line_field(gettext_lazy("SMS account"), "OVHcloud (sms-ab12-1)")
-    sms_consumer_key = SecretField(label=gettext_lazy("Consumer key"), help_text="OVHcloud")
+    sms_consumer_key = SecretField(
+        label=gettext_lazy("Consumer key"),
+        help_text=gettext_lazy(
+            "OVHcloud. Give it the rights GET, POST, PUT and DELETE on /sms/*: those of OVHcloud’s guides only send."
+        ),
+    )
     sms_signing_key = SecretField(label=gettext_lazy("Webhook signing key"), help_text="Android")
     sms_daily_limit = forms.IntegerField(
         label=gettext_lazy("Maximum number of SMS a day"),

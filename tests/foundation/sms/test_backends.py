@@ -28,20 +28,19 @@ def post_receipt(gateway, is_delivered):
         case "brevo":
             body = {"messageId": 1001, "to": NUMBER[1:], "msg_status": "delivered" if is_delivered else "hard_bounce"}
             return call_webhook(body, "?" + gateway.webhooks["receipt"].partition("?")[2])
-        case "ovh":
-            return call_webhook(None, f"?id=1001&dlr={1 if is_delivered else 16}")
-    return call_webhook({"event": "sms:delivered" if is_delivered else "sms:failed", "payload": {"messageId": "1001"}})
+    return call_webhook(None, f"?id=1001&dlr={1 if is_delivered else 16}")
 
 
 @every_gateway
 @pytest.mark.parametrize(("text", "sent"), [("Forêt évacuée & l’école", "Foret évacuée & l'école"), ("Увага", "Увага")])
-def test_a_message_is_accepted_and_its_text_is_not_kept(gateway, text, sent):
+def test_a_message_is_accepted_and_its_text_is_not_kept(gateway, text, sent, settings):
+    settings.ORIGIN = "http://bron.example"  # so that the Android phone cannot ask for a retry
     message = send(text)
     assert gateway.sent == [(NUMBER, sent)]
     assert (message.status, message.gateway_id, message.text) == ("sent", "1001", "")
 
 
-@every_gateway
+@pytest.mark.parametrize("gateway", ["generic", "brevo", "ovh"], indirect=True)
 @pytest.mark.parametrize(("receipts", "status"), [([True, True, False], "delivered"), ([False, False], "failed")])
 def test_receipts_may_be_repeated_and_delivery_is_final(gateway, receipts, status):
     message = send()
@@ -69,6 +68,10 @@ def test_a_wrong_key_is_our_error_and_the_message_stays_queued(gateway, monkeypa
         ("brevo", (400, {"code": "not_enough_credits"}), "credit"),
         ("brevo", (400, {"code": "invalid_parameter", "message": "Invalid sender name"}), "config"),
         ("ovh", (402, {"message": "Not enough credits (left: 0.00)"}), "credit"),
+        ("brevo", (400, {"code": "invalid_parameter", "message": "Maximum number of messages reached"}), "config"),
+        ("ovh", (403, {"message": "Not enough credits (left: 0.00)"}), "credit"),
+        ("ovh", (422, {}), "config"),
+        ("android", (400, {"message": "Unknown SIM"}), "config"),
         ("android", (200, b"<html>Sign in to the Wi-Fi</html>"), "config"),
         ("generic", (429, {}), "rate"),
         ("generic", (302, {}), "config"),
@@ -120,7 +123,8 @@ def test_an_android_message_needs_the_right_signature(gateway, monkeypatch):
 
 
 @pytest.mark.parametrize(("gateway", "count"), [("android", 3), ("ovh", 1), ("generic", 0)], indirect=["gateway"])
-def test_the_command_registers_the_webhook(gateway, count, capsys):
+def test_the_command_registers_the_webhook(gateway, count, capsys, settings):
+    settings.ORIGIN = "https://bron.example"
     call_command("sms", "--webhook")
     assert list(gateway.webhooks.values()) == [backends.build_webhook_url()] * count
     assert backends.build_webhook_url() in capsys.readouterr().out

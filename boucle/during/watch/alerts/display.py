@@ -74,7 +74,7 @@ class AlertText:
             steps = [links.remove_links(step) for step in self.steps]
             text = paste_texts.compose_sms(replace(self.paste_parts, steps=steps, address=""))
             text = paste_texts.append_if_fits(text, self.until)
-        if not sms_queries.can_receive_replies():
+        if not sms_queries.can_mention_stop():
             return text
         return paste_texts.append_if_fits(text, phrases.get_phrase("opt_out", self.language))
 

@@ -7,7 +7,7 @@ from django.db import connection, transaction
 from django.db.models import QuerySet
 
 from boucle.foundation.core import clock, sms, wakeup
-from boucle.foundation.sms import links, queries
+from boucle.foundation.sms import backends, links, queries
 from boucle.foundation.sms.enums import ErrorType, Priority, Status
 from boucle.foundation.sms.models import IncomingSms, OptOut, OutgoingSms
 from boucle.foundation.territories.models import Territory
@@ -61,9 +61,9 @@ def enqueue_many(
 
 
 def replace_text(*, messages: QuerySet[OutgoingSms], text: str, territory: Territory | None) -> None:
-    """Change the text of these messages, unless they are no longer queued."""
+    """Change the text of these messages, unless they will not be sent again."""
     text = prepare_text(text, territory)
-    messages.filter(status=Status.QUEUED).update(text=text, segments=sms.measure_message(text).texts)
+    messages.exclude(text="").update(text=text, segments=sms.measure_message(text).texts)
 
 
 def _insert_copies(template: OutgoingSms, numbers: Collection[str]) -> None:
@@ -108,15 +108,28 @@ def fail_queued(messages: QuerySet[OutgoingSms], error: ErrorType) -> int:
 
 def cancel_batch(*, batch: str) -> int:
     """Cancel the messages of a batch that have not been sent yet, and return how many."""
-    return fail_queued(OutgoingSms.objects.filter(batch=batch), ErrorType.EXPIRED)
+    messages = OutgoingSms.objects.filter(batch=batch)
+    count = fail_queued(messages, ErrorType.EXPIRED)
+    messages.exclude(text="").update(text="")  # without its text, a sent message is never tried again
+    return count
 
 
 def expire_queued() -> int:
+    if backends.get_capabilities().late_errors:
+        _clear_expired_texts()
     expired = OutgoingSms.objects.filter(next_at__isnull=False, expires_at__lte=clock.now())
     return fail_queued(expired, ErrorType.EXPIRED) if expired.exists() else 0
 
 
+def _clear_expired_texts() -> None:
+    """Clear the texts that were kept after sending, in case the gateway reported its own failure."""
+    kept = OutgoingSms.objects.filter(next_at=None, expires_at__lte=clock.now()).exclude(text="")
+    if kept.exists():
+        kept.update(text="")
+
+
 def purge_messages() -> int:
+    _clear_expired_texts()
     cutoff = clock.now() - RETENTION
     old = (
         OutgoingSms.objects.filter(created_at__lt=cutoff),

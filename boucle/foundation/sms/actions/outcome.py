@@ -7,17 +7,26 @@ from django.db import transaction
 from django.db.models import F
 
 from boucle.foundation.core import clock, wakeup
-from boucle.foundation.sms import events, queries
+from boucle.foundation.sms import backends, events, queries
 from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.backends.base import GatewayError
-from boucle.foundation.sms.enums import FINAL_ERRORS, ErrorType, Priority, Status
+from boucle.foundation.sms.enums import FINAL_ERRORS, LATE_ERRORS, ErrorType, Priority, Status
 from boucle.foundation.sms.models import GatewayState, OutgoingSms
 
 # Longer than a gateway request. If a worker is killed, its messages become due again after this delay.
 CLAIM_DURATION = timedelta(seconds=60)
-PAUSE_SECONDS = {ErrorType.RATE: 2, ErrorType.UNAVAILABLE: 5, ErrorType.CONFIGURATION: 30, ErrorType.CREDIT: 30}
+PAUSE_SECONDS = {
+    ErrorType.RATE: 2,
+    ErrorType.UNAVAILABLE: 5,
+    ErrorType.CONFIGURATION: 30,
+    ErrorType.RIGHT: 30,
+    ErrorType.CREDIT: 30,
+    ErrorType.PHONE_ERROR: 30,
+    ErrorType.PHONE_LIMIT: 60,
+}
 MAX_PAUSE_SECONDS = 300
 MAX_RETRY_SECONDS, MAX_CALL_OUT_RETRY_SECONDS = 120, 7
+MAX_LATE_RETRY_SECONDS = 30 * 60
 REPORT_OUTAGE_AFTER = timedelta(minutes=2)
 
 Outcome = tuple[OutgoingSms, str | GatewayError]  # the gateway's id, or why it refused
@@ -68,13 +77,15 @@ def claim_messages(limit: int, *, only: OutgoingSms | None = None) -> list[Outgo
 @transaction.atomic
 def record_outcomes(outcomes: Iterable[Outcome]) -> None:
     state, sent_ids = lock_gateway_state(), []
+    cleared = {} if backends.get_capabilities().late_errors else {"text": ""}
     for message, result in outcomes:
         if isinstance(result, GatewayError):
             _record_failure(message, result, state)
             continue
-        state.error, state.detail, state.error_since = "", "", None
+        if not (state.error in LATE_ERRORS and state.paused_until and state.paused_until > clock.now()):
+            state.error, state.detail, state.error_since = "", "", None
         row = OutgoingSms.objects.filter(pk=message.pk)
-        row.update(gateway_id=result[:64], sent_at=clock.now(), next_at=None, text="")
+        row.update(gateway_id=result[:64], sent_at=clock.now(), next_at=None, **cleared)
         sent_ids.append(message.pk)
     # The delivery receipt may have arrived first. Keep its status.
     sent = OutgoingSms.objects.filter(pk__in=sent_ids).exclude(status=Status.DELIVERED)
@@ -95,6 +106,29 @@ def _record_failure(message: OutgoingSms, error: GatewayError, state: GatewaySta
     row.update(error=error.error_type, next_at=clock.now() + timedelta(seconds=delay))
 
 
+@transaction.atomic
+def retry_accepted(message: OutgoingSms, error_type: ErrorType) -> bool:
+    """Pause the queue for a message that the gateway accepted and then could not send, and queue the message again.
+
+    Return False if it is too late for that message.
+    """
+    state, now = lock_gateway_state(), clock.now()
+    pause_gateway(state, GatewayError(error_type))
+    state.segments_used = max(0, state.segments_used - message.segments)
+    state.save()
+    if not message.text or message.expires_at <= now or queries.has_opted_out(message.number):
+        return False
+    # The delay grows, so that a message which the gateway can never send does not keep the queue paused.
+    longest = MAX_RETRY_SECONDS if message.priority == Priority.CALL_OUT else MAX_LATE_RETRY_SECONDS
+    next_at = now + timedelta(seconds=min(longest, PAUSE_SECONDS[error_type] * message.attempts))
+    # Without the gateway's id, further reports of this attempt are ignored.
+    OutgoingSms.objects.filter(pk=message.pk).update(
+        status=Status.QUEUED, error=error_type, gateway_id="", sent_at=None, next_at=next_at
+    )
+    wakeup.wake_workers()
+    return True
+
+
 def pause_gateway(state: GatewayState, error: GatewayError) -> None:
     """Record the error on `state` and pause sending. The caller must lock that row first and save it afterwards."""
     seconds = min(MAX_PAUSE_SECONDS, error.retry_after or PAUSE_SECONDS[error.error_type])
@@ -108,6 +142,17 @@ def record_gateway_error(error: GatewayError) -> None:
     state = lock_gateway_state()
     pause_gateway(state, error)
     state.save()
+
+
+def record_reply_error(error: GatewayError | None) -> None:
+    """Record why replies cannot be fetched, or that they can. It writes only a change, as it runs at every poll."""
+    found = (error.error_type.value, error.detail[:60]) if error else ("", "")
+    state = queries.get_gateway_state()
+    if found != (state.reply_error, state.reply_detail):
+        with transaction.atomic():
+            state = lock_gateway_state()
+            state.reply_error, state.reply_detail = found
+            state.save()
 
 
 @transaction.atomic

@@ -11,7 +11,7 @@ from boucle.foundation.core import clock, phones, text, wakeup
 from boucle.foundation.sms import backends, events, queries
 from boucle.foundation.sms.actions import enqueue, outcome
 from boucle.foundation.sms.backends.base import GatewayError, Incoming, Receipt
-from boucle.foundation.sms.enums import ErrorType, Status
+from boucle.foundation.sms.enums import FINAL_ERRORS, ErrorType, Status
 from boucle.foundation.sms.models import IncomingSms, OptOut, OutgoingSms
 from boucle.foundation.territories import queries as territories_queries
 
@@ -22,6 +22,10 @@ START = re.compile(r"start|unstop|reprise")
 MAX_TEXT_LENGTH = 4000
 RETRY_DELAY = timedelta(minutes=1)
 WEBHOOK_RECORD_INTERVAL = timedelta(minutes=1)
+
+
+class EarlyReceiptError(Exception):
+    """A failure was reported before the gateway's id for the message was saved. The gateway must report it again."""
 
 
 def record_events(received: Iterable[Receipt | Incoming]) -> None:
@@ -39,20 +43,34 @@ def _record_receipt(receipt: Receipt) -> None:
         rows = OutgoingSms.objects.filter(pk=receipt.message_id, attempts__gt=0)
     else:
         rows = OutgoingSms.objects.filter(gateway_id=receipt.gateway_id).exclude(gateway_id="")
+    is_retried = not receipt.is_delivered and receipt.error not in FINAL_ERRORS
+    if is_retried:
+        outcome.lock_gateway_state()  # before the message, in the same order as the worker
     message = rows.select_for_update().last()
-    if (
-        message is None
-        or message.status == Status.DELIVERED
-        or (message.error == ErrorType.RECIPIENT and not receipt.is_delivered)
-    ):
+    if message is None and is_retried and _is_any_in_flight():
+        raise EarlyReceiptError
+    if message is None or _is_settled(message, receipt):
         return
-    message.status, message.error = (
-        (Status.DELIVERED, "") if receipt.is_delivered else (Status.FAILED, ErrorType.RECIPIENT)
-    )
-    message.next_at, message.text = None, ""
+    if is_retried and outcome.retry_accepted(message, receipt.error):
+        return
+    message.status, message.error = (Status.DELIVERED, "") if receipt.is_delivered else (Status.FAILED, receipt.error)
+    may_retry = receipt.is_delivered and receipt.is_per_part and message.segments > 1  # another part may still fail
+    message.next_at, message.text = None, message.text if may_retry else ""
     message.save(update_fields=["status", "error", "next_at", "text"])
     if not receipt.is_delivered:
         events.delivery_failed.send(sender=OutgoingSms, message=message)
+
+
+def _is_any_in_flight() -> bool:
+    claim = (clock.now(), clock.now() + outcome.CLAIM_DURATION)
+    return queries.select_queued().filter(attempts__gt=0, next_at__range=claim).exists()
+
+
+def _is_settled(message: OutgoingSms, receipt: Receipt) -> bool:
+    """Return whether earlier receipts outweigh this one. Delivery is final, unless it concerned only one part."""
+    if receipt.is_per_part:
+        return message.status == Status.FAILED
+    return message.status == Status.DELIVERED or (message.error == ErrorType.RECIPIENT and not receipt.is_delivered)
 
 
 @transaction.atomic
@@ -85,13 +103,22 @@ def record_webhook_call(*, is_accepted: bool) -> None:
 
 
 def poll_incoming() -> None:
+    """Fetch replies from the gateway. A failure is recorded for staff, and never pauses sending."""
     if not queries.has_gateway():
         return
     try:
-        record_events(backends.get_backend().fetch_incoming())
+        backend = backends.get_backend()
+    except GatewayError as error:  # a missing setting, without which nothing can be sent either
+        outcome.record_gateway_error(error)
+        return
+    failure = None
+    try:
+        record_events(backend.fetch_incoming())
     except GatewayError as error:
-        if error.error_type in outcome.PAUSE_SECONDS:
-            outcome.record_gateway_error(error)
+        failure = error
+    except (KeyError, TypeError, ValueError) as error:  # an unforeseen response
+        failure = GatewayError(ErrorType.UNAVAILABLE, type(error).__name__)
+    outcome.record_reply_error(failure if backend.get_capabilities().replies else None)
 
 
 def dispatch_incoming() -> int:

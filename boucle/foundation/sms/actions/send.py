@@ -6,9 +6,7 @@ Delivery is at least once. A message is sent again if the gateway's response is 
 import logging
 import time
 from concurrent.futures import Future, ThreadPoolExecutor
-from typing import cast
 
-from django.conf import settings
 from django.db import transaction
 
 from boucle.foundation.core import ids
@@ -38,7 +36,7 @@ class RateLimiter:
         return int(self.tokens)
 
 
-limiter = RateLimiter()
+limiter, call_out_limiter = RateLimiter(), RateLimiter()
 
 
 def send_due() -> int:
@@ -55,7 +53,7 @@ def send_due() -> int:
         outcome.record_outcomes([_attempt(backend, message) for message in claimed])
         return len(claimed)
     with ThreadPoolExecutor(MAX_CONNECTIONS, thread_name_prefix="sms") as pool:
-        return _run_pipeline(backend, pool, rate=cast(int, settings.BOUCLE["SMS_RATE"]) / 60 or backend.default_rate)
+        return _run_pipeline(backend, pool, rate=backends.get_rate())
 
 
 def _run_pipeline(backend: Backend, pool: ThreadPoolExecutor, rate: float) -> int:
@@ -68,9 +66,8 @@ def _run_pipeline(backend: Backend, pool: ThreadPoolExecutor, rate: float) -> in
     in_flight: set[Future[outcome.Outcome]] = set()
     while (is_sending := time.monotonic() < deadline and outcome.can_send_now()) or in_flight:
         tick_end = time.monotonic() + TICK_SECONDS
-        if is_sending and (slots := min(limiter.refill(rate), MAX_CONNECTIONS - len(in_flight))):
-            claimed = outcome.claim_messages(slots)
-            limiter.tokens -= len(claimed)
+        if is_sending:
+            claimed = _claim_within_rate(backend, rate, MAX_CONNECTIONS - len(in_flight))
             count += len(claimed)
             in_flight |= {pool.submit(_attempt, backend, message) for message in claimed}
         time.sleep(max(0.0, tick_end - time.monotonic()))
@@ -82,10 +79,26 @@ def _run_pipeline(backend: Backend, pool: ThreadPoolExecutor, rate: float) -> in
     return count
 
 
+def _claim_within_rate(backend: Backend, rate: float, limit: int) -> list[OutgoingSms]:
+    bucket = limiter
+    if backend.call_out_rate > rate and queries.select_due().filter(priority=Priority.CALL_OUT).exists():
+        bucket, rate = call_out_limiter, backend.call_out_rate
+    slots = min(bucket.refill(rate), limit)
+    claimed = outcome.claim_messages(slots) if slots else []
+    bucket.tokens -= len(claimed)
+    return claimed
+
+
 def _attempt(backend: Backend, message: OutgoingSms) -> outcome.Outcome:
     try:
-        if not backend.get_capabilities().links:  # the settings may have changed since the message was queued
+        capabilities = backend.get_capabilities()
+        if not capabilities.links:  # the settings may have changed since the message was queued
             message.text = links.remove_links(message.text)
+        # The gateway's refusal of these would look like a wrong number, or like wrong settings that pause the queue.
+        if not message.number.startswith(capabilities.calling_code):
+            raise GatewayError(ErrorType.COUNTRY)
+        if 0 < capabilities.max_length < len(message.text):
+            raise GatewayError(ErrorType.TOO_LONG)
         return message, backend.send(message)
     except GatewayError as error:
         return message, error
@@ -111,7 +124,8 @@ def send_now(*, number: str, text: str, territory: Territory | None, batch: str 
     with transaction.atomic():
         outcome.record_outcomes([(message, result)])
         if not isinstance(result, GatewayError):
-            outcome.resume_sending()
+            if not queries.get_gateway_state().error:
+                outcome.resume_sending()
             return message
         enqueue.fail_queued(OutgoingSms.objects.filter(pk=message.pk), result.error_type)
     raise result

@@ -1,6 +1,7 @@
 """Choose the SMS backend from the settings, as Django does for email."""
 
 from dataclasses import fields
+from typing import cast
 
 from django.conf import settings
 from django.urls import reverse
@@ -43,6 +44,14 @@ def get_capabilities() -> Capabilities:
         return get_backend().get_capabilities()
     except GatewayError:
         return Capabilities(replies=not _build_config().is_sender_a_name)
+
+
+def get_rate() -> float:
+    """Return the number of messages to send a second, or 0 while the settings are wrong."""
+    try:
+        return cast(int, settings.BOUCLE["SMS_RATE"]) / 60 or get_backend().default_rate
+    except GatewayError:
+        return 0.0
 
 
 def list_required_settings(short_name: str) -> list[str]:

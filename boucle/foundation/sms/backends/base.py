@@ -10,6 +10,7 @@ from urllib.parse import urlsplit
 import orjson
 import urllib3
 from django.http import HttpRequest
+from django.utils.translation import gettext as _
 
 from boucle.foundation.core import http_client
 from boucle.foundation.sms.enums import ErrorType
@@ -54,15 +55,24 @@ class Capabilities:
     receipts: bool = True
     rights: tuple[str, ...] = ()  # the API calls that the key must be allowed to make
     calling_code: str = ""  # such as "+33", if the sender reaches only one country
+    max_length: int = 0  # characters; 0 if the gateway has no limit
+    stop_wording: bool = True  # False: a text that mentions STOP counts as advertising, and is held back at night
+    late_errors: bool = False  # True: the gateway may report its own failure after accepting a message
 
 
 @dataclass(frozen=True)
 class Receipt:
-    """A final delivery report. It identifies the message by `gateway_id`, or by `message_id` (an OutgoingSms id)."""
+    """A final delivery report. It identifies the message by `gateway_id`, or by `message_id` (an OutgoingSms id).
+
+    `is_per_part` means that each part of a long message has its own report, so that a failure outweighs a delivery.
+    `error` is the cause of a failure. Unless it is one of FINAL_ERRORS, the message is sent again.
+    """
 
     is_delivered: bool
     gateway_id: str = ""
     message_id: int | None = None
+    is_per_part: bool = False
+    error: ErrorType = ErrorType.RECIPIENT
 
 
 @dataclass(frozen=True)
@@ -84,6 +94,16 @@ class GatewayError(Exception):
         self.error_type, self.detail, self.retry_after = error_type, detail, retry_after
 
 
+class PlainHttpError(GatewayError):
+    """The gateway cannot call this site, because the site is not served over HTTPS."""
+
+    def __init__(self) -> None:
+        super().__init__(ErrorType.CONFIGURATION, "HTTPS")
+
+    def __str__(self) -> str:
+        return _("the phone only calls HTTPS addresses, and this site’s public URL is not one")
+
+
 class ForgedWebhookError(Exception):
     pass
 
@@ -91,6 +111,7 @@ class ForgedWebhookError(Exception):
 class Backend(ABC):
     default_url = ""
     default_rate = 10.0  # messages a second
+    call_out_rate = 0.0  # if higher than the rate, call-outs leave at this one: they are few, and cannot wait
     required: tuple[str, ...] = ()  # fields of Config
     is_threaded = True  # False: `send` writes to the database, so it runs in the caller's thread
 

@@ -1,6 +1,7 @@
 """Brevo's transactional SMS API."""
 
 import hashlib
+from dataclasses import replace
 
 import orjson
 from django.http import HttpRequest
@@ -8,6 +9,7 @@ from django.http import HttpRequest
 from boucle.foundation.core import sms
 from boucle.foundation.sms.backends.base import (
     Backend,
+    Capabilities,
     Incoming,
     Receipt,
     parse_object,
@@ -23,6 +25,9 @@ class BrevoBackend(Backend):
     default_url = "https://api.brevo.com/v3"
     default_rate = 50.0
     required = ("key", "sender")
+
+    def get_capabilities(self) -> Capabilities:
+        return replace(super().get_capabilities(), stop_wording=False)
 
     def send(self, message: OutgoingSms) -> str:
         body = {
@@ -40,8 +45,8 @@ class BrevoBackend(Backend):
     def classify_error(self, status: int, body: bytes) -> ErrorType:
         if b"not_enough_credits" in body:
             return ErrorType.CREDIT
-        is_about_number = any(word in body.lower() for word in (b"recipient", b"phone", b"number"))
-        if status == 400 and (b"sender" in body.lower() or not is_about_number):
+        is_about_number = any(word in body.lower() for word in (b"recipient", b"phone", b"mobile", b"invalid number"))
+        if status in (400, 422) and (b"sender" in body.lower() or not is_about_number):
             return ErrorType.CONFIGURATION
         return super().classify_error(status, body)
 

@@ -1,6 +1,8 @@
 """OVHcloud's SMS API. Receipts are pushed to us; replies are polled."""
 
 import hashlib
+import math
+import re
 import time
 from collections.abc import Iterator
 from dataclasses import replace
@@ -24,6 +26,8 @@ from boucle.foundation.sms.enums import ErrorType
 from boucle.foundation.sms.models import OutgoingSms
 
 IS_DELIVERED_BY_CODE = {"1": True, "2": False, "16": False}
+DELIVERED_PTT = "4"
+MAX_LENGTH = 918
 
 
 class OvhBackend(Backend):
@@ -37,7 +41,8 @@ class OvhBackend(Backend):
         if found.replies:
             rights += [f"GET {account}/incoming", f"GET {account}/incoming/*", f"DELETE {account}/incoming/*"]
         has_sender = bool(self.config.sender)
-        return replace(found, links=has_sender, rights=tuple(rights), calling_code="" if has_sender else "+33")
+        calling_code = "" if has_sender else "+33"
+        return replace(found, links=has_sender, rights=tuple(rights), calling_code=calling_code, max_length=MAX_LENGTH)
 
     def send(self, message: OutgoingSms) -> str:
         body = {
@@ -48,8 +53,11 @@ class OvhBackend(Backend):
             **({"sender": self.config.sender} if self.config.sender else {"senderForResponse": True}),
         }
         job = parse_response(self._call("POST", "/jobs", body))
-        if job.get("invalidReceivers") or not job.get("ids"):
+        if job.get("invalidReceivers"):
             raise GatewayError(ErrorType.RECIPIENT, "invalidReceivers")
+        if not job.get("ids"):
+            has_credit = float(job.get("creditsLeft", math.inf)) >= message.segments
+            raise GatewayError(ErrorType.CONFIGURATION if has_credit else ErrorType.CREDIT, "no ids")
         return str(job["ids"][0])
 
     def classify_error(self, status: int, body: bytes) -> ErrorType:
@@ -57,18 +65,37 @@ class OvhBackend(Backend):
 
         OVHcloud reports a wrong number with status 200, so a 400 means that our request is wrong.
         """
-        return ErrorType.CONFIGURATION if status == 400 else super().classify_error(status, body)
+        if b"NOT_GRANTED_CALL" in body:
+            return ErrorType.RIGHT
+        if b"enough credit" in body.lower():
+            return ErrorType.CREDIT
+        return ErrorType.CONFIGURATION if status in (400, 422) else super().classify_error(status, body)
 
     def parse_webhook(self, request: HttpRequest) -> list[Receipt | Incoming]:
-        is_delivered = IS_DELIVERED_BY_CODE.get(request.GET["dlr"])
-        return [] if is_delivered is None else [Receipt(is_delivered, request.GET["id"])]
+        """Parse a receipt. OVHcloud's guide puts the state in `description` and `ptt`; some clients read `dlr`."""
+        query = request.GET
+        if not {"dlr", "description", "ptt"} & query.keys():
+            raise KeyError("description")
+        codes = [query[name] for name in ("dlr", "description") if query.get(name) in IS_DELIVERED_BY_CODE]
+        if codes:
+            return [Receipt(IS_DELIVERED_BY_CODE[codes[0]], query["id"])]
+        return [Receipt(True, query["id"])] if query.get("ptt") == DELIVERED_PTT else []
 
     def fetch_incoming(self) -> Iterator[Incoming]:
+        """Yield the replies. One that cannot be read or deleted does not hide the others: its error is raised last."""
+        failure: Exception | None = None
         for number in sorted(orjson.loads(self._call("GET", "/incoming"))):
             path = f"/incoming/{int(number)}"
-            found = parse_response(self._call("GET", path))
-            yield Incoming(found["sender"], found["message"], f"ovh:{number}")
-            self._call("DELETE", path)
+            try:
+                found = parse_response(self._call("GET", path))
+                yield Incoming(found["sender"], found["message"], f"ovh:{number}")
+                self._call("DELETE", path)
+            except (GatewayError, KeyError) as error:
+                if isinstance(error, GatewayError) and error.error_type in (ErrorType.UNAVAILABLE, ErrorType.RATE):
+                    raise
+                failure = error
+        if failure:
+            raise failure
 
     def register_webhook(self) -> bool:
         self._call("PUT", "", {"callBack": self.config.webhook_url})
@@ -93,4 +120,10 @@ class OvhBackend(Backend):
             "X-Ovh-Timestamp": timestamp,
             "X-Ovh-Signature": f"$1${hashlib.new('sha1', signed.encode(), usedforsecurity=False).hexdigest()}",
         }
-        return self.request(method, url, body=body, headers=headers)
+        try:
+            return self.request(method, url, body=body, headers=headers)
+        except GatewayError as error:
+            if error.error_type != ErrorType.RIGHT:
+                raise
+            pattern = re.sub(r"\d+$", "*", path)
+            raise GatewayError(ErrorType.RIGHT, f"{method} /sms/{config.account}{pattern}") from error

@@ -107,5 +107,6 @@ def edit_settings(request: HttpRequest, key: str) -> HttpResponse:
         save_settings(values=form.get_values())
         return redirect(page.after_save(request, form))
     is_generic = key == "sms" and backends.get_backend_name() in ("generic", "kannel")
-    context = {"page": page, "form": form, "webhook": backends.build_webhook_url() if is_generic else ""}
+    webhook = backends.build_webhook_url() if is_generic else ""
+    context = {"page": page, "form": form, "webhook": webhook, "is_sms": key == "sms"}
     return render(request, "site/setup/settings.html", context, status=form_actions.get_form_status(form))

@@ -92,7 +92,7 @@ def _send_code(subscriber: AlertSubscriber) -> None:
     code, key = queries.compute_code(subscriber), f"alert-code:{subscriber.pk}"
     message = _("%(code)s is your code to get alerts. If you did not ask for it, ignore this message.") % {"code": code}
     if subscriber.channel == AlertChannel.SMS:
-        opt_out = phrases.get_phrase("opt_out", get_language()[:2]) if sms_queries.can_receive_replies() else ""
+        opt_out = phrases.get_phrase("opt_out", get_language()[:2]) if sms_queries.can_mention_stop() else ""
         enqueue.enqueue_sms(
             batch=key,
             number=subscriber.destination,
