@@ -1,6 +1,7 @@
 """Web Push: the site's VAPID key (RFC 8292), and one encrypted request to a browser's push service (RFC 8030, 8291)."""
 
 import base64
+import threading
 import time
 from urllib.parse import urlsplit
 
@@ -18,6 +19,10 @@ TOKEN_SECONDS = 12 * 60 * 60
 MAX_PAYLOAD_BYTES = 3993  # what remains of 4,096 bytes after encryption (RFC 8291, section 4)
 MAX_ENDPOINT_LENGTH = 1000
 AUTH_BYTES = 16
+TOKEN_REUSE_SECONDS = TOKEN_SECONDS // 2  # Apple asks that a token be renewed once an hour at most
+
+_tokens: dict[tuple[str, ...], tuple[float, str]] = {}  # (audience, subject, key) → (time of signing, header)
+_tokens_lock = threading.Lock()
 
 
 def get_public_key() -> str:
@@ -55,14 +60,8 @@ def send_push(endpoint: str, keys: dict[str, str], payload: dict[str, str], *, t
 
     The endpoint comes from a visitor, so only public IP addresses are contacted.
     """
-    parts = urlsplit(endpoint)
-    claims = {
-        "aud": f"{parts.scheme}://{parts.netloc}",
-        "exp": int(time.time()) + TOKEN_SECONDS,
-        "sub": f"https://{urlsplit(settings.ORIGIN).hostname}",
-    }
     headers = {
-        **Vapid02(_derive_key(), conf={"no-strict": True}).sign(claims),
+        "Authorization": _get_authorization(endpoint),
         "Content-Encoding": "aes128gcm",
         "TTL": str(ttl),
         "Urgency": "high",
@@ -84,6 +83,20 @@ def send_push(endpoint: str, keys: dict[str, str], payload: dict[str, str], *, t
         allows=http_client.is_public_ip,
         max_bytes=0,
     ).status
+
+
+def _get_authorization(endpoint: str) -> str:
+    """Return the VAPID header for an endpoint's push service. Each process reuses it for TOKEN_REUSE_SECONDS."""
+    parts, now = urlsplit(endpoint), time.time()
+    claims = {"aud": f"{parts.scheme}://{parts.netloc}", "sub": f"https://{urlsplit(settings.ORIGIN).hostname}"}
+    key = (*claims.values(), get_public_key())
+    with _tokens_lock:
+        for old in [each for each, (at, _header) in _tokens.items() if abs(now - at) > TOKEN_REUSE_SECONDS]:
+            del _tokens[old]
+        if key not in _tokens:
+            signed = Vapid02(_derive_key(), conf={"no-strict": True}).sign({**claims, "exp": int(now) + TOKEN_SECONDS})
+            _tokens[key] = now, signed["Authorization"]
+        return _tokens[key][1]
 
 
 def _serialize(payload: dict[str, str]) -> bytes:

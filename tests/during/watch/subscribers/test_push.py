@@ -45,6 +45,7 @@ class PushService(BaseHTTPRequestHandler):
         key = ec.EllipticCurvePublicKey.from_encoded_point(ec.SECP256R1(), base64.urlsafe_b64decode(fields["k"] + "=="))
         jwt.decode(fields["t"], key, ["ES256"], audience=self.server.url, options={"require": ["exp", "sub"]})
         self.server.received.append(json.loads(http_ece.decrypt(body, private_key=BROWSER_KEY, auth_secret=AUTH)))
+        self.server.tokens.append(fields["t"])
         self.send_response(self.server.status)
         self.end_headers()
 
@@ -56,6 +57,7 @@ class PushService(BaseHTTPRequestHandler):
 def service(crew):
     with HTTPServer(("127.0.0.1", 0), PushService) as server:
         server.url, server.received, server.status = f"http://127.0.0.1:{server.server_port}", [], 201
+        server.tokens = []
         threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True).start()
         subscribe(crew, f"{server.url}/device", AlertChannel.PUSH, push_keys=KEYS)
         send(crew)
@@ -131,3 +133,11 @@ def test_the_button_registers_the_worker_and_sends_the_subscription(page_with_wo
     page.get_by_role("button", name="notifications sur cet appareil").click()
     page.get_by_role("heading", name="est confirmée").wait_for()
     assert page.evaluate("navigator.serviceWorker.getRegistration('/alerts/').then(found => Boolean(found.active))")
+
+
+def test_a_token_is_reused_for_hours_and_then_renewed(reachable, monkeypatch):
+    start = web_push.time.time()
+    for hours in (0, 2, 7):
+        monkeypatch.setattr(web_push.time, "time", lambda hours=hours: start + hours * 3600)
+        web_push.send_push(f"{reachable.url}/{hours}", KEYS, {"tag": "a", "body": ""}, ttl=60)
+    assert reachable.tokens[0] == reachable.tokens[1] != reachable.tokens[2]
