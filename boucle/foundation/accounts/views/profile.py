@@ -80,6 +80,6 @@ def delete_account(request: HttpRequest) -> HttpResponse:
     if form.is_valid():
         actions.erase_account(user=user)
         logout(request)
-        return sign_in.clear_site_data(render(request, "accounts/deleted.html"))
+        return sign_in.clear_site_data(request, render(request, "accounts/deleted.html"))
     context = {"form": form, "orphans": queries.list_solely_coordinated(user)}
     return render(request, "accounts/delete.html", context, status=get_form_status(form))

@@ -102,9 +102,11 @@ class SignOutView(LogoutView):  # type: ignore[misc]  # allauth has no types
         response: HttpResponse = super().post(*args, **kwargs)
         if url:
             response = render(self.request, "accounts/leave.html", {"url": url, "is_signing_out": True})
-        return clear_site_data(response)
+        return clear_site_data(self.request, response)
 
 
-def clear_site_data(response: HttpResponse) -> HttpResponse:
-    response["Clear-Site-Data"] = '"storage"'
+def clear_site_data(request: HttpRequest, response: HttpResponse) -> HttpResponse:
+    """Tell the browser to erase its storage, unless leaving.js has done so to keep the device's push subscription."""
+    if request.POST.get("storage_erased") != "1":
+        response["Clear-Site-Data"] = '"storage"'
     return response

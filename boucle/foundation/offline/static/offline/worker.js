@@ -12,6 +12,7 @@ const MAX_PAGES = 60; // per cache
 const PLAN = /^\/plans\/[-\w]+\//, PLAN_COPY = /^\/plans\/[-\w]+\/offline\/(copy|lasting)\/$/;
 const FILE_URLS = /(?:href|src)="(\/static\/[^"]+\.(?:css|js|svg))"/g, HASHED = /\.[0-9a-f]{12}\.\w+$/;
 const GONE = [403, 404, 410];
+let saving = new AbortController(); // aborted and replaced at sign-out
 
 self.addEventListener("install", () => self.skipWaiting());
 self.addEventListener("activate", event => event.waitUntil(self.clients.claim()));
@@ -35,11 +36,17 @@ self.addEventListener("fetch", event => {
 });
 
 // A `refresh` message saves the listed pages, except those tried recently. A `save` message saves them now, and gets a
-// reply that says whether this succeeded.
+// reply that says whether this succeeded. A `stop` message abandons the saves in progress, and gets a reply once none
+// can write any more.
 self.addEventListener("message", event => {
-  const { refresh, save, user } = event.data;
-  if (refresh) event.waitUntil(switchUser(user).then(() => refreshPages([...refresh, CONFIG.fallback])).catch(() => {}));
-  if (save) event.waitUntil(Promise.all(save.map(path => download(path, PLANS))).then(saved => saved.every(Boolean), () => false).then(ok => event.ports[0].postMessage(ok)));
+  const { refresh, save, stop, user } = event.data, { signal } = saving;
+  if (stop) {
+    saving.abort();
+    saving = new AbortController();
+    event.waitUntil(storing.catch(() => {}).then(() => event.ports[0].postMessage(true)));
+  }
+  if (refresh) event.waitUntil(switchUser(user).then(() => refreshPages([...refresh, CONFIG.fallback], signal)).catch(() => {}));
+  if (save) event.waitUntil(Promise.all(save.map(path => download(path, signal, PLANS))).then(saved => saved.every(Boolean), () => false).then(ok => event.ports[0].postMessage(ok)));
 });
 
 const match = url => caches.match(url, { ignoreVary: true });
@@ -56,8 +63,8 @@ async function serveFile(request) {
 
 // Try the network first. Serve the saved copy if there is no network, the server fails or the request hangs.
 async function servePage(event, url) {
-  const path = url.pathname + url.search, fetched = fetchPage(path, event.request).catch(() => null);
-  event.waitUntil(fetched.then(response => response && !url.search && updateCopy(path, response.clone())).catch(() => {}));
+  const path = url.pathname + url.search, fetched = fetchPage(path, event.request).catch(() => null), { signal } = saving;
+  event.waitUntil(fetched.then(response => response && !url.search && updateCopy(path, response.clone(), signal)).catch(() => {}));
   const copy = await findCopy(url).catch(() => null);
   const response = await Promise.race([fetched, ...(copy || !url.search ? [giveUpAfter(copy ? SLOW : SLOW_WITHOUT_COPY)] : [])]);
   if (response && response.status < 500) return response;
@@ -110,7 +117,7 @@ async function deleteCopy(path) {
 // Saves a page that has the "offline" meta tag, and returns the saved HTML or "". Deletes the saved copy of a page that
 // this user may no longer read. A plan's copy stays in the PLANS cache if it is already there. Otherwise it is saved
 // only if `planCache` names a cache.
-async function updateCopy(path, response, planCache) {
+async function updateCopy(path, response, signal, planCache) {
   const isPlan = PLAN_COPY.test(path), isGone = response.type === "opaqueredirect" || GONE.includes(response.status);
   if (isGone) for (const each of isPlan ? ["copy/", "lasting/"].map(end => path.replace(/\w+\/$/, end)) : [path]) await deleteCopy(each);
   if (!response.ok || !response.headers.get("Content-Type")?.startsWith("text/html")) return "";
@@ -118,7 +125,7 @@ async function updateCopy(path, response, planCache) {
   let name = html.includes('<meta name="offline"') && (isPublic(response) ? PUBLIC : PRIVATE);
   if (isPlan && response.headers.has("X-Copied-At")) name = await caches.match(path, { cacheName: PLANS, ignoreVary: true }) ? PLANS : planCache;
   if (!name) return "";
-  await store(name, path, html, response);
+  await store(name, path, html, response, signal);
   return html;
 }
 
@@ -126,7 +133,7 @@ const listFiles = html => [...html.matchAll(FILE_URLS)].map(found => found[1]);
 let storing = Promise.resolve();
 
 // Download the page's static files first. If one fails, the previous copy of the page is kept.
-async function store(name, path, html, response) {
+async function store(name, path, html, response, signal) {
   const files = await caches.open(FILES);
   const fetchFile = async url => [url, HASHED.test(url) && await files.match(url, { ignoreVary: true }) || await fetch(url)];
   const fetched = await Promise.all([...new Set(listFiles(html))].map(fetchFile));
@@ -136,6 +143,7 @@ async function store(name, path, html, response) {
   headers.set("X-Saved-At", new Date().toISOString());
   // One page at a time, or pruning could delete the files of another.
   storing = storing.catch(() => {}).then(async () => {
+    if (signal.aborted) throw new Error("signed out");
     const known = (await files.keys()).map(request => new URL(request.url).pathname);
     const changed = fetched.filter(([url]) => !HASHED.test(url) || !known.includes(url));
     await Promise.all(changed.map(([url, file]) => files.put(url, file)));
@@ -155,10 +163,10 @@ async function pruneFiles(files) {
   for (const request of await files.keys()) if (!used.has(new URL(request.url).pathname)) await files.delete(request);
 }
 
-async function download(path, planCache) {
+async function download(path, signal, planCache) {
   const response = await fetchPage(path, path, { redirect: "manual", headers: { "Offline-Copy": "1", Accept: "text/html" } });
   if (response.status >= 500) throw new Error("server error");
-  return updateCopy(path, response, planCache);
+  return updateCopy(path, response, signal, planCache);
 }
 
 // Deletes the previous member's private pages when the user changes. The sign-in page does this too, but invitations
@@ -174,12 +182,13 @@ async function switchUser(user) {
 }
 
 // Download the pages one at a time, so that a weak connection stays usable.
-async function refreshPages(paths) {
+async function refreshPages(paths, signal) {
   const queue = new Set(paths);
   for (const path of queue) {
+    if (signal.aborted) return;
     const attempts = await caches.open(ATTEMPTS), last = await (await attempts.match(`/attempt${path}`))?.text();
     const isRecent = Math.abs(Date.now() - last) < (PLAN_COPY.test(path) ? REFRESH_PLAN_AFTER : REFRESH_AFTER);
-    const html = isRecent ? "" : await download(path, PRIVATE);
+    const html = isRecent ? "" : await download(path, signal, PRIVATE);
     if (!isRecent && !html) await attempts.put(`/attempt${path}`, new Response(Date.now()));
     for (const listed of /<meta name="offline" content="([^"]+)"/.exec(html)?.[1].split(" ") || []) queue.add(listed);
   }
