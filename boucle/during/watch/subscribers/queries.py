@@ -144,7 +144,7 @@ def find_by_link(token: str) -> AlertSubscriber | None:
     """Return the subscription that a private link names, or the one that replaced it."""
     pk = MANAGE_SIGNER.unsign(token)
     return find_subscriber(MANAGE_SIGNER, token) or (
-        AlertSubscriber.objects.filter(replaced=pk).first() if pk else None
+        AlertSubscriber.objects.filter(replaced=int(pk)).first() if pk else None
     )
 
 

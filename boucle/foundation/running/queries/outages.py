@@ -6,7 +6,6 @@ import time
 from dataclasses import dataclass
 from datetime import timedelta
 from pathlib import Path
-from typing import cast
 
 from django.conf import settings
 from django.db import connection, models
@@ -64,7 +63,7 @@ _cached: tuple[float, Outage] | None = None  # with its time on the monotonic cl
 def get_recent_outage() -> Outage:
     """Return the result of `detect_outage`, which each process repeats at most every OUTAGE_CHECK_SECONDS."""
     global _cached  # one state per process
-    interval = cast(float | None, settings.OUTAGE_CHECK_SECONDS)
+    interval = settings.OUTAGE_CHECK_SECONDS
     if interval is None:
         return Outage()
     if _cached is None or time.monotonic() - _cached[0] >= interval:
