@@ -19,6 +19,18 @@ class Status(models.TextChoices):
     FAILED = "failed", _("not delivered")
 
 
+class StepState(models.TextChoices):
+    """The state of one step of a test SMS."""
+
+    PASSED = "passed", _("step passed")
+    QUEUED = "queued", _("still queued")
+    WAITING = "waiting", _("nothing yet")
+    FAILED = "failed", _("step failed")
+    BLOCKED = "blocked", _("not reached")
+    UNSUPPORTED = "unsupported", _("not possible with this gateway")
+    NOT_ASKED = "not_asked", _("not part of this test")
+
+
 class ErrorType(models.TextChoices):
     """Why an SMS was not delivered, classified by who can fix it."""
 

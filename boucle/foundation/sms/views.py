@@ -3,11 +3,11 @@
 from typing import Any
 
 from django import forms
-from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
-from django.http import HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.crypto import constant_time_compare
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -19,11 +19,10 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import phones
 from boucle.foundation.core.fields import PhoneField
-from boucle.foundation.sms import backends, queries
-from boucle.foundation.sms.actions import outcome, receive, send
+from boucle.foundation.sms import backends, queries, rehearsals
+from boucle.foundation.sms.actions import outcome, receive, rehearse
 from boucle.foundation.sms.backends.base import ForgedWebhookError, GatewayError
-from boucle.foundation.sms.models import IncomingSms, OutgoingSms
-from boucle.foundation.territories.models import Territory
+from boucle.foundation.sms.models import IncomingSms
 
 
 class TestSmsForm(forms.Form):
@@ -80,8 +79,9 @@ def gateway_status(request: HttpRequest) -> HttpResponse:
         outcome.resume_sending(lifts_limit=action == "lift")
         return redirect("sms:status")
     if form.is_valid():
-        _send_test(request, form.cleaned_data["number"], territory)
-        return redirect("sms:status")
+        rehearse.start_rehearsal(number=form.cleaned_data["number"], territory=territory)
+        return redirect(reverse("sms:status", fragment="test"))
+    last_test = rehearsals.find_last(territory)
     context = {
         "form": form,
         "backend": backends.get_backend_name(),
@@ -90,16 +90,21 @@ def gateway_status(request: HttpRequest) -> HttpResponse:
         "reply_error": queries.get_reply_error(),
         "usage": queries.get_usage(),
         "counts": queries.count_by_status(),
-        "last_test": OutgoingSms.objects.filter(batch__startswith="test/").last(),
+        "last_test": last_test,
+        "steps": rehearsals.list_steps(last_test) if last_test else [],
         "unread_count": IncomingSms.objects.filter(next_at__isnull=False).count(),
     }
     return render(request, "sms/status.html", context, status=422 if form.errors else 200)
 
 
-def _send_test(request: HttpRequest, number: str, territory: Territory) -> None:
-    try:
-        send.send_now(number=number, text=_("Test message. There is nothing to do."), territory=territory, batch="test")
-    except GatewayError as error:
-        messages.error(request, _("The test was not sent: %(reason)s.") % {"reason": error})
-    else:
-        messages.success(request, _("The gateway accepted the test. Check that the phone receives it."))
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def open_test_link(request: HttpRequest, code: str) -> HttpResponse:
+    """Show the page that a test SMS links to; POST confirms it, because link previews also send a GET."""
+    message = rehearsals.find_by_code(code)
+    if message is None:
+        raise Http404
+    if request.method == "POST":
+        rehearse.add_mark(message=message, mark=rehearsals.Mark.OPENED)
+        return redirect("sms:test_link", code)
+    return render(request, "sms/test_link.html", {"is_opened": rehearsals.has_mark(message, rehearsals.Mark.OPENED)})

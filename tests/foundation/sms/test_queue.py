@@ -190,13 +190,15 @@ def test_an_sms_whose_receiver_fails_is_kept_and_tried_again(gateway, coordinato
 
 def test_a_coordinator_sends_a_test_and_reads_why_it_failed(gateway, coordinator):
     def try_number(number):
-        return coordinator.post("/state/sms/", {"do": "test", "number": number}, follow=True).text
+        page = coordinator.post("/state/sms/", {"do": "test", "number": number})
+        jobs.send_all_due()
+        return (coordinator.get(page.url) if page.status_code == 302 else page).text
 
     assert "portable complet" in try_number("04 65 71 00 01")
     gateway.failure = 401, {}
     assert "identifiants de ce site (HTTP 401)" in try_number("06 39 98 00 01")
     gateway.failure = None
-    assert "a accepté le test" in try_number("06 39 98 00 01")
+    assert "réussi" in try_number("06 39 98 00 01")
     assert (len(gateway.sent), queries.get_blocking_error()) == (1, None)
 
 

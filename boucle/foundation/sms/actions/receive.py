@@ -9,7 +9,7 @@ from django.db import transaction
 
 from boucle.foundation.core import clock, phones, text, wakeup
 from boucle.foundation.sms import backends, events, queries
-from boucle.foundation.sms.actions import enqueue, outcome
+from boucle.foundation.sms.actions import enqueue, outcome, rehearse
 from boucle.foundation.sms.backends.base import GatewayError, Incoming, Receipt
 from boucle.foundation.sms.enums import FINAL_ERRORS, ErrorType, Status
 from boucle.foundation.sms.models import IncomingSms, OptOut, OutgoingSms
@@ -141,7 +141,8 @@ def _dispatch(pk: int) -> None:
     message = IncomingSms.objects.select_for_update().filter(pk=pk, next_at__isnull=False).first()
     if message is None:  # another worker has passed it on
         return
-    is_taken = _apply_keyword(message) or any(
+    is_ours = _apply_keyword(message) or rehearse.record_reply(message)
+    is_taken = is_ours or any(
         any(answer for _receiver, answer in event.send(sender=IncomingSms, message=message))
         for event in (events.reply_received, events.unsolicited_received)
     )
