@@ -20,12 +20,12 @@ class ExchangeConfig(AppConfig):
         from boucle.during.exchange.board import facts
         from boucle.during.exchange.board import queries as board_queries
         from boucle.during.exchange.calls import actions as calls_actions
-        from boucle.during.exchange.matching.actions import erasure, periodic, sms_replies, withdrawal
+        from boucle.during.exchange.matching.actions import erasure, notifications, periodic, sms_replies, withdrawal
         from boucle.during.exchange.register.actions import purge_register
         from boucle.foundation.core import recompute_registry
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.lifecycle.enums import Verb
-        from boucle.foundation.sms.events import reply_received
+        from boucle.foundation.sms.events import purging, reply_received
 
         registry.register_kind(_build_need_kind())
         registry.register_kind(_build_offer_kind())
@@ -33,6 +33,7 @@ class ExchangeConfig(AppConfig):
         registry.register_job(
             registry.Job("neighbours", withdrawal.end_matches_if_withdrawn, ended, frozenset({"need", "offer"}))
         )
+        purging.connect(notifications.remember_texted)
         reply_received.connect(sms_replies.attach_reply)
         reply_received.connect(calls_actions.flag_sms_sender)
         registry.register_facts("exchange", facts.list_facts)

@@ -26,7 +26,7 @@ class WatchConfig(AppConfig):
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.situations.events import action_recorded
         from boucle.foundation.sms.events import unsolicited_received
-        from boucle.foundation.tasks.events import danger_noted, task_changed, task_ended
+        from boucle.foundation.tasks.events import danger_noted, task_changed
 
         registry.register_kind(_build_observation_kind())
         registry.register_kind(_build_notice_kind())
@@ -40,7 +40,6 @@ class WatchConfig(AppConfig):
         task_changed.connect(receivers.log_task_step)
         task_changed.connect(workspace_tasks.cancel_unsent_if_refused)
         task_changed.connect(workspace_tasks.notify_reopening)
-        task_ended.connect(workspace_tasks.notify_cancellation)
         action_recorded.connect(receivers.log_action)
         _register_overview_updates()
         _register_background_tasks()

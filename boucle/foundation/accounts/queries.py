@@ -5,6 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import date
+from itertools import groupby
 from typing import NamedTuple
 
 from django.conf import settings
@@ -259,3 +260,21 @@ def get_invitee_details(invitation: Invitation) -> dict[str, str]:
     people = [each.identity for each in registry.list_candidates(invitation.territory)]
     listed = next((people[index] for index in identity.pair([own], people).values()), own)
     return {"name": own.name or listed.name, "phone": own.phone or listed.phone}
+
+
+def list_responsible(territory_id: int, *conditions: Q) -> list[list[User]]:
+    """Return the active members whose scope covers a territory and meets `conditions`, in groups of equal rank.
+
+    The nearest territory comes first, and its regular holders come before their deputies.
+    """
+    scopes = Scope.objects.filter(*conditions, user__is_active=True, territory__inward__inside=territory_id)
+    ranked = scopes.annotate(distance=F("territory__inward__distance")).select_related("user")
+    ranks: dict[User, tuple[int, bool]] = {}
+    for scope in ranked.order_by("distance", "is_deputy", "id"):
+        ranks.setdefault(scope.user, (scope.distance, scope.is_deputy))
+    return [list(group) for _rank, group in groupby(ranks, key=ranks.__getitem__)]
+
+
+def list_nearest_coordinators(territory_id: int) -> list[User]:
+    """Return the present coordinators of the nearest territory that has any, or else their deputies."""
+    return next(iter(list_responsible(territory_id, match_present(), Q(post=Post.COORDINATOR))), [])

@@ -23,6 +23,8 @@ class OpenItem:
     situation_id: int | None = None
     due_at: datetime | None = None
     is_urgent: bool = False
+    is_danger: bool | None = None  # whether a person may be in danger, which wakes staff; None: if it is urgent
+    author_id: int | None = None  # the member who raised it, and so needs no notification
     summary: str = ""  # Replaces the crisis name and item kind in an urgent SMS. It must hold no personal data.
     owner: str = ""  # empty: unassigned
     # When escalation starts; None while somebody is handling the item on time. A later value restarts the escalation,
@@ -31,6 +33,10 @@ class OpenItem:
     # Returns the on-call members, who are notified instead of the nearest staff. Called only when a notification is
     # due.
     list_on_call: Callable[[], Sequence[Any]] = list
+
+    @property
+    def wakes(self) -> bool:
+        return self.is_urgent if self.is_danger is None else self.is_danger
 
 
 @dataclass(frozen=True, kw_only=True)

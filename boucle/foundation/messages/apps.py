@@ -15,14 +15,13 @@ class MessagesConfig(AppConfig):
         from boucle.foundation.messages import jobs, queries
         from boucle.foundation.messages.actions import enqueue, reminders, sms
         from boucle.foundation.messages.actions.task_emails import notify_task_ended, notify_task_owner
-        from boucle.foundation.sms.events import attention_needed, delivery_failed
+        from boucle.foundation.sms.events import attention_needed
         from boucle.foundation.tasks import events
 
         registry.register_job(registry.Job("tell_author", jobs.notify_author, frozenset(jobs.DECISION_TEMPLATES)))
         events.task_assigned.connect(notify_task_owner)
         events.task_ended.connect(notify_task_ended)
         invitation_closed.connect(enqueue.cancel_invitation_email)
-        delivery_failed.connect(sms.mark_undelivered)
         attention_needed.connect(sms.notify_gateway_problem)
         emails = registry.PeriodicTask(
             "letters", 3, jobs.send_all_due, threads=SENDER_THREADS, next_in=queries.seconds_until_next

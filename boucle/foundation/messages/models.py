@@ -1,6 +1,6 @@
 """The outgoing queue, subscriptions and the demo mailbox.
 
-An `OutgoingEmail` (email or SMS) that cannot be sent records its error and stays until staff retry or discard it. A
+An `OutgoingEmail` that cannot be sent records its error and stays until staff retry or discard it. A
 `Subscription` follows a theme of a territory, or a saved search.
 """
 
@@ -14,6 +14,8 @@ from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.enums import DeliveryState, ErrorType, Frequency
 from boucle.foundation.situations.models import Theme
+from boucle.foundation.sms.enums import Status
+from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories.models import Territory
 
 # An email still unsent after this delay is shown as failed. This covers a stopped worker, which records no error.
@@ -81,6 +83,15 @@ class OutgoingEmail(models.Model):
         if self.trouble or self.next_at is None or clock.now() - self.created_at > MAX_PENDING:
             return DeliveryState.FAILED
         return DeliveryState.PENDING
+
+
+def get_delivery_state(message: OutgoingEmail | OutgoingSms | None) -> DeliveryState:
+    """Return the state of a message on either channel. None stands for a message that could not be queued."""
+    if isinstance(message, OutgoingEmail):
+        return message.delivery_state
+    if message is None or message.needs_call:
+        return DeliveryState.FAILED
+    return DeliveryState.PENDING if message.status == Status.QUEUED else DeliveryState.SENT
 
 
 class Subscription(models.Model):

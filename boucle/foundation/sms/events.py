@@ -8,8 +8,8 @@ reply_received = Signal()
 # Sent with `message` if the SMS is neither a keyword nor an answer. A receiver returns True if staff will read it.
 unsolicited_received = Signal()
 
-# Sent with `message`, an OutgoingSms that the gateway accepted and then reported as not delivered.
-delivery_failed = Signal()
+# Sent with `before`, just before the messages created earlier are deleted.
+purging = Signal()
 
 # Sent with `number` when somebody who had replied STOP accepts messages again.
 opt_out_removed = Signal()

@@ -110,6 +110,7 @@ POLICIES = {
     "watch.Message": Policy(
         {"is_unread": _greatest, "is_urgent": _greatest, "copies_id": keep_site}, is_duplicate_same=True
     ),
+    "watch.Reply": BOOKKEEPING,
     "watch.SimilarityKey": BOOKKEEPING,
     "watch.SituationReport": Policy({"sent_to": _greatest}, numbered_within="room", published_in="signed_at"),
     "watch.PublicAlert": Policy(published_in="sent_at"),

@@ -13,6 +13,7 @@ from boucle.before.plans.enums import MilestoneType, Stage
 from boucle.before.plans.law.actions import reminders
 from boucle.before.plans.models import Plan, Reminder, Section
 from boucle.foundation.accounts import actions as accounts_actions
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contribution
@@ -169,9 +170,9 @@ def test_a_section_triggers_a_new_reminder_after_its_next_review(moment: datetim
 def test_deputies_and_the_level_above_are_notified_when_nobody_else_is_there(moment: datetime) -> None:
     plan = plan_due()
     above = accounts.coordinator(contributions.metropole(), email="metropole@lyon.example")
-    assert reminders.find_coordinators(plan.territory_id) == [plans_factories.manager(plan)]
+    assert accounts_queries.list_nearest_coordinators(plan.territory_id) == [plans_factories.manager(plan)]
     accounts_actions.set_absence(user=plans_factories.manager(plan), until=date(2027, 12, 31))
-    assert reminders.find_coordinators(plan.territory_id) == [above]
+    assert accounts_queries.list_nearest_coordinators(plan.territory_id) == [above]
 
 
 @pytest.mark.django_db

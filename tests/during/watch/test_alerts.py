@@ -156,7 +156,7 @@ def test_staff_are_emailed_about_an_expiry_until_a_person_decides(crew: Crew, de
     alert = send(crew)
     with clock.freeze(alert.expires_at + delay):
         reminders.log_expiring_alerts()
-        assert escalation.escalate_emergencies() == 1
+        assert escalation.escalate_items() == 1
     assert "alerte" in OutgoingEmail.objects.latest("pk").context["items"][0]["status"]
     with clock.freeze(alert.expires_at + timedelta(days=4)):
         reminders.log_expiring_alerts()
@@ -168,6 +168,6 @@ def test_staff_are_emailed_before_and_after_an_alert_kept_at_closing_expires(cre
     situations_actions.close(situation=crew.room.situation, by=crew.mayor, report={})
     assert escalation.escalate_items() == 0
     with clock.freeze(alert.expires_at - timedelta(minutes=20)):
-        assert escalation.escalate_emergencies() == 1
-    with clock.freeze(alert.expires_at + timedelta(minutes=1)):
+        assert escalation.escalate_items() == 1
+    with clock.freeze(alert.expires_at + timedelta(minutes=41)):  # digests are an hour apart
         assert escalation.escalate_items() == 1

@@ -227,18 +227,14 @@ def test_a_cancelled_task_is_logged_and_its_unsent_instruction_replaced(crew):
     assert "abandonnée" in crew.room.entries.first().text
 
 
-def test_each_new_emergency_is_texted_to_staff_up_to_a_limit_that_the_last_sms_announces(crew, gateway, monkeypatch):
-    monkeypatch.setattr(escalation, "MAX_SMS_PER_WINDOW", 2)
+def test_an_emergency_is_texted_to_staff_without_its_text(crew, gateway):
     User.objects.filter(pk=crew.mayor.pk).update(phone="06 39 98 00 01")
-    with clock.freeze(clock.now()):
-        for text in (DROWNING, "Ma mère ne respire plus, 3 rue Haute", "Au secours, un enfant est emporté au pont"):
-            receive(crew.room, text)
-            escalation.escalate_emergencies()
-        sms_jobs.send_all_due()
-    first, last = sorted((text for _number, text in gateway.sent), key=len)
-    assert sms.transliterate(f"URGENT. {crew.room.situation.name}. Signalements : 1 en attente.") in first
-    assert "noie" not in first
-    assert "sans SMS" in last and "sans SMS" not in first
+    receive(crew.room, DROWNING)
+    escalation.escalate_emergencies()
+    sms_jobs.send_all_due()
+    [(_number, text)] = gateway.sent
+    assert sms.transliterate(f"URGENT. {crew.room.situation.name}. Signalements : 1 en attente.") in text
+    assert "noie" not in text
 
 
 def test_only_the_last_reminder_is_sent_after_a_mail_outage(crew):

@@ -1,14 +1,19 @@
 """Neighbours with only a mobile number get an SMS; when it fails, staff are asked to call them."""
 
+from datetime import timedelta
+
 import pytest
 from django.conf import settings
 
 from boucle.during.exchange.matching.actions import workflow
 from boucle.during.exchange.models import Match, SmsReply
+from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs
 from boucle.foundation.messages.models import OutgoingEmail
-from boucle.foundation.sms.actions import receive
+from boucle.foundation.sms import jobs as sms_jobs
+from boucle.foundation.sms.actions import enqueue, receive
 from boucle.foundation.sms.backends.base import Receipt
+from boucle.foundation.sms.models import OutgoingSms
 from tests.factories import exchange
 from tests.foundation.sms.helpers import reply
 
@@ -22,6 +27,7 @@ def ask_somebody_without_mail(phone="06 39 98 08 99"):
     OutgoingEmail.objects.all().delete()  # the receipt was for an address
     workflow.propose_match(need=need, offer=exchange.offer(place)[0], user=None)
     jobs.send_due()
+    sms_jobs.send_all_due()
 
 
 def test_a_gateway_url_alone_selects_the_generic_protocol(gateway, monkeypatch):
@@ -37,7 +43,7 @@ def test_a_gateway_url_alone_selects_the_generic_protocol(gateway, monkeypatch):
 def test_only_a_wrong_number_is_not_retried_and_every_failure_asks_for_a_call(gateway, status, is_retried):
     gateway.failure = status, {}
     ask_somebody_without_mail()
-    assert (OutgoingEmail.objects.exclude(trouble="").get().next_at is not None) == is_retried
+    assert (OutgoingSms.objects.exclude(error="").get().next_at is not None) == is_retried
     assert len(exchange.items("callback")) == 1
 
 
@@ -45,6 +51,13 @@ def test_a_failed_receipt_asks_for_a_call(gateway):
     ask_somebody_without_mail()
     receive.record_events([Receipt(is_delivered=False, gateway_id="1001")])
     assert len(exchange.items("callback")) == 1
+
+
+def test_a_sent_sms_does_not_become_a_call_when_it_is_purged(gateway):
+    ask_somebody_without_mail()
+    with clock.freeze(clock.now() + timedelta(days=31)):
+        assert enqueue.purge_messages()
+        assert not exchange.items("callback")
 
 
 def test_of_two_numbers_the_mobile_gets_the_text_message(gateway):
@@ -59,7 +72,7 @@ def test_a_landline_gets_no_text_message(gateway):
 
 def test_without_a_gateway_no_sms_is_queued():
     ask_somebody_without_mail()
-    assert not OutgoingEmail.objects.filter(contact__email="").exists()
+    assert not OutgoingSms.objects.exists() and len(exchange.items("callback")) == 1
 
 
 @pytest.mark.parametrize(("text", "agrees"), [("Oui, merci !", True), ("NON", False), ("Oui mais demain", None)])

@@ -20,7 +20,7 @@ class Reply(NamedTuple):
 
 
 def parse_reply(message: str) -> Reply | None:
-    folded = text.fold(message)
+    folded = re.sub(r"\ba (?=\d+ ?m)", "", text.fold(message))  # "à 20 min" is a delay, but "à 2 h" may be a time
     delays = DELAY.findall(folded)
     words = set(re.findall(r"\w+", DELAY.sub(" ", folded)))
     if words - YES - NO - FILLERS or len(delays) > 1 or "?" in message:

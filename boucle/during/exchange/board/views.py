@@ -150,7 +150,7 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
     _set_helper_names(matches, user)
     active_match = next((match for match in matches if match.standing in ACTIVE_STATUSES), None)
     reported = [match for match in matches if match.is_reported]
-    notifications = list(need.notifications.select_related("letter", "contact", "called_by", "match"))
+    notifications = list(need.notifications.select_related("letter", "sms", "contact", "called_by", "match"))
     undelivered = [each for each in notifications if each.is_callback]
     context: dict[str, object] = {
         "need": need,

@@ -56,7 +56,7 @@ def build_visible_match(match: Match, *, is_helper: bool) -> VisibleMatch:
     name, street = (contact.name, contact.street) if contact else ("", "")
     if match.standing != MatchStatus.AGREED or match.is_paused or not match.need.is_open:
         return VisibleMatch(match, is_helper, name)  # the report form names the other side
-    sent = {each.mark: each for each in match.notifications.filter(event=Event.NOTE).select_related("letter")}
+    sent = {each.mark: each for each in match.notifications.filter(event=Event.NOTE).select_related("letter", "sms")}
     notes = [(note, sent.get(str(note.pk))) for note in match.notes.filter(is_withheld=False)]
     is_withheld = is_text_withheld(match)
     if is_helper and not is_withheld:

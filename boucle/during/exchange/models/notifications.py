@@ -7,9 +7,13 @@ from boucle.during.exchange.enums import Event
 from boucle.during.exchange.models.needs import Match, Need
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.enums import DeliveryState
-from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.messages.models import OutgoingEmail, get_delivery_state
+from boucle.foundation.sms.enums import Status
+from boucle.foundation.sms.models import OutgoingSms
 
 MAX_UNANSWERED_CALLBACKS = 3
+SMS_SENT = models.Q(sms__status__in=(Status.SENT, Status.DELIVERED))
+UNSENT = models.Q(letter__sent_at=None, was_texted=False) & ~SMS_SENT
 
 
 class Notification(models.Model):
@@ -22,8 +26,10 @@ class Notification(models.Model):
     is_for_helper = models.BooleanField()
     event = models.CharField(max_length=10, choices=Event.choices)
     text = models.TextField(blank=True)
-    # The email or SMS that carries this notification.
+    # The email, or else the SMS, that carries this notification.
     letter = models.ForeignKey(OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+")
+    sms = models.ForeignKey(OutgoingSms, models.SET_NULL, null=True, blank=True, related_name="+")
+    was_texted = models.BooleanField(default=False)  # by an SMS that has since been purged
     created_at = models.DateTimeField()
     is_obsolete = models.BooleanField(default=False)  # answered or superseded
     # Unanswered calls in a row. A requester's count covers all of their notifications.
@@ -47,9 +53,12 @@ class Notification(models.Model):
         return self.key.split(":")[-2]
 
     @property
+    def delivery_state(self) -> DeliveryState:
+        return DeliveryState.SENT if self.was_texted else get_delivery_state(self.letter or self.sms)
+
+    @property
     def is_callback(self) -> bool:
-        has_failed = self.letter is None or self.letter.delivery_state == DeliveryState.FAILED
-        return has_failed and self.called_at is None and not self.is_obsolete
+        return self.delivery_state == DeliveryState.FAILED and self.called_at is None and not self.is_obsolete
 
     @property
     def is_warning(self) -> bool:

@@ -3,11 +3,9 @@
 from dataclasses import dataclass
 from uuid import UUID
 
-from django.conf import settings
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
-from boucle.during.watch import queries
 from boucle.during.watch.enums import EntryKind
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import LogEntry, Room
@@ -16,7 +14,6 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import text as core_text
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 
 MAX_REASON_LENGTH = 300
@@ -25,7 +22,7 @@ MAX_REASON_LENGTH = 300
 @dataclass(frozen=True)
 class Approver:
     user: User
-    email: OutgoingEmail | None  # None if the user became an approver after the request was emailed
+    email: OutgoingEmail | None  # None if the user was off duty, or not yet an approver, when the request was emailed
 
 
 def list_approvers(room: Room, *, uid: UUID, writer_id: int) -> list[Approver]:
@@ -39,15 +36,19 @@ def list_approvers(room: Room, *, uid: UUID, writer_id: int) -> list[Approver]:
 
 
 def notify_approvers(*, room: Room, uid: UUID, writer_id: int, subject: str, path: str) -> None:
-    """Email each approver once per draft, however often it is edited."""
-    prefix = f"[{_('Exercise')}] " if queries.is_exercise(room) else ""
+    """Email the approvers on duty, or else every approver, once per draft, however often it is edited."""
+    approvers = select_approvers(room, writer_id)
+    seated = approvers.filter(pk__in=room.seats.filter(until=None).values("user"))
     situation = f"{room.situation.territory.name}, {room.situation.name}"
-    text = "\n".join([f"{prefix}{subject}", situation, "", _("Please read it now:"), settings.ORIGIN + path])
-    for user in select_approvers(room, writer_id):
-        once = {"subject": f"{prefix}{subject}", "text": text}
-        messages_actions.enqueue_email(
-            template=Template.PRERENDERED, dedupe=_build_dedupe_key(uid, user), user=user, once=once
-        )
+    messages_actions.notify(
+        to=seated or approvers,
+        key=f"approval:{uid}",
+        territory=room.situation.territory,
+        situation=room.situation,
+        text="\n".join([subject, situation, "", _("Please read it now:")]),
+        path=path,
+        email=messages_actions.Email(subject),
+    )
 
 
 def cancel_approval_emails(uid: UUID) -> None:

@@ -100,6 +100,7 @@ def _build_outlasting_alert_item(alert: PublicAlert) -> OpenItem:
         since=alert.written_at,
         due_at=alert.expires_at,
         is_urgent=reminder_at is not None and expired_at is None,
+        is_danger=False,
         unattended_since=expired_at or reminder_at,
     )
 

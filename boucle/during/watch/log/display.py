@@ -7,6 +7,7 @@ from datetime import timedelta
 from django.db.models import Prefetch, QuerySet
 
 from boucle.during.watch.enums import OPEN_ENTRY_KINDS
+from boucle.during.watch.log import danger
 from boucle.during.watch.models import LogEntry, LogFile, Strike, Tick
 from boucle.foundation.core import clock, text
 
@@ -30,6 +31,10 @@ class DisplayEntry:
     @property
     def is_open(self) -> bool:
         return self.entry.kind in OPEN_ENTRY_KINDS and self.strike is None and not self.settled_by
+
+    @property
+    def looks_urgent(self) -> bool:
+        return self.strike is None and danger.looks_urgent(self.entry)
 
     @property
     def is_due(self) -> bool:

@@ -2,14 +2,16 @@
 
 from typing import Any
 
+from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from boucle.during.watch.enums import Origin
 from boucle.during.watch.log import display, views
-from boucle.during.watch.log.actions import annotations
+from boucle.during.watch.log.actions import annotations, submission
 from boucle.during.watch.log.forms import EntryForm
 from boucle.during.watch.models import LogEntry, LogFile
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
@@ -93,6 +95,9 @@ def _render_entry(
         **views.build_form_context(ctx, form),
         "line": shown,
         "lines": [shown],
+        "followed": ctx.room.messages.filter(origin=Origin.LOG, external_id=str(entry.uid))
+        .values_list("signal", flat=True)
+        .first(),
         "error_message": error_message,
         "why": request.POST.get("why", ""),
     }
@@ -113,6 +118,16 @@ def acknowledge_entry(request: HttpRequest, number: int) -> HttpResponseBase:
     )
     query = request.POST.get("query", "")
     return redirect(reverse("watch:log", args=[number]) + (f"?{query}" if query else "") + f"#ligne-{entry.number}")
+
+
+@require_POST
+@room_view
+def follow_entry(request: HttpRequest, number: int, line: int) -> HttpResponseBase:
+    """Follow a log entry as an emergency, and open its signal."""
+    ctx = get_room_context(request, number)
+    signal = submission.follow_as_emergency(entry=_get_entry_or_404(ctx, line), user=ctx.user)
+    messages.warning(request, _("This entry is followed as an emergency. If a life is in danger, call 112."))
+    return redirect("watch:signal", number, signal.pk)
 
 
 @require_POST

@@ -11,10 +11,11 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from boucle.during.watch.log import display, exports, listing
+from boucle.during.watch.log import danger, display, exports, listing
 from boucle.during.watch.log.actions.submission import submit_entry
 from boucle.during.watch.log.filters import LogFilter
 from boucle.during.watch.log.forms import EntryForm
+from boucle.during.watch.models import LogEntry
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import attachments as core_attachments
 from boucle.foundation.core import clock, csv_writer, downloads, ids
@@ -40,14 +41,19 @@ def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
         return _serve_cached_page(request, ctx)
     form = EntryForm(request.POST, room=ctx.room)
 
+    written: list[LogEntry] = []
+
     def write() -> None:
         draft = form.build_draft(core_attachments.clean_uploads(request.FILES.getlist("files")))
         entry = submit_entry(room=ctx.room, draft=draft, user=ctx.user, role=ctx.role)
+        written.append(entry)
         if "back" in request.GET and ctx.room.messages.filter(external_id=str(entry.uid)).exists():
             messages.warning(request, _("This entry is followed as an emergency. If a life is in danger, call 112."))
 
     if not form_actions.run_form_action(form, write):
         return _render_log(request, ctx, form)
+    if request.GET.get("back") == "overview" and danger.looks_urgent(written[0]):
+        return redirect("watch:line", ctx.room.pk, written[0].number)  # which asks whether somebody is in danger
     if request.GET.get("back") == "overview":
         messages.success(request, _("Saved in the log."))
         return redirect("watch:board", ctx.room.pk)

@@ -7,7 +7,7 @@ from boucle.during.watch.models.publications import PublicAlert, Reader, Situati
 from boucle.during.watch.models.resources import Commitment, Resource
 from boucle.during.watch.models.room import FieldMember, Room, Seat
 from boucle.during.watch.models.shelters import Household, RegisterAccess, Shelter
-from boucle.during.watch.models.signals import Check, Message, Notice, Observation, Signal, SimilarityKey
+from boucle.during.watch.models.signals import Check, Message, Notice, Observation, Reply, Signal, SimilarityKey
 from boucle.during.watch.models.sources import ExternalAlert, GaugeReading, Proposal, ServiceQuota, Source, Worsening
 from boucle.during.watch.models.subscribers import (
     AlertCall,
@@ -42,6 +42,7 @@ __all__ = [
     "Reader",
     "RegisterAccess",
     "ReplacedSubscriber",
+    "Reply",
     "RequestStep",
     "Resource",
     "ResourceRequest",

@@ -12,6 +12,9 @@ from boucle.during.watch.enums import MessageCategory, Origin, Topic, Urgency, V
 from boucle.during.watch.models.room import Room
 from boucle.during.watch.models.sources import Source
 from boucle.foundation.lifecycle.models import Contact, Contribution, KindQuerySet
+from boucle.foundation.messages.enums import DeliveryState
+from boucle.foundation.messages.models import get_delivery_state
+from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.tasks.models import Task
 
 USER = settings.AUTH_USER_MODEL
@@ -104,6 +107,8 @@ class Message(models.Model):
     text = models.TextField(max_length=4000)
     author = models.CharField(max_length=64, blank=True)
     contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
+    # The member who took the call or wrote the log entry.
+    entered_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     address = models.URLField(max_length=500, blank=True)  # link to the original
     place = models.CharField(max_length=200, blank=True)  # as entered in the place field
     lat = models.FloatField(null=True, blank=True)  # house or street level, never a commune centre
@@ -131,6 +136,26 @@ class Message(models.Model):
 
     def __str__(self) -> str:
         return self.text[:60]
+
+
+class Reply(models.Model):
+    """An SMS to the sender of a message. The SMS queue erases its own copy of the text."""
+
+    message = models.ForeignKey(Message, models.CASCADE, related_name="replies")
+    text = models.TextField()
+    by = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")  # null: automatic
+    at = models.DateTimeField()
+    sms = models.OneToOneField(OutgoingSms, models.CASCADE, related_name="+")  # so the text is purged with it
+
+    class Meta:
+        ordering = ["id"]
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+    @property
+    def delivery_state(self) -> DeliveryState:
+        return get_delivery_state(self.sms)
 
 
 class SimilarityKey(models.Model):

@@ -101,5 +101,6 @@ def _build_item(request: Any) -> OpenItem:
         situation_id=request.room_id,
         since=request.stuck_since or request.created_at,
         is_urgent=request.is_incoming and request.state == Kind.ASKED and not request.is_exercise,
+        is_danger=False,
         unattended_since=if_past(due_at),
     )

@@ -223,4 +223,4 @@ def _select_rows(source: ItemSource, situation: Situation | None, territory_ids:
 def _load_escalations(items: list[OpenItem]) -> dict[str, Escalation]:
     keys = [item.key for item in items if item.is_urgent or item.unattended_since]
     emails = Prefetch("emails", OutgoingEmail.objects.select_related("user").defer("context", "once"))
-    return {found.key: found for found in Escalation.objects.filter(key__in=keys).prefetch_related(emails)}
+    return {found.key: found for found in Escalation.objects.filter(key__in=keys).prefetch_related(emails, "sms")}

@@ -81,6 +81,8 @@ def _build_signal_item(signal: Any) -> OpenItem:
         since=signal.unread_since or signal.first_at,
         due_at=None if is_urgent and signal.unread else due_at,  # an unread emergency is due at once
         is_urgent=is_urgent,
+        is_danger=is_urgent or (signal.is_borderline and bool(signal.unread)),
+        author_id=signal.unread[0].entered_by_id if signal.unread else None,
         owner=str(signal.holder) if verification_queries.is_claimed(signal) else signal.task_role or "",
         unattended_since=if_past(due_at),
     )
@@ -100,14 +102,15 @@ def _build_task_source() -> ItemSource:
         territory_field="territory",
         situation_field="situation",
         urgent=Q(is_urgent=True),
-        unattended=Q(has_signal=True) | Q(due_at__lte=now) | Q(due_at=None),
+        unattended=Q(has_signal=True) | Q(due_at__lte=now),
     )
 
 
 def _build_task_item(task: Any) -> OpenItem:
     is_started = task.standing == TaskStatus.UNDER_WAY
     due_at = task.due_at and max(task.due_at, task.created_at + tasks_engine.IMMEDIATE_GRACE)
-    if due_at is None and (task.has_signal or not is_started):  # a default deadline lets it escalate
+    # Somebody waits for a signal's task. Any other task without a deadline is a standing duty.
+    if due_at is None and task.has_signal:
         due_at = task.created_at + DEFAULT_TASK_DELAY
     late_since = if_past(due_at)
     # After closing, the daily reminder replaces escalation, but only if the task has a deadline and an active owner.
@@ -145,11 +148,12 @@ def _build_log_entry_source() -> ItemSource:
         # A closed log cannot be written to, so its entries can no longer be settled.
         rows=entries.filter(room__in=Room.objects.filter(situation__closed_at=None))  # so that an index is used
         .select_related("room__situation")
-        .order_by("-priority", F("due_at").asc(nulls_last=True), "number"),
+        .annotate(is_urgent=Q(priority=Priority.URGENT, written_by__isnull=False))
+        .order_by("-is_urgent", "-priority", F("due_at").asc(nulls_last=True), "number"),
         build=_build_log_entry_item,
         territory_field="room__situation__territory",
         situation_field="room__situation",
-        urgent=Q(priority=Priority.URGENT),
+        urgent=Q(priority=Priority.URGENT, written_by__isnull=False),
         unattended=Q(due_at__lte=clock.now()) | Q(written_by=None, kind=EntryKind.QUESTION),
     )
 
@@ -166,7 +170,8 @@ def _build_log_entry_item(entry: LogEntry) -> OpenItem:
         situation_id=entry.room_id,
         since=entry.happened_at,
         due_at=entry.due_at,
-        is_urgent=entry.priority == Priority.URGENT,
+        is_urgent=entry.priority == Priority.URGENT and entry.written_by_id is not None,
+        is_danger=False,
         owner=entry.role,
         unattended_since=if_past(entry.due_at) or (entry.written_at if is_about_alert else None),
     )

@@ -12,10 +12,10 @@ from django.db.models import Case, Count, Exists, OuterRef, Prefetch, Q, QuerySe
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch.enums import MessageCategory, Origin, Topic, Urgency, VerificationLevel
-from boucle.during.watch.models import Message, Observation, Room, Signal
+from boucle.during.watch.models import Message, Observation, Reply, Room, Signal
 from boucle.during.watch.queries import is_exercise
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories.queries import match_within
@@ -163,12 +163,18 @@ def list_message_rows(signal: Signal) -> list[MessageRow]:
     observed = Observation.objects.filter(contribution=OuterRef("contribution"), photo__isnull=False)
     rows = (
         signal.messages.select_related("source", "contact", "contribution")
-        .prefetch_related("contribution__contacts")
+        .prefetch_related("contribution__contacts", Prefetch("replies", Reply.objects.select_related("sms", "by")))
         .annotate(is_copy=Q(copies__isnull=False), own_photo=Q(photo__isnull=False), observed=Exists(observed))
         .defer("photo")
         .order_by("-is_unread", Case(When(is_unread=True, is_urgent=True, then=0), default=1), "is_copy", "-id")
     )[:MAX_SHOWN]
     return [MessageRow(message, message.own_photo or message.observed, _list_contacts(message)) for message in rows]
+
+
+def find_mobile(message: Message) -> str:
+    """Return the mobile number of a message's sender in E.164, or "" if they gave none."""
+    country = message.room.situation.territory.country
+    return phones.find_mobile(", ".join(contact.phone for contact in _list_contacts(message) if contact.phone), country)
 
 
 def _list_contacts(message: Message) -> list[Contact]:

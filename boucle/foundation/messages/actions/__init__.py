@@ -1,4 +1,4 @@
-"""Queue and deliver emails, and manage subscriptions."""
+"""Notify people, queue and deliver emails, and manage subscriptions."""
 
 from boucle.foundation.messages.actions.deliver import claim_next_email, deliver_email, release_dead_claims
 from boucle.foundation.messages.actions.enqueue import (
@@ -17,7 +17,9 @@ from boucle.foundation.messages.actions.enqueue import (
     send_receipt,
     send_review_request,
 )
+from boucle.foundation.messages.actions.notifier import Addressee, Email, Notified, cancel_notifications, notify
 from boucle.foundation.messages.actions.outcome import MailServerDownError, reset_skewed_emails, retry_emails
+from boucle.foundation.messages.actions.sms import answer_sms, find_last_sms
 from boucle.foundation.messages.actions.subscriptions import (
     confirm_subscription,
     process_next_digest,
@@ -25,15 +27,20 @@ from boucle.foundation.messages.actions.subscriptions import (
     subscribe,
     unsubscribe,
 )
-from boucle.foundation.messages.actions.task_emails import build_task_context, notify_task_contact
+from boucle.foundation.messages.actions.task_emails import build_task_context, format_assignment, notify_task_contact
 
 __all__ = [
+    "Addressee",
+    "Email",
     "MailServerDownError",
+    "Notified",
+    "answer_sms",
     "build_contribution_context",
     "build_review_request_key",
     "build_task_context",
     "can_notify_author",
     "cancel_emails",
+    "cancel_notifications",
     "cancel_unsent",
     "claim_next_email",
     "confirm_subscription",
@@ -41,7 +48,10 @@ __all__ = [
     "deliver_email",
     "enqueue_email",
     "enqueue_prerendered",
+    "find_last_sms",
+    "format_assignment",
     "match_emailable_author",
+    "notify",
     "notify_assignees",
     "notify_author",
     "notify_decision",

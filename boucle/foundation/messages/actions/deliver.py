@@ -23,10 +23,9 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.text import clean_email
 from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.messages import engine, queries
-from boucle.foundation.messages.actions import outcome, sms
-from boucle.foundation.messages.enums import ErrorType, Template
+from boucle.foundation.messages.actions import outcome
+from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import OutgoingEmail
-from boucle.foundation.sms import queries as sms_queries
 
 logger = logging.getLogger(__name__)
 
@@ -74,7 +73,7 @@ def _is_other_process_alive(pid: int) -> bool:
 
 
 def deliver_email(*, email: OutgoingEmail, backend: BaseEmailBackend) -> bool:
-    """Send a claimed email or SMS and return whether it was sent.
+    """Send a claimed email and return whether it was sent.
 
     A failure is recorded on the email's row. If the mail server accepts nothing, the whole queue is postponed and
     MailServerDownError is raised.
@@ -83,11 +82,11 @@ def deliver_email(*, email: OutgoingEmail, backend: BaseEmailBackend) -> bool:
         outcome.abandon_email(email, "expired")
         return False
     address = queries.get_recipient_email(email)
-    if not address and not (email.template == Template.HELP and email.contact and sms_queries.has_gateway()):
+    if not address:
         outcome.abandon_email(email, "no address")
         return False
     try:
-        failure = _submit_email(email, address, backend) if address else sms.send_as_sms(email, _build_sms_text(email))
+        failure = _submit_email(email, address, backend)
     except DatabaseError:
         outcome.release_claim(email)
         raise
@@ -150,16 +149,6 @@ def build_email_message(email: OutgoingEmail, address: str, backend: BaseEmailBa
         mail.reply_to = [clean_email(email.reply_to.email)]
     mail.attach_alternative(page, "text/html")
     return mail
-
-
-def _build_sms_text(email: OutgoingEmail) -> str:
-    with translation.override(email.language):
-        context = _build_template_context(email, "")
-        subject, _body = engine.split_subject(render_to_string(f"messages/mail/{email.template}.txt", context))
-    # Put the whole message in the SMS, because a phone without Internet cannot open the link. The exception is a
-    # neighbour's note, which can be long: only its subject line is sent.
-    text = subject if context.get("event") == "note" else context.get("words") or subject
-    return " ".join(str(part) for part in (text, context.get("phone"), context.get("private_url")) if part)
 
 
 def _build_template_context(email: OutgoingEmail, unsubscribe_path: str) -> dict[str, object]:

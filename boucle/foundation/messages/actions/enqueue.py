@@ -19,7 +19,6 @@ from boucle.foundation.lifecycle.enums import Origin, Purpose, Verb
 from boucle.foundation.lifecycle.models import Contact, Contribution, Transition
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
-from boucle.foundation.sms import queries as sms_queries
 
 PRERENDERED_RETENTION = timedelta(days=7)
 UNNOTIFIED_ORIGINS = {Origin.IMPORT, Origin.STAFF}  # importing 10,000 rows must not send 10,000 emails
@@ -98,16 +97,12 @@ def cancel_emails(emails: QuerySet[OutgoingEmail]) -> int:
     return emails.filter(sent_at=None, taken_by="").delete()[0]
 
 
-def _get_author_recipient(contribution: Contribution, template: str = "") -> tuple[Contact | None, User | None]:
+def _get_author_recipient(contribution: Contribution) -> tuple[Contact | None, User | None]:
     """Return the author as `(contact, None)` or `(None, user)`. A contact is preferred.
 
-    Return `(None, None)` if the author cannot be notified. For mutual aid messages, a contact with only a phone number
-    can be notified, provided there is an SMS gateway.
+    Return `(None, None)` if the author cannot be notified.
     """
-    contacts = contribution.contacts.authors().order_by("id")
-    contact = contacts.with_email().first()
-    if contact is None and template == Template.HELP and sms_queries.has_gateway():
-        contact = contacts.exclude(phone="").first()
+    contact = contribution.contacts.authors().order_by("id").with_email().first()
     return contact, contribution.author if contact is None and contribution.origin not in UNNOTIFIED_ORIGINS else None
 
 
@@ -146,7 +141,7 @@ def notify_author(
     `dedupe` is a unique key that prevents a second sending. `context` adds public values for the template. `once` adds
     private values, which are erased after sending.
     """
-    contact, user = _get_author_recipient(contribution, template)
+    contact, user = _get_author_recipient(contribution)
     if contact is None and user is None:
         return None
     return enqueue_email(

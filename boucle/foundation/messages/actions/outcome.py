@@ -11,7 +11,7 @@ from django.db.models import QuerySet
 
 from boucle.foundation.core import clock
 from boucle.foundation.messages import engine, queries
-from boucle.foundation.messages.enums import ErrorType, Template
+from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import OutgoingEmail
 
 SERVER_RETRY_DELAY = timedelta(seconds=30)  # while the server is down, one email is tried at this interval
@@ -102,8 +102,7 @@ def _postpone_queue(email: OutgoingEmail, error: str) -> None:
     retry_at = clock.now() + SERVER_RETRY_DELAY
     email.attempts, email.next_at, email.error = email.attempts - 1, retry_at + timedelta(seconds=1), error
     _save_outcome(email, ErrorType.CONNECTION)
-    # Leave out the messages that go by SMS.
-    due = queries.list_due_emails().exclude(template=Template.HELP, contact__email="")
+    due = queries.list_due_emails()
     OutgoingEmail.objects.filter(pk__in=due.values("pk")).update(
         next_at=retry_at, trouble=ErrorType.CONNECTION, error=error
     )

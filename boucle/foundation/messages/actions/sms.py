@@ -1,48 +1,64 @@
-"""Deliver queued messages by SMS when the recipient has no email address. Email staff about gateway problems."""
+"""Answer residents' SMS, and email staff about gateway problems."""
 
+from datetime import timedelta
 from typing import Any
 
+from django.conf import settings
 from django.db.models import Q
 from django.urls import reverse
-from django.utils import formats, timezone
+from django.utils import formats, timezone, translation
+from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, phones
+from boucle.foundation.core import clock
 from boucle.foundation.messages.actions.enqueue import enqueue_email
-from boucle.foundation.messages.actions.outcome import DeliveryFailure
-from boucle.foundation.messages.enums import ErrorType, Template
+from boucle.foundation.messages.actions.notifier import Addressee, notify
+from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms import enums as sms_enums
 from boucle.foundation.sms import events
-from boucle.foundation.sms.actions import send
-from boucle.foundation.sms.backends.base import GatewayError
-from boucle.foundation.sms.models import OutgoingSms
+from boucle.foundation.sms.models import IncomingSms, OutgoingSms
+from boucle.foundation.territories.models import Territory
 
-BATCH_PREFIX = "email:"
-
-
-def send_as_sms(email: OutgoingEmail, text: str) -> DeliveryFailure | None:
-    """Send a queued email's text by SMS. Return the failure, or None if the gateway accepted it."""
-    contact = email.contact
-    territory = contact.contribution.territory if contact and contact.contribution else None
-    number = phones.find_mobile(contact.phone, territory.country if territory else "FR") if contact else ""
-    if not number:
-        return DeliveryFailure(ErrorType.MAILBOX, True, "no mobile number")
-    try:
-        send.send_now(number=number, text=text, territory=territory, batch=f"{BATCH_PREFIX}{email.pk}")
-    except GatewayError as error:
-        is_final = error.error_type in sms_enums.FINAL_ERRORS
-        description = f"SMS {error.error_type} {error.detail}".strip()
-        return DeliveryFailure(ErrorType.MAILBOX if is_final else ErrorType.SERVER, is_final, description)
-    return None
+ANSWER_BATCH = "answer:"
+# Another machine may answer each of our answers. These delays end such a loop after two messages.
+ANSWER_EVERY, EMERGENCY_ANSWER_EVERY = timedelta(hours=12), timedelta(hours=1)
 
 
-def mark_undelivered(*, message: OutgoingSms, **kwargs: Any) -> None:
-    """Mark a queued email as failed because the SMS that carried it was not delivered. Staff then phone instead."""
-    if message.batch.startswith(BATCH_PREFIX):
-        email = OutgoingEmail.objects.filter(pk=message.batch.removeprefix(BATCH_PREFIX).partition("/")[0])
-        email.update(sent_at=None, next_at=None, trouble=ErrorType.MAILBOX, error="SMS not delivered")
+def answer_sms(*, message: IncomingSms, territory: Territory, is_emergency: bool) -> tuple[str, OutgoingSms] | None:
+    """Tell a resident that their SMS arrived. Return the answer and its SMS, or None if they had one lately.
+
+    Short codes and named senders are machines, and get no answer.
+    """
+    prefix = f"{ANSWER_BATCH}emergency:" if is_emergency else ANSWER_BATCH
+    since = clock.now() - (EMERGENCY_ANSWER_EVERY if is_emergency else ANSWER_EVERY)
+    if OutgoingSms.objects.filter(number=message.number, batch__startswith=prefix, created_at__gt=since).exists():
+        return None
+    with translation.override(settings.LANGUAGE_CODE):
+        call = _("call 112, or text 114") if territory.country == "FR" else _("call 112")
+        template = (
+            _("Automatic message. If a life is in danger, %(call)s now. Where are you? Reply with the address.")
+            if is_emergency
+            else _("Automatic message. Your SMS arrived, but may not be read at once. In an emergency, %(call)s.")
+        )
+    text = template % {"call": call}
+    notified = notify(
+        to=[Addressee(message.number)],
+        key=f"{prefix}{message.pk}",
+        territory=territory,
+        text=text,
+        is_urgent=is_emergency,
+        is_reply=True,
+        valid_for=EMERGENCY_ANSWER_EVERY,
+    )
+    return (text, notified.sms[0]) if notified.sms else None
+
+
+def find_last_sms(number: str) -> OutgoingSms | None:
+    """Return the SMS that a bare yes or no from this number would answer."""
+    sent = OutgoingSms.objects.filter(number=number, sent_at__isnull=False).exclude(batch__startswith=ANSWER_BATCH)
+    return sent.order_by("sent_at", "pk").last()
 
 
 def notify_gateway_problem(*, problem: str, **kwargs: Any) -> None:

@@ -1,4 +1,4 @@
-"""Email the assignees of a task, with or without an account."""
+"""Notify the assignees of a task, with or without an account."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -6,53 +6,56 @@ from typing import Any
 from django.conf import settings
 from django.urls import reverse
 from django.utils import formats, timezone, translation
+from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.messages.actions.enqueue import cancel_unsent, enqueue_email
+from boucle.foundation.messages.actions.notifier import Email, cancel_notifications, notify
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import engine, queries
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
 
-def notify_task_owner(*, task: Task, step: int, **kwargs: Any) -> OutgoingEmail:
-    """Email a task's owner, once per `step` of the task's history. Reassigning the task therefore sends a new email."""
-    path = reverse("tasks:task", args=[task.uid])
-    return _enqueue_task_email(task, f"given:{task.uid}:{step}", {"private_path": path}, user=task.owner)
+def notify_task_owner(*, task: Task, step: int, **kwargs: Any) -> None:
+    """Notify a task's owner, once per `step` of the task's history. Reassigning the task therefore notifies again."""
+    if task.owner is not None:
+        _notify(task, task.owner, f"given:{task.uid}:{step}", format_assignment(task, task.place), {})
 
 
 def notify_task_contact(
-    *, task: Task, contact: Contact, update: str = "", quotes: Sequence[str] = ()
-) -> OutgoingEmail | None:
-    """Email a task to an assignee who has no account. Return None if they have no email address.
+    *, task: Task, contact: Contact, text: str = "", update: str = "", quotes: Sequence[str] = ()
+) -> None:
+    """Send a task to an assignee who has no account. `text` is the SMS; without it, there is only an email.
 
-    The email is sent only once. To send it again after a change, pass a new `update`, such as a log entry's number.
-    `quotes` are residents' messages to include.
+    It is sent only once. To send it again after a change, pass a new `update`, such as a log entry's number. `quotes`
+    are residents' messages to include in the email.
     """
-    if not contact.email:
-        return None
-    context = {"private_path": queries.build_contact_path(contact), "is_link": True, "quotes": list(quotes)}
-    return _enqueue_task_email(
-        task, f"given:{task.uid}:to:{contact.pk}{update and f':{update}'}", context, contact=contact
-    )
+    _notify(task, contact, f"given:{task.uid}:{update}", text, {"is_link": True, "quotes": list(quotes)})
 
 
 def notify_task_ended(*, task: Task, user: User | None, **kwargs: Any) -> None:
-    """Cancel unsent assignment emails and, if the task was dropped, notify its assignees."""
-    cancel_unsent(prefix=f"given:{task.uid}:")
+    """Cancel unsent assignments and, if the task was dropped, notify its assignees."""
+    cancel_notifications(prefix=f"given:{task.uid}:")
     if task.standing != TaskStatus.DROPPED or task.ended_at is None:
         return
-    key, once = f"dropped:{task.uid}:{task.ended_at.timestamp()}", {"is_dropped": True, "reason_given": task.reason}
-    for entrusted in task.entrusted.exclude(contact__email="").select_related("contact"):
-        if _should_notify_of_drop(task, contact=entrusted.contact):
-            link = {"private_path": queries.build_contact_path(entrusted.contact)}
-            _enqueue_task_email(task, f"{key}:{entrusted.contact_id}", once | link, contact=entrusted.contact)
+    key, once = f"dropped:{task.uid}:{task.ended_at.timestamp():.0f}", {"is_dropped": True, "reason_given": task.reason}
+    with translation.override(settings.LANGUAGE_CODE):
+        text = _("Task cancelled: %(title)s. %(note)s") % {"title": task.title, "note": task.reason}
+    for contact in Contact.objects.filter(entrusted__task=task):
+        if not contact.email or _should_notify_of_drop(task, contact=contact):
+            _notify(task, contact, key, text, once)
     if task.owner is not None and task.owner != user and _should_notify_of_drop(task, user=task.owner):
-        link = {"private_path": reverse("tasks:task", args=[task.uid])}
-        _enqueue_task_email(task, key, once | link, user=task.owner)
+        _notify(task, task.owner, key, text, once)
+
+
+def format_assignment(task: Task, place: str) -> str:
+    with translation.override(settings.LANGUAGE_CODE):
+        template = _("URGENT task: %(title)s") if task.is_rescue else _("New task: %(title)s")
+    return template % {"title": f"{task.title} ({place})" if place else task.title}
 
 
 def _should_notify_of_drop(task: Task, **to: Any) -> bool:
@@ -66,22 +69,33 @@ def _should_notify_of_drop(task: Task, **to: Any) -> bool:
     return OutgoingEmail.objects.filter(sent_at__gte=task.situation.activated_at, **to).exists()
 
 
-def _enqueue_task_email(task: Task, dedupe: str, extra: dict[str, Any], **to: Any) -> OutgoingEmail:
-    """Queue an email about a task.
-
-    The task's text may be confidential. It is therefore stored in the email's `once` field, which is erased after
-    sending.
-    """
-    once = {
+def _notify(task: Task, to: User | Contact, key: str, text: str, extra: dict[str, Any]) -> None:
+    """Only a rescue wakes its assignee, and only a task of a situation goes by SMS."""
+    path = queries.build_contact_path(to) if isinstance(to, Contact) else reverse("tasks:task", args=[task.uid])
+    once = {  # erased after sending, because the task's text may be confidential
         **build_task_context(task),
         "place": task.territory.name,
         "where": task.place,
         "is_rescue": task.is_rescue,
         "detail": task.detail,
         "means": task.means,
+        "private_path": path,
         **extra,
     }
-    return enqueue_email(template=Template.TASK_GIVEN, dedupe=dedupe, once=once, language=settings.LANGUAGE_CODE, **to)
+    running = Situation.objects.running().filter(territory=task.territory_id)
+    if text and task.situation is not None and running.exclude(pk=task.situation.pk).exists():
+        text = f"{task.situation.name}. {text}"
+    with translation.override(settings.LANGUAGE_CODE):
+        notify(
+            to=[to],
+            key=key,
+            territory=task.territory,
+            situation=task.situation,
+            text=text if task.situation else "",
+            path=path,
+            email=Email(template=Template.TASK_GIVEN, once=once),
+            is_urgent=task.is_rescue,
+        )
 
 
 def build_task_context(task: Task) -> dict[str, Any]:

@@ -7,7 +7,7 @@ from django.db import connection, transaction
 from django.db.models import QuerySet
 
 from boucle.foundation.core import clock, sms, wakeup
-from boucle.foundation.sms import backends, links, queries
+from boucle.foundation.sms import backends, events, links, queries
 from boucle.foundation.sms.enums import ErrorType, Priority, Status
 from boucle.foundation.sms.models import IncomingSms, OptOut, OutgoingSms
 from boucle.foundation.territories.models import Territory
@@ -131,6 +131,7 @@ def _clear_expired_texts() -> None:
 def purge_messages() -> int:
     _clear_expired_texts()
     cutoff = clock.now() - RETENTION
+    events.purging.send(sender=OutgoingSms, before=cutoff)
     old = (
         OutgoingSms.objects.filter(created_at__lt=cutoff),
         IncomingSms.objects.filter(received_at__lt=cutoff, next_at=None),

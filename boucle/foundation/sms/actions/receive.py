@@ -57,8 +57,6 @@ def _record_receipt(receipt: Receipt) -> None:
     may_retry = receipt.is_delivered and receipt.is_per_part and message.segments > 1  # another part may still fail
     message.next_at, message.text = None, message.text if may_retry else ""
     message.save(update_fields=["status", "error", "next_at", "text"])
-    if not receipt.is_delivered:
-        events.delivery_failed.send(sender=OutgoingSms, message=message)
 
 
 def _is_any_in_flight() -> bool:

@@ -17,13 +17,10 @@ from boucle.before.plans.enums import CallOutAnswer
 from boucle.before.plans.models import Activation, Recipient
 from boucle.foundation.core import clock, identity, phones, text, tokens
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages.enums import Template
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.situations.events import action_recorded
 from boucle.foundation.sms import queries as sms_queries
-from boucle.foundation.sms.actions import enqueue
-from boucle.foundation.sms.enums import Priority
-from boucle.foundation.sms.models import IncomingSms, OutgoingSms
+from boucle.foundation.sms.models import IncomingSms
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
 
@@ -35,11 +32,6 @@ IS_REAL = Q(activation__situation__nature__in=PUBLIC_NATURES)
 
 def build_answer_path(recipient: Recipient) -> str:
     return reverse("plans:call_out", args=[ANSWER_SIGNER.sign(recipient.pk)])
-
-
-def build_expiry_context() -> dict[str, str]:
-    """Return the email context that stops a message from being sent once the call-out period is over."""
-    return {"expires_at": (clock.now() + CALL_OUT_PERIOD).isoformat()}
 
 
 def list_mobiles(recipient: Recipient, country: str) -> list[str]:
@@ -120,21 +112,42 @@ def _iter_due_calls(recipients: list[Recipient]) -> Iterator[tuple[Recipient, Re
 
 def _call_recipient(recipient: Recipient, replaced: Recipient | None) -> None:
     activation, now = recipient.activation, clock.now()
-    territory = activation.situation.territory
-    message = _format_call(recipient, replaced, list_mobiles(recipient, territory.country))
     key = f"activated:{activation.pk}:call:{recipient.pk}:{replaced.pk if replaced else ''}:{now.timestamp():.0f}"
-    if replaced is not None:
-        _hand_over_tasks(recipient, replaced, message, key)
-    _send_sms(recipient, message, key)
+    call = _format_call(recipient, replaced)
+    if replaced is None:  # the activation's email has left already
+        send(recipient, key, _add_how_to_answer(call, recipient), build_answer_path(recipient))
+    else:
+        _hand_over_tasks(recipient, replaced)
+        subject = f"{activation.situation.name}. " + _("You are asked to replace: %(function)s.") % {
+            "function": replaced
+        }
+        body = f"{call} {_('Answer here:')} {settings.ORIGIN.rstrip('/')}{build_answer_path(recipient)}"
+        email = messages_actions.Email(subject, once={"text": body})
+        notified = send(recipient, key, _add_how_to_answer(call, recipient), build_answer_path(recipient), email)
+        recipient.email = next(iter(notified.emails), recipient.email)
     recipient.call_at, recipient.called_at = min(recipient.call_at or now, now), recipient.called_at or now
     recipient.save(update_fields=["call_at", "called_at", "took_over_at", "roles", "email"])
 
 
-def _send_sms(recipient: Recipient, message: str, key: str) -> None:
-    territory = recipient.activation.situation.territory
-    for number in list_mobiles(recipient, territory.country) if sms_queries.has_gateway() else ():
-        options: dict[str, Any] = {"priority": Priority.CALL_OUT, "expires_at": clock.now() + CALL_OUT_PERIOD}
-        recipient.sms.add(enqueue.enqueue_sms(batch=key, number=number, text=message, territory=territory, **options))
+def send(
+    recipient: Recipient, key: str, message: str, path: str = "", email: messages_actions.Email | None = None
+) -> messages_actions.Notified:
+    """Notify a member of the crisis team at once. The SMS that call them out are kept, to match their reply."""
+    situation = recipient.activation.situation
+    notified = messages_actions.notify(
+        to=[messages_actions.Addressee(recipient.phone, recipient.user or recipient.contact)],
+        key=key,
+        territory=situation.territory,
+        situation=situation,
+        text=message,
+        path=path,
+        email=email,
+        is_urgent=True,
+        valid_for=CALL_OUT_PERIOD,
+    )
+    if recipient.activation.ended_at is None:
+        recipient.sms.add(*notified.sms)
+    return notified
 
 
 def carry_over_answers(activation: Activation, recipients: Sequence[Recipient]) -> None:
@@ -160,9 +173,7 @@ def carry_over_answers(activation: Activation, recipients: Sequence[Recipient]) 
         same = next((each for each in present if _is_same_person(each, recipient, country)), None)
         if same is not None and recipient.call_at and not recipient.reached_at:
             recipient.answer, recipient.arrives_at = CallOutAnswer.COMING, same.arrives_at
-            _send_sms(
-                recipient, message % {"situation": situation.name}, f"activated:{activation.pk}:also:{recipient.pk}"
-            )
+            send(recipient, f"activated:{activation.pk}:also:{recipient.pk}", message % {"situation": situation.name})
 
 
 def _is_same_person(one: Recipient, other: Recipient, country: str) -> bool:
@@ -181,38 +192,41 @@ def _release_deputies(recipient: Recipient) -> None:
     )
     # `call_at__gt` skips deputies called together with the recipient: they have their own role to fill.
     for deputy in waiting.exclude(took_over_at=None):
-        for batch in deputy.sms.filter(next_at__isnull=False).values_list("batch", flat=True):
-            enqueue.cancel_batch(batch=batch)
-        messages_actions.cancel_unsent(prefix=f"activated:{deputy.activation_id}:call:{deputy.pk}:")
+        messages_actions.cancel_notifications(prefix=f"activated:{deputy.activation_id}:call:{deputy.pk}:")
         if deputy.sms.exclude(sent_at=None).exists():
             with translation.override(settings.LANGUAGE_CODE):
                 message = _("You no longer need to replace: %(function)s.") % {"function": recipient}
-                message = (
-                    message if deputy.activation.situation.nature in PUBLIC_NATURES else f"{_('EXERCISE.')} {message}"
-                )
-            _send_sms(deputy, message, f"{STAND_DOWN_BATCH}deputy:{deputy.pk}:{clock.now().timestamp():.0f}")
+                send(deputy, f"{STAND_DOWN_BATCH}deputy:{deputy.pk}:{clock.now().timestamp():.0f}", message)
         Recipient.objects.filter(pk=deputy.pk).update(call_at=None, called_at=None, took_over_at=None)
 
 
-def _format_call(recipient: Recipient, replaced: Recipient | None, mobiles: list[str]) -> str:
+def _format_call(recipient: Recipient, replaced: Recipient | None) -> str:
+    call = _("Crisis team activated: %(situation)s.") % {"situation": recipient.activation.situation.name}
+    return f"{call} " + _("You are asked to replace: %(function)s.") % {"function": replaced} if replaced else call
+
+
+def _add_how_to_answer(call: str, recipient: Recipient) -> str:
+    """Offer only the ways of answering that work with this gateway."""
     situation = recipient.activation.situation
-    is_real = situation.nature in PUBLIC_NATURES
+    mobiles = list_mobiles(recipient, situation.territory.country)
     # If this person is also called for a real crisis, an SMS reply would be recorded for that crisis.
-    is_link_only = not is_real and _select_called(mobiles).filter(IS_REAL).exists()
-    parts = [
-        "" if is_real else _("EXERCISE."),
-        _("Crisis team activated: %(situation)s.") % {"situation": situation.name},
-        _("You are asked to replace: %(function)s.") % {"function": replaced} if replaced else "",
-        _("Do not reply by SMS. Answer here:")
-        if is_link_only
-        else _("Reply OK 15 (there in 15 min) or NO, or answer here:"),
-        settings.ORIGIN.rstrip("/") + build_answer_path(recipient),
-    ]
-    return " ".join(filter(None, parts))
+    is_ambiguous = situation.nature not in PUBLIC_NATURES and _select_called(mobiles).filter(IS_REAL).exists()
+    can_reply = sms_queries.can_receive_replies() and not is_ambiguous
+    if sms_queries.can_send_links():
+        how = (
+            _("Reply OK 15 (there in 15 min) or NO, or answer here:")
+            if can_reply
+            else _("Do not reply by SMS. Answer here:")
+        )
+    else:
+        how = (
+            _("Reply OK 15 (there in 15 min) or NO.") if can_reply else _("Do not reply by SMS. Phone the crisis team.")
+        )
+    return f"{call} {how}"
 
 
-def _hand_over_tasks(deputy: Recipient, replaced: Recipient, message: str, key: str) -> None:
-    """Give the absent person's tasks to their deputy, and email the deputy.
+def _hand_over_tasks(deputy: Recipient, replaced: Recipient) -> None:
+    """Give the absent person's tasks to their deputy.
 
     The absent person also keeps the tasks, in case they turn up.
     """
@@ -221,17 +235,6 @@ def _hand_over_tasks(deputy: Recipient, replaced: Recipient, message: str, key: 
     if deputy.contact is not None and deputy.user is None:
         tasks = tasks_queries.list_situation_tasks(situation).open().filter(role__in=replaced.roles)
         tasks_actions.assign_to_contact(tasks=list(tasks), contact=deputy.contact)
-    if deputy.user is not None or (deputy.contact is not None and deputy.contact.email):
-        subject = _("You are asked to replace: %(function)s.") % {"function": replaced}
-        prefix = "" if situation.nature in PUBLIC_NATURES else f"{_('EXERCISE.')} "
-        deputy.email = messages_actions.enqueue_email(
-            template=Template.PRERENDERED,
-            dedupe=key,
-            user=deputy.user,
-            contact=None if deputy.user else deputy.contact,
-            context=build_expiry_context(),
-            once={"subject": f"{prefix}{situation.name}. {subject}", "text": message},
-        )
 
 
 @transaction.atomic
@@ -293,12 +296,12 @@ def _select_called(numbers: list[str]) -> QuerySet[Recipient]:
 
 
 def _get_last_batch(number: str) -> str:
-    last = OutgoingSms.objects.filter(number=number, sent_at__isnull=False).order_by("sent_at").last()
+    last = messages_actions.find_last_sms(number)
     return last.batch if last else ""
 
 
 def cancel_unsent_call_out(activation: Activation) -> None:
     """Cancel the activation's queued emails and SMS, so that nobody is called out after it has ended."""
-    messages_actions.cancel_unsent(prefix=f"activated:{activation.pk}:")
-    for batch in activation.recipients.filter(sms__next_at__isnull=False).values_list("sms__batch", flat=True):
-        enqueue.cancel_batch(batch=batch)
+    messages_actions.cancel_notifications(prefix=f"activated:{activation.pk}:")
+    for deputy in activation.recipients.exclude(stands_in_for=None).values_list("pk", flat=True):
+        messages_actions.cancel_notifications(prefix=f"{STAND_DOWN_BATCH}deputy:{deputy}:")

@@ -11,19 +11,17 @@ from boucle.before.plans.models import Activation, Recipient
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages.enums import Template
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.situations.events import action_recorded
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.sms import queries as sms_queries
-from boucle.foundation.sms.actions import enqueue
-from boucle.foundation.sms.enums import Priority
 from boucle.foundation.tasks.enums import TaskStatus
 
 
 def send_stand_down(*, activation: Activation, user: User) -> None:
     """Queue an SMS and an email for everybody who was called out, except `user` and those who declined."""
-    called = Recipient.objects.exclude(call_at=None).select_related("user", "contact", "email", "activation__situation")
+    called = Recipient.objects.exclude(call_at=None).select_related(
+        "user", "contact", "email", "activation__situation__territory"
+    )
     expected = called.exclude(answer__in=(CallOutAnswer.UNAVAILABLE, CallOutAnswer.OFF_DUTY))
     own = expected.filter(activation=activation).exclude(user=user).prefetch_related("sms")
     recipients = [each for each in own if each.is_notified]
@@ -41,8 +39,7 @@ def send_stand_down(*, activation: Activation, user: User) -> None:
 
 def cancel_unsent_stand_down(activation: Activation) -> None:
     if activation.ended_at is not None:
-        enqueue.cancel_batch(batch=_get_batch_name(activation))
-        messages_actions.cancel_unsent(prefix=f"{_get_batch_name(activation)}:")
+        messages_actions.cancel_notifications(prefix=f"{_get_batch_name(activation)}:")
 
 
 def cancel_superseded(situation: Situation) -> None:
@@ -60,8 +57,7 @@ def cancel_superseded(situation: Situation) -> None:
 def _notify_recipient(recipient: Recipient, activation: Activation, elsewhere: list[Recipient]) -> bool:
     """Queue one recipient's stand-down SMS and email. Return False if neither can be sent."""
     situation, batch = activation.situation, _get_batch_name(activation)
-    prefix = "" if situation.nature in PUBLIC_NATURES else f"{_('EXERCISE.')} "
-    subject = prefix + _("Crisis team stood down: %(situation)s.") % {"situation": situation.name}
+    subject = _("Crisis team stood down: %(situation)s.") % {"situation": situation.name}
     own = _list_emails_and_mobiles(recipient, situation.territory.country)
     other = next(
         (each for each in elsewhere if own & _list_emails_and_mobiles(each, situation.territory.country)), None
@@ -71,27 +67,9 @@ def _notify_recipient(recipient: Recipient, activation: Activation, elsewhere: l
         if other
         else _format_stand_down(activation, recipient)
     )
-    mobiles = call_out.list_mobiles(recipient, situation.territory.country) if sms_queries.has_gateway() else []
-    if mobiles:
-        enqueue.enqueue_many(
-            batch=batch,
-            numbers=mobiles,
-            text=message,
-            territory=situation.territory,
-            priority=Priority.CALL_OUT,
-            expires_at=clock.now() + call_out.CALL_OUT_PERIOD,
-        )
-    if recipient.user is None and not (recipient.contact and recipient.contact.email):
-        return bool(mobiles)
-    messages_actions.enqueue_email(
-        template=Template.PRERENDERED,
-        dedupe=f"{batch}:{recipient.pk}",
-        user=recipient.user,
-        contact=None if recipient.user else recipient.contact,
-        context=call_out.build_expiry_context(),
-        once={"subject": subject, "text": message},
-    )
-    return True
+    return not call_out.send(
+        recipient, f"{batch}:{recipient.pk}", message, email=messages_actions.Email(subject)
+    ).unreached
 
 
 def _format_stand_down(activation: Activation, recipient: Recipient) -> str:

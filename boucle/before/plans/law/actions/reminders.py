@@ -13,7 +13,6 @@ from typing import Any
 
 from django.conf import settings
 from django.db import transaction
-from django.db.models import F
 from django.urls import reverse
 from django.utils import translation
 from django.utils.translation import gettext as _
@@ -23,8 +22,7 @@ from boucle.before.plans.enums import Stage
 from boucle.before.plans.law import deadlines
 from boucle.before.plans.models import Exercise, Plan, Reminder, Section
 from boucle.foundation.accounts import queries as accounts_queries
-from boucle.foundation.accounts.enums import Post
-from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
@@ -95,21 +93,7 @@ def _list_recipients(due: DueItem) -> list[User]:
     keeper = due.section.keeper if due.section else None
     if keeper is not None and keeper.is_active:
         return [keeper]
-    return find_coordinators(due.plan.territory_id)
-
-
-def find_coordinators(territory_id: int) -> list[User]:
-    """Return the available coordinators of the nearest territory that has any.
-
-    Deputies are returned only if no regular coordinator is available.
-    """
-    scopes = Scope.objects.filter(
-        accounts_queries.match_present(), post=Post.COORDINATOR, territory__inward__inside=territory_id
-    )
-    found = list(scopes.select_related("user").annotate(far=F("territory__inward__distance")).order_by("far", "id"))
-    closest = [scope for scope in found if scope.far == found[0].far]
-    preferred = [scope for scope in closest if not scope.is_deputy] or closest
-    return list(dict.fromkeys(scope.user for scope in preferred))
+    return accounts_queries.list_nearest_coordinators(due.plan.territory_id)
 
 
 @dataclass(frozen=True)

@@ -3,31 +3,38 @@
 A notification that neither email nor SMS delivers becomes a *callback*: staff must deliver it by phone.
 """
 
-from datetime import timedelta
+from datetime import datetime, timedelta
+from typing import Any
 
 from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils import translation
+from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.actions import flag_need_as_urgent, lock_need, reset_unanswered, select_requester_calls
 from boucle.during.exchange.enums import OPEN_STAGES, Event, Stage
 from boucle.during.exchange.matching import identity, wording
 from boucle.during.exchange.models import Match, Need, Notification
-from boucle.during.exchange.models.notifications import MAX_UNANSWERED_CALLBACKS
+from boucle.during.exchange.models.notifications import MAX_UNANSWERED_CALLBACKS, SMS_SENT, UNSENT
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, phones
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.actions import enqueue as sms_enqueue
+from boucle.foundation.sms.enums import ErrorType
+from boucle.foundation.sms.models import OutgoingSms
 
 CALLBACK_RETRY_DELAY = timedelta(minutes=30)
 # These events replace every pending notification about the match.
 FINAL_EVENTS = (Event.ENDED, Event.OVER, Event.PAUSED)
 RESUMED_MARK = "resumed-"
+MAX_NOTE_IN_SMS = 400
 
 
 def send_receipt(*, contribution: Contribution, path: str) -> None:
@@ -43,7 +50,7 @@ def send_receipt(*, contribution: Contribution, path: str) -> None:
     )
     if is_helper and contribution.offer.suspended_at:
         body = _("Your offer is on hold: no request is proposed to you.")
-    _enqueue_email(contribution, "received", f"receipt:{contribution.uid}", words=body, private_path=path)
+    _send(contribution, "received", f"receipt:{contribution.uid}", body, path)
 
 
 def notify_match(match: Match, event: Event, *, to_helper: bool, mark: str = "", text: str = "") -> None:
@@ -145,8 +152,8 @@ def dismiss_after_closing(need: Need) -> None:
 
 
 def reword_undelivered(notifications: QuerySet[Notification]) -> None:
-    """Reword the undelivered notifications, and their queued emails, to reflect the current state of the match."""
-    pending = notifications.filter(match__isnull=False, letter__sent_at=None, called_at=None, is_obsolete=False)
+    """Reword the undelivered notifications, and their queued messages, to reflect the current state of the match."""
+    pending = notifications.filter(UNSENT, match__isnull=False, called_at=None, is_obsolete=False)
     for each in pending.select_related(*wording.RELATED):
         text = wording.format_current_text(each)
         if text == each.text:
@@ -155,6 +162,14 @@ def reword_undelivered(notifications: QuerySet[Notification]) -> None:
         queued = OutgoingEmail.objects.filter(pk=each.letter_id or 0, sent_at=None, next_at__isnull=False)
         for email in queued:
             queued.update(once={**email.once, "words": text})
+        for message in OutgoingSms.objects.filter(pk=each.sms_id or 0, next_at__isnull=False):
+            reworded = message.text.replace(sms_enqueue.prepare_text(each.text, None), text)
+            sms_enqueue.replace_text(messages=OutgoingSms.objects.filter(pk=message.pk), text=reworded, territory=None)
+
+
+def remember_texted(*, before: datetime, **kwargs: Any) -> None:
+    """Keep the fact that a notification left by SMS, so that it does not become a callback when its SMS is purged."""
+    Notification.objects.filter(SMS_SENT, sms__created_at__lt=before).update(was_texted=True)
 
 
 def supersede_pause_warnings(match: Match) -> None:
@@ -162,11 +177,12 @@ def supersede_pause_warnings(match: Match) -> None:
 
 
 def _supersede(notifications: QuerySet[Notification]) -> None:
-    """Mark notifications as obsolete, and cancel their queued emails.
+    """Mark notifications as obsolete, and cancel their queued messages.
 
-    Those emails could otherwise arrive after a later warning and contradict it.
+    Those could otherwise arrive after a later warning and contradict it.
     """
     messages_actions.cancel_emails(OutgoingEmail.objects.filter(pk__in=notifications.values("letter")))
+    sms_enqueue.fail_queued(OutgoingSms.objects.filter(pk__in=notifications.values("sms")), ErrorType.EXPIRED)
     notifications.update(is_obsolete=True)
 
 
@@ -223,9 +239,9 @@ def _create_and_send_notification(
         dismiss_callbacks(need, for_helper=is_for_helper)
     elif event not in (Event.NOTE, Event.OVERDUE) and not is_about_past:
         dismiss_callbacks(need, for_helper=is_for_helper, events=(Event.ENDED, Event.OVER, Event.OVERDUE, event))
-    can_receive = contact.email or (
-        sms_queries.has_gateway() and phones.find_mobile(contact.phone, recipient.territory.country)
-    )
+    sent = messages_actions.Notified()
+    if contact.email or contact.phone:
+        sent = _send(recipient, "warning" if is_about_past else event, key, text)
     Notification.objects.create(
         key=key,
         need=need,
@@ -234,17 +250,38 @@ def _create_and_send_notification(
         is_for_helper=is_for_helper,
         event=event,
         text=text,
-        letter=_enqueue_email(recipient, "warning" if is_about_past else event, key, words=text)
-        if can_receive
-        else None,
+        letter=next(iter(sent.emails), None),
+        sms=next(iter(sent.sms), None),
         created_at=clock.now(),
         due_at=clock.now(),
         unanswered=0 if is_for_helper else _count_unanswered(need),
     )
 
 
-def _enqueue_email(recipient: Contribution, event: str, key: str, **once: str) -> OutgoingEmail | None:
-    context = {"event": event, "is_helper": recipient.kind == "offer", "phone": find_help_phone(recipient.territory)}
-    return messages_actions.notify_author(
-        contribution=recipient, template=Template.HELP, dedupe=key, context=context, once=once
-    )
+def _send(recipient: Contribution, event: str, key: str, text: str, path: str = "") -> messages_actions.Notified:
+    contact = identity.find_author_contact(recipient)
+    to = contact if contact is not None and (contact.email or contact.phone) else recipient.author
+    if to is None or (to != contact and not messages_actions.can_notify_author(recipient)):
+        return messages_actions.Notified()
+    path, phone = path or lifecycle_queries.build_private_path(recipient), find_help_phone(recipient.territory)
+    context = {"event": event, "is_helper": recipient.kind == "offer", "phone": phone}
+    context |= messages_actions.build_contribution_context(recipient)
+    with translation.override(recipient.language):
+        return messages_actions.notify(
+            to=[to],
+            key=key,
+            territory=recipient.territory,
+            text=_format_sms(event, text, phone),
+            path=path,
+            email=messages_actions.Email(
+                template=Template.HELP, context=context, once={"words": text, "private_path": path}
+            ),
+        )
+
+
+def _format_sms(event: str, text: str, phone: str) -> str:
+    """The SMS holds the whole message, for a phone without Internet. A neighbour's long note is only linked."""
+    if event == Event.NOTE:
+        subject = _("Message from your neighbour")
+        text = subject if sms_queries.can_send_links() else f"{subject}. {Truncator(text).chars(MAX_NOTE_IN_SMS)}"
+    return f"{text} {phone}".strip()

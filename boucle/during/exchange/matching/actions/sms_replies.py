@@ -16,8 +16,8 @@ from boucle.foundation.core import clock, phones, text
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.messages.actions.sms import BATCH_PREFIX
-from boucle.foundation.sms.models import IncomingSms, OutgoingSms
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.sms.models import IncomingSms
 
 ANSWERS = {"oui": True, "yes": True, "ok": True, "d accord": True, "non": False, "no": False}
 
@@ -35,9 +35,13 @@ def attach_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
             need=need, sender=contact, is_of_helper=is_helper, text=message.text, at=message.received_at
         )
         save_need_fields(lock_need(need), attention_at=clock.now())
-    if involved and detector.may_be_in_danger(message.text):
-        flag_need_as_urgent(need=involved[0][0], text=message.text)
-    return bool(involved)
+    if not involved:
+        return False
+    need, is_emergency = involved[0][0], detector.may_be_in_danger(message.text)
+    if is_emergency:
+        flag_need_as_urgent(need=need, text=message.text)
+    messages_actions.answer_sms(message=message, territory=need.contribution.territory, is_emergency=is_emergency)
+    return True
 
 
 def _answer_proposal(message: IncomingSms, contacts: list[Contact]) -> bool:
@@ -46,7 +50,7 @@ def _answer_proposal(message: IncomingSms, contacts: list[Contact]) -> bool:
     The sender must have exactly one open proposal, and our last SMS to them must have been about that proposal.
     """
     answer = ANSWERS.get(" ".join(word for word in text.tokenize(message.text) if word != "merci"))
-    last = OutgoingSms.objects.filter(number=message.number, sent_at__isnull=False).order_by("sent_at", "pk").last()
+    last = messages_actions.find_last_sms(message.number)
     if answer is None or last is None:
         return False
     is_unanswered = Q(is_for_helper=True, match__helper_agrees=None) | Q(is_for_helper=False, match__needy_agrees=None)
@@ -56,8 +60,7 @@ def _answer_proposal(message: IncomingSms, contacts: list[Contact]) -> bool:
         event__in=(Event.ASKED, Event.UNANSWERED),
         match__standing=MatchStatus.ASKED,
     )
-    batch = last.batch.partition("/")[0]
-    asked = next((each for each in questions if batch == f"{BATCH_PREFIX}{each.letter_id}"), None)
+    asked = next((each for each in questions if each.sms_id == last.pk), None)
     if asked is None or asked.match is None or len({each.match_id for each in questions}) > 1:
         return False
     try:

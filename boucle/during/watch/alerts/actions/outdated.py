@@ -81,6 +81,11 @@ def _ask_for_update(alert: PublicAlert, shelter: Shelter) -> None:
     )
     uid = _build_shelter_uid(alert, shelter, is_closed=shelter.closed_at is not None)
     _log_question(alert, text % {"headline": alert.texts[0]["headline"], "name": shelter.name}, uid)
+    if shelter.closed_at:  # one question per alert and shelter: the closing replaces "is full"
+        was_full = _build_shelter_uid(alert, shelter, is_closed=False)
+        for question in LogEntry.objects.filter(uid=was_full, settled_by=None, strike=None):
+            text = _("%(name)s has closed since.") % {"name": shelter.name}
+            entries.create_entry(room=alert.room, draft=entries.EntryDraft(text, settles=question, is_follow_up=True))
 
 
 def _log_question(alert: PublicAlert, text: str, uid: UUID) -> None:

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions, rules
 from boucle.during.watch.enums import Channel, Direction, EntryKind, Priority
+from boucle.during.watch.log import danger
 from boucle.during.watch.models import LogEntry, LogFile, Room, Signal
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
@@ -73,9 +74,8 @@ def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, rol
     locked.save(update_fields=["last_line", "roles"])
     entry.save(force_insert=True)
     saved_files = save_attachments(entry, draft.files)
-    live_actions.broadcast(
-        locked.channel, what="line", line=serialize_entry(entry, [file.name for file in saved_files])
-    )
+    line = serialize_entry(entry, [file.name for file in saved_files]) | {"looks_urgent": danger.looks_urgent(entry)}
+    live_actions.broadcast(locked.channel, what="line", line=line)
     return entry
 
 

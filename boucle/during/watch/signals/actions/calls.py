@@ -40,6 +40,7 @@ def record_call(
         place=form_data["place"],
         contact=create_sender_contact(room, name=form_data["name"], phone=form_data["phone"]),
         is_urgent=form_data["is_urgent"],
+        entered_by=user,
     )
     message = ingest_messages(room=room, drafts=[draft])[0]
     if is_logged:

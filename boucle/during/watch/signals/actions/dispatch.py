@@ -14,7 +14,6 @@ from boucle.during.watch.signals.actions import ingest
 from boucle.during.watch.workspace.actions import tasks as workspace_tasks
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
@@ -54,9 +53,7 @@ def notify_address_change(*, signal: Signal, former: str) -> None:
         )
         task.detail = text
         task.save(update_fields=["detail"])
-        for entrusted in task.entrusted.select_related("contact"):
-            messages_actions.notify_task_contact(task=task, contact=entrusted.contact, update=str(entry.number))
-        workspace_tasks.notify_by_sms(task=task, text=entry.text, update=str(entry.number))
+        workspace_tasks.notify_assignees(task=task, text=entry.text, update=str(entry.number))
 
 
 def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:

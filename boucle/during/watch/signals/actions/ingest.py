@@ -19,6 +19,7 @@ from boucle.during.watch.signals.actions import attention, indexing, source_coun
 from boucle.during.watch.signals.engine.grouping import SignalIndex
 from boucle.during.watch.signals.engine.tokenizer import TextFeatures
 from boucle.during.watch.verification import actions as verification_actions
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.models import Contact, Contribution
@@ -46,6 +47,7 @@ class MessageDraft:
     contact: Contact | None = None
     photo: bytes | None = None
     is_urgent: bool = False  # declared by the sender or the agent
+    entered_by: User | None = None
     signal_id: int | None = None  # None: group by similarity
 
 
@@ -221,6 +223,7 @@ def _build_message(room: Room, item: AnalysedDraft, signal: Signal, placement: P
         text=item.text,
         author=_hash_author(room, draft.author),
         contact=draft.contact,
+        entered_by=draft.entered_by,
         address=draft.address,
         place=draft.place,
         lat=draft.lat,

@@ -1,6 +1,7 @@
 """The triage queue of signals (groups of messages about one event), a signal's page, and the form to record a call."""
 
 from typing import Any
+from uuid import UUID
 
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, QueryDict
@@ -11,14 +12,15 @@ from django.views.decorators.http import require_http_methods, require_safe
 from boucle.during.watch.enums import SHORT_CATEGORY_LABELS, MessageCategory, Origin, Topic, Urgency, VerificationLevel
 from boucle.during.watch.models import Message, Signal
 from boucle.during.watch.signals import queue, suggestions
-from boucle.during.watch.signals.actions import calls, triage
+from boucle.during.watch.signals.actions import calls, sms, triage
 from boucle.during.watch.signals.forms import CallForm
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, ids
 from boucle.foundation.core.params import get_seen, parse_int
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.sms import queries as sms_queries
 
 
 @require_safe
@@ -99,6 +101,8 @@ def signal_detail(request: HttpRequest, number: int, signal: int) -> HttpRespons
     context = {
         "signal": found,
         "message_rows": message_rows,
+        "reply_keys": _build_reply_keys(ctx, message_rows),
+        "max_reply_length": sms.MAX_REPLY_LENGTH,
         "last_message": last_message,
         "more": found.messages_count - len(message_rows),
         "shows_contacts": "who" in request.GET,
@@ -165,3 +169,12 @@ def _format_call_feedback(signal: Signal) -> str:
         "title": signal.title,
         "rung": signal.get_rung_display(),
     }
+
+
+def _build_reply_keys(ctx: RoomContext, rows: list[queue.MessageRow]) -> list[tuple[int, UUID]]:
+    """Return the newest message of each sender who can be texted, with an idempotency key for the reply form."""
+    by_number = {}
+    for row in sorted(rows, key=lambda row: row.message.pk) if sms_queries.has_gateway() else ():
+        row.message.room = ctx.room
+        by_number[queue.find_mobile(row.message)] = row.message.pk
+    return [(pk, ids.uuid7()) for number, pk in by_number.items() if number]

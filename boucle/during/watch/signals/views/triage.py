@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from django import forms
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponseBase, QueryDict
 from django.shortcuts import redirect
@@ -10,7 +11,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from boucle.during.watch.models import Message, Signal
-from boucle.during.watch.signals.actions import calls, membership, triage
+from boucle.during.watch.signals.actions import calls, membership, sms, triage
 from boucle.during.watch.signals.queue import parse_filters
 from boucle.during.watch.signals.views.pages import get_signal_or_404, parse_page_number
 from boucle.during.watch.views import RoomContext, get_room_context, room_view
@@ -82,6 +83,12 @@ def _log_posted_message(request: HttpRequest, ctx: RoomContext, signal: Signal) 
     calls.log_message(message=_get_posted_message(request, signal), user=ctx.user, role=ctx.role)
 
 
+def _reply_to_posted_message(request: HttpRequest, ctx: RoomContext, signal: Signal) -> None:
+    key = forms.UUIDField().clean(request.POST.get("key"))
+    message = _get_posted_message(request, signal)
+    sms.reply_to_sender(message=message, user=ctx.user, text=request.POST.get("text", ""), key=key)
+
+
 def _assign_posted_task(request: HttpRequest, ctx: RoomContext, signal: Signal) -> None:
     if place := request.POST.get("place", "").strip():
         signal = triage.triage_signal(signal=signal, user=ctx.user, changes={"place": place})
@@ -101,5 +108,6 @@ HANDLERS: dict[str, Callable[[HttpRequest, RoomContext, Signal], Signal | None]]
     "take_out": lambda request, ctx, signal: membership.split_message(
         message=_get_posted_message(request, signal), user=ctx.user
     ),
+    "reply": _reply_to_posted_message,
     "log": _log_posted_message,
 }

@@ -23,14 +23,10 @@ from boucle.during.watch.sources import queries as sources_queries
 from boucle.during.watch.sources.engine import awareness
 from boucle.during.watch.sources.proposals import on_call, queries
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, phones, sms, text
+from boucle.foundation.core import clock, sms, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages.enums import Template
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.sms import queries as sms_queries
-from boucle.foundation.sms.actions import enqueue
-from boucle.foundation.sms.enums import Priority
 from boucle.foundation.territories.models import Territory
 
 NOTIFICATION_VALIDITY = timedelta(minutes=30)  # after this, a further proposal notifies people again
@@ -128,18 +124,17 @@ def _notify_duty_person(proposal: Proposal) -> None:
     if person is None:
         return
     subject = _("Scenario proposed: %(scenario)s") % {"scenario": proposal.scenario.name}
-    url = settings.ORIGIN.rstrip("/") + reverse("watch:triggers", args=[plan.slug, proposal.scenario_id])
     request = _("A coordinator must decide whether to activate it:")
-    message = sms.compose_message([subject, f"{proposal.reason}.", request, on_call.format_coordinators(plan), url])
-    if person.email:
-        content = {"subject": subject, "text": message}
-        messages_actions.enqueue_email(template=Template.PRERENDERED, dedupe=key, contact=person.contact, once=content)
-    if sms_queries.has_gateway():
-        numbers = f"{person.contact.phone if person.contact else ''}, {person.service_phone}"
-        mobiles = list(filter(phones.is_mobile, phones.list_numbers(numbers, plan.territory.country)))
-        enqueue.enqueue_many(
-            batch=key, numbers=mobiles, text=message, territory=plan.territory, priority=Priority.CALL_OUT
-        )
+    numbers = f"{person.contact.phone if person.contact else ''}, {person.service_phone}"
+    messages_actions.notify(
+        to=[messages_actions.Addressee(numbers, person.contact)],
+        key=key,
+        territory=plan.territory,
+        text=sms.compose_message([subject, f"{proposal.reason}.", request, on_call.format_coordinators(plan)]),
+        path=reverse("watch:triggers", args=[plan.slug, proposal.scenario_id]),
+        email=messages_actions.Email(subject),
+        is_urgent=True,
+    )
 
 
 @transaction.atomic

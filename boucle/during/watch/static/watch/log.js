@@ -79,6 +79,7 @@
       else if (one.dataset.part === "open") one.dataset.settles = line.number;
       else (one.querySelector("span") || one).append(...linkNumbers(String(value)));
     }
+    for (const link of item.querySelectorAll("[data-to-entry]")) link.href = `${list.dataset.log}${line.number}/`;
     for (const link of item.querySelectorAll("[data-settles]")) link.href = `${list.dataset.log}?settles=${line.number}`;
     item.querySelector("a").href = `${list.dataset.log}${line.number}/`;
     item.id = `ligne-${line.number}`;

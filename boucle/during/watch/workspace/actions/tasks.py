@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from django.conf import settings
 from django.db import transaction
 from django.utils.translation import gettext as _
 
@@ -12,18 +11,12 @@ from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Room
 from boucle.during.watch.workspace import queries
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import phones
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.situations.enums import PUBLIC_NATURES
-from boucle.foundation.sms import queries as sms_queries
-from boucle.foundation.sms.actions import enqueue
-from boucle.foundation.sms.enums import Priority
 from boucle.foundation.tasks import actions as tasks_actions
-from boucle.foundation.tasks import queries as tasks_queries
-from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
+from boucle.foundation.tasks.enums import OPEN_STATUSES
 from boucle.foundation.tasks.models import Task
 
 
@@ -57,56 +50,26 @@ def reassign_task(*, room: Room, task: Task, draft: tasks_actions.TaskDraft, use
 
 def notify_role(*, room: Room, task: Task, update: str = "") -> None:
     """Assign the task to the plan contacts and field staff who hold its role, and notify them."""
-    for contact in find_role_contacts(task.role, room.situation.territory):
+    in_the_field = [member.contact for member in queries.list_field_members(room, task.role)]
+    for contact in [*find_role_contacts(task.role, room.situation.territory), *in_the_field]:
         tasks_actions.assign_to_contact(tasks=[task], contact=contact)
-        messages_actions.notify_task_contact(
-            task=task, contact=contact, update=update, quotes=queries.list_task_messages(task)
-        )
-    for member in queries.list_field_members(room, task.role):
-        tasks_actions.assign_to_contact(tasks=[task], contact=member.contact)
-    template = _("URGENT task: %(title)s") if task.is_rescue else _("New task: %(title)s")
-    place = task.place or task.signals.values_list("place", flat=True).first()
-    text = template % {"title": f"{task.title} ({place})" if place else task.title}
-    notify_by_sms(task=task, text=text, update=update)
-
-
-def notify_cancellation(*, task: Task, **kwargs: Any) -> None:
-    """Cancel the unsent SMS about a task that has ended. If the task was dropped, notify its assignees by SMS."""
-    enqueue.cancel_batch(batch=f"given:{task.uid}:")
-    if task.standing == TaskStatus.DROPPED and task.ended_at is not None:
-        text = _("Task cancelled: %(title)s. %(note)s") % {"title": task.title, "note": task.reason}
-        notify_by_sms(task=task, text=text, update=str(int(task.ended_at.timestamp())))
+    place = task.place or task.signals.values_list("place", flat=True).first() or ""
+    notify_assignees(task=task, text=messages_actions.format_assignment(task, place), update=update)
 
 
 def notify_reopening(*, task: Task, source: str, **kwargs: Any) -> None:
-    if task.is_open and source not in OPEN_STATUSES:
+    if task.is_open and source not in OPEN_STATUSES and task.situation_id:
         text = _("Task to do again: %(title)s. %(note)s") % {"title": task.title, "note": ""}
-        notify_by_sms(task=task, text=text.strip(), update=f"step{task.steps.count()}")
+        notify_assignees(task=task, text=text.strip(), update=f"step{task.steps.count()}")
 
 
 def cancel_unsent_if_refused(*, task: Task, **kwargs: Any) -> None:
-    """If the team has declined the task, cancel the emails and SMS about it that are still queued."""
     if task.is_refused:
-        enqueue.cancel_batch(batch=f"given:{task.uid}:")
-        messages_actions.cancel_unsent(prefix=f"given:{task.uid}:")
+        messages_actions.cancel_notifications(prefix=f"given:{task.uid}:")
 
 
-def notify_by_sms(*, task: Task, text: str, update: str = "") -> None:
-    """Send an SMS to the task's assignees who have no email, if an SMS gateway is configured.
-
-    `update` identifies the change being announced: calling again with the same value sends nothing more.
-    """
-    if task.situation is None or not sms_queries.has_gateway():
-        return
-    prefix = "" if task.situation.nature in PUBLIC_NATURES else f"{_('EXERCISE.')} "
-    if queries.select_running(task.territory).exclude(pk=task.situation.pk).exists():
-        prefix += f"{task.situation.name}. "
-    for contact in Contact.objects.filter(entrusted__task=task, email=""):
-        if number := phones.find_mobile(contact.phone, task.territory.country):
-            enqueue.enqueue_sms(
-                batch=f"given:{task.uid}:{update}",
-                number=number,
-                text=f"{prefix}{text} {settings.ORIGIN.rstrip('/')}{tasks_queries.build_contact_path(contact)}",
-                territory=task.territory,
-                priority=Priority.CALL_OUT,
-            )
+def notify_assignees(*, task: Task, text: str, update: str) -> None:
+    """Notify the task's assignees who have no account, once per `update`."""
+    quotes = queries.list_task_messages(task)
+    for contact in Contact.objects.filter(entrusted__task=task):
+        messages_actions.notify_task_contact(task=task, contact=contact, text=text, update=update, quotes=quotes)
