@@ -1,12 +1,16 @@
 """Neighbours with only a mobile number get an SMS; when it fails, staff are asked to call them."""
 
 from datetime import timedelta
+from importlib import import_module
+from types import SimpleNamespace
 
 import pytest
+from django.apps import apps
 from django.conf import settings
+from django.db import connection
 
 from boucle.during.exchange.matching.actions import workflow
-from boucle.during.exchange.models import Match, SmsReply
+from boucle.during.exchange.models import Match, Notification, SmsReply
 from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs
 from boucle.foundation.messages.models import OutgoingEmail
@@ -80,3 +84,15 @@ def test_only_a_plain_yes_or_no_by_sms_answers_a_proposal(gateway, text, agrees)
     ask_somebody_without_mail()
     reply(text, "+33639980899")
     assert Match.objects.get().needy_agrees is agrees and SmsReply.objects.exists() == (agrees is None)
+
+
+def test_a_question_texted_before_the_upgrade_can_still_be_answered(gateway):
+    ask_somebody_without_mail()
+    letter = OutgoingEmail.objects.first()
+    Notification.objects.exclude(sms=None).update(sms=None, letter=letter)
+    OutgoingSms.objects.update(batch=f"email:{letter.pk}/0a1b")
+    import_module("boucle.during.exchange.migrations.0019_notifier").link_sms(
+        apps, SimpleNamespace(connection=connection)
+    )
+    reply("OUI", "+33639980899")
+    assert Match.objects.get().needy_agrees

@@ -10,6 +10,8 @@ def link_sms(apps: Any, schema_editor: Any) -> None:
     messages = apps.get_model("sms", "OutgoingSms").objects.using(schema_editor.connection.alias)
     for pk, batch in messages.filter(batch__startswith="email:", sent_at__isnull=False).values_list("pk", "batch"):
         notifications.filter(letter=batch.removeprefix("email:").partition("/")[0]).update(sms=pk)
+    # PostgreSQL cannot index the new column while checks are deferred.
+    schema_editor.connection.check_constraints(table_names=[notifications.model._meta.db_table])
 
 
 class Migration(migrations.Migration):
