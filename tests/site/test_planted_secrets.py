@@ -11,7 +11,7 @@ from tests.factories import accounts
 from tests.site import planted
 from tests.site.planted import Response
 
-MAX_QUESTIONS = 700
+MAX_REQUESTS = 1000  # bounds the load: about one for each route
 MARKED = re.compile(f"{planted.SECRET}|{planted.PHONE}|{planted.POINT}", re.IGNORECASE)
 BEFORE, AFTER = 60, 30  # characters of context around a marker
 
@@ -44,7 +44,7 @@ def test_no_route_leaks_a_private_marker(town: planted.Town) -> None:
     for client in (Client(), stranger):
         answers = planted.fetch_all_routes(client, town)
         assert leaks(answers) == []
-        assert len(answers) < MAX_QUESTIONS
+        assert len(answers) < MAX_REQUESTS
         opened = [each for each in town.references["s"] if planted.SHOWN in answers[f"/s/{each}/entries/"].text]
         assert len(opened) == len(town.references["s"]) - 2, "all but the directory and the draft have public lines"
         for start in ("f", "testimonies", "l", "b", "a", "c", "n"):

@@ -184,9 +184,10 @@ def test_a_team_reads_the_whole_message_and_its_refusal_leaves_the_emergency_una
 @pytest.mark.parametrize(
     ("text", "count"), [("Un homme est tombé dans la rivière, il se noie", 1), ("Le préfet a appelé", 0)]
 )
-def test_a_log_note_that_suggests_danger_becomes_an_emergency(crew, mayor, text, count):
+def test_a_note_from_the_overview_that_suggests_danger_asks_its_author(crew, mayor, text, count):
     page = mayor.post(f"/room/{crew.room.pk}/log/?back=overview", {"uid": uuid4(), "text": text}, follow=True).text
-    assert Signal.objects.filter(urgency=Urgency.HIGH).count() == page.count("suivie comme une urgence") == count
+    assert page.count("/emergency/") == count
+    assert not Signal.objects.filter(urgency=Urgency.HIGH).exists()
 
 
 def test_a_shelter_listed_in_two_plans_is_offered_and_opened_once(crew):
