@@ -20,6 +20,8 @@ from boucle.foundation.running.actions import bootstrap
 from boucle.foundation.running.actions.settings import save_listen_origin
 from boucle.foundation.running.models import StoredSetting
 from boucle.foundation.running.queries import stored_settings
+from boucle.foundation.sms import rehearsals
+from boucle.foundation.sms.actions import rehearse
 from boucle.site.setup import queries
 from tests import gateways
 from tests.factories import accounts, contributions
@@ -149,6 +151,16 @@ def test_an_sms_provider_names_the_fields_that_it_needs(admin):
         admin, "sms", sms_backend="brevo", sms_key="k", sms_sender="Bron", sms_daily_budget="5", sms_price="0,05"
     )
     assert page.request["PATH_INFO"] == "/state/sms/" and page.context["usage"].limit == 100
+
+
+def test_a_rehearsal_no_longer_counts_once_the_gateway_changes(admin):
+    values = {"sms_backend": "brevo", "sms_key": "k", "sms_sender": "Bron"}
+    save(admin, "sms", **values)
+    rehearse.start_rehearsal(number="+33639980001", territory=contributions.commune())
+    save(admin, "sms", **values | {"sms_key": "", "sms_daily_limit": "50"})
+    assert rehearsals.select_tests().exists()
+    save(admin, "sms", **values | {"sms_sender": "Mairie"})
+    assert not rehearsals.select_tests().exists()
 
 
 def test_another_process_sees_a_change_and_drops_its_cached_pages(db):

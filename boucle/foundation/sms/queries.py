@@ -46,6 +46,11 @@ def has_gateway() -> bool:
     return bool(backends.get_backend_name())
 
 
+def get_reachable_prefix() -> str | None:
+    """Return what a number must start with for the gateway to text it: "" for any, None if there is no gateway."""
+    return backends.get_capabilities().calling_code if has_gateway() else None
+
+
 def can_send_links() -> bool:
     """Return whether an SMS may hold a link. If not, word it without one: links are removed from every text."""
     return backends.get_capabilities().links

@@ -20,10 +20,12 @@ from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.situations.enums import Nature
+from boucle.foundation.sms import backends
 from boucle.foundation.sms import jobs as sms_jobs
+from boucle.foundation.sms.backends.base import Capabilities
 from boucle.foundation.sms.models import IncomingSms
 from boucle.foundation.tasks import actions as tasks_actions
-from tests.factories import accounts, plan_active, plan_entries, plans
+from tests.factories import accounts, contributions, plan_active, plan_entries, plans
 from tests.foundation.sms.helpers import reply, send
 
 pytestmark = pytest.mark.django_db
@@ -74,6 +76,17 @@ def test_every_mobile_of_a_role_is_called_and_a_reply_shows_on_the_roll_call(gat
     page = get_board(activation)
     assert (page.context["roll_call"].available, page.context["roll_call"].silent) == (2, 0)
     assert "arrivée à" in page.text and not Signal.objects.exists()
+
+
+def test_without_links_or_replies_the_call_out_gives_a_number_to_phone(gateway, monkeypatch):
+    monkeypatch.setattr(backends, "get_capabilities", lambda: Capabilities(links=False, replies=False))
+    leader = accounts.coordinator(contributions.commune())
+    leader.phone = "06 39 98 00 77"
+    leader.save()
+    monkeypatch.setattr(plans, "manager", lambda _plan: leader)
+    activate()
+    work(gateway)
+    assert gateway.sent[0][1].endswith("Appelez le 06 39 98 00 77.")
 
 
 def test_silence_moves_on_to_each_deputy_in_turn(gateway, mailoutbox):

@@ -19,7 +19,9 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.sms import backends
 from boucle.foundation.sms import jobs as sms_jobs
+from boucle.foundation.sms.backends.base import Capabilities
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.tasks import actions as tasks_actions
 from tests import scenes
@@ -72,6 +74,18 @@ def test_a_handover_moves_notifications_and_silence_widens_them(crew):
         assert work() == {relief, above}
     with later(32):
         assert crew.mayor in work()
+
+
+@pytest.mark.parametrize(
+    ("phone", "rung"), [("06 39 98 00 02", "+33639980002"), ("+32 470 65 43 21", MAYOR_PHONE), ("", MAYOR_PHONE)]
+)
+def test_danger_goes_on_at_once_if_no_phone_on_duty_can_ring(crew, gateway, monkeypatch, phone, rung):
+    monkeypatch.setattr(backends, "get_capabilities", lambda: Capabilities(calling_code="+33"))
+    User.objects.filter(pk=crew.phone.pk).update(phone=phone)
+    leave_only(crew, crew.phone)
+    receive(crew.room, DROWNING)
+    assert crew.phone in work()
+    assert [number for number, _text in gateway.sent if number.startswith("+33")] == [rung]
 
 
 def test_late_work_never_goes_beyond_those_on_duty_and_is_not_texted(crew, gateway):

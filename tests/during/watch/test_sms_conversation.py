@@ -57,6 +57,7 @@ def test_staff_reply_from_the_signal_once_and_see_the_conversation(crew, gateway
     assert "Montez au grenier" in client.get(path).text
     assert sum("Montez au grenier" in text for text in list_sent(gateway)) == 1
     assert [each.delivery_state for each in Reply.objects.all()] == ["sent", "sent"]
+    assert Signal.objects.get().unread_since is None
 
 
 @pytest.mark.django_db

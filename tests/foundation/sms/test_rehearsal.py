@@ -160,3 +160,11 @@ def test_the_command_needs_no_worker_and_asks_for_nothing(gateway, coordinator):
     call_command("sms", test=NUMBER, stdout=StringIO())
     steps = rehearsals.list_steps(rehearsals.select_tests().get())
     assert (len(gateway.sent), [step.state for step in steps]) == (1, ["passed", "waiting", "not_asked", "not_asked"])
+
+
+@pytest.mark.parametrize("gateway", ["ovh"], indirect=True)
+def test_the_page_promises_no_replies_if_the_key_may_not_fetch_them(gateway, coordinator):
+    assert "Les destinataires peuvent répondre" in coordinator.get(PAGE).text
+    gateway.rights = gateways.GUIDE_RIGHTS
+    receive.poll_incoming()
+    assert "Les destinataires peuvent répondre" not in coordinator.get(PAGE).text

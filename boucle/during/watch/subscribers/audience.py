@@ -172,6 +172,7 @@ def preview_audience(alert: PublicAlert) -> Preview:
     preview = Preview(
         sms_queries.has_gateway(), sms_queries.get_blocking_error(), streets=dict.fromkeys(alert.streets, 0)
     )
+    prefix = sms_queries.get_reachable_prefix()
     skipped, callees = set(OptOut.objects.values_list("number", flat=True)), Callees()
     after: int | None = 0
     while after is not None:
@@ -180,18 +181,17 @@ def preview_audience(alert: PublicAlert) -> Preview:
         for recipient in recipients:
             if not audience.includes(recipient):
                 preview.dropped += any(area.includes(recipient) for area in audience.earlier_areas[:1])
-            elif get_channel(recipient, has_gateway=preview.has_gateway) == AlertChannel.CALL:
+            elif (channel := get_channel(recipient, prefix)) == AlertChannel.CALL:
                 to_call.append(recipient)
             elif recipient.destination not in skipped:
                 skipped.add(recipient.destination)
-                _count_recipient(preview, audience, recipient)
+                _count_recipient(preview, audience, recipient, channel)
         for recipient in callees.add_new(to_call):
-            _count_recipient(preview, audience, recipient)
+            _count_recipient(preview, audience, recipient, AlertChannel.CALL)
     return preview
 
 
-def _count_recipient(preview: Preview, audience: Audience, recipient: Recipient) -> None:
-    channel = get_channel(recipient, has_gateway=preview.has_gateway)
+def _count_recipient(preview: Preview, audience: Audience, recipient: Recipient, channel: str) -> None:
     preview.channels[channel] += 1
     preview.unlocated += not audience.area.can_locate(recipient)
     if channel == AlertChannel.SMS:
@@ -200,5 +200,7 @@ def _count_recipient(preview: Preview, audience: Audience, recipient: Recipient)
         preview.streets[name] += 1
 
 
-def get_channel(recipient: Recipient, *, has_gateway: bool) -> str:
-    return AlertChannel.CALL if recipient.channel == AlertChannel.SMS and not has_gateway else recipient.channel
+def get_channel(recipient: Recipient, reachable_prefix: str | None) -> str:
+    """A subscriber whom the gateway cannot text is phoned."""
+    can_text = reachable_prefix is not None and recipient.destination.startswith(reachable_prefix)
+    return AlertChannel.CALL if recipient.channel == AlertChannel.SMS and not can_text else recipient.channel

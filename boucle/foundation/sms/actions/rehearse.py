@@ -15,7 +15,7 @@ from boucle.foundation.core import clock, ids, text
 from boucle.foundation.sms import queries, rehearsals
 from boucle.foundation.sms.actions import enqueue, outcome
 from boucle.foundation.sms.enums import ErrorType
-from boucle.foundation.sms.models import IncomingSms, OutgoingSms
+from boucle.foundation.sms.models import GatewayState, IncomingSms, OutgoingSms
 from boucle.foundation.sms.rehearsals import BATCH_PREFIX, REPLY_WORD, Mark
 from boucle.foundation.territories.models import Territory
 
@@ -45,6 +45,13 @@ def start_rehearsal(*, number: str, territory: Territory) -> OutgoingSms:
         territory=territory,
         expires_at=clock.now() + VALIDITY,
     )
+
+
+@transaction.atomic
+def forget_gateway() -> None:
+    """Forget what earlier tests and reports proved, since the gateway's settings have changed."""
+    rehearsals.select_tests().update(batch=Concat(Value("old-"), "batch"))
+    GatewayState.objects.update(webhook_accepted_at=None, webhook_refused_at=None, reply_error="", reply_detail="")
 
 
 def add_mark(*, message: OutgoingSms, mark: Mark) -> None:

@@ -17,6 +17,7 @@ def sms_capabilities() -> dict[str, Any]:
         return {}
     return {
         "capabilities": backends.get_capabilities(),
+        "can_receive_replies": queries.can_receive_replies(),
         "hourly_rate": round(rate * 3600),
         "backlog_minutes": math.floor(queries.select_queued().count() / rate / 60),
     }

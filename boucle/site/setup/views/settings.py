@@ -25,9 +25,11 @@ from boucle.foundation.running.queries import stored_settings
 from boucle.foundation.running.queries.mail_server import MailServerError, get_password_warning
 from boucle.foundation.running.views import TEST_EMAIL_TIMEOUT_SECONDS
 from boucle.foundation.sms import backends
-from boucle.foundation.sms.actions import outcome
+from boucle.foundation.sms.actions import outcome, rehearse
 from boucle.foundation.sms.backends.base import GatewayError
 from boucle.site.setup import forms, queries
+
+SMS_COST_FIELDS = {"sms_daily_limit", "sms_daily_budget", "sms_price"}
 
 
 def _confirm_saved(request: HttpRequest, form: forms.SettingsForm) -> str:
@@ -69,6 +71,8 @@ def _connect_gateway(request: HttpRequest, form: forms.SettingsForm) -> str:
     if not backends.get_backend_name():
         return _confirm_saved(request, form)
     outcome.resume_sending()
+    if not set(form.changed_data) <= SMS_COST_FIELDS:
+        rehearse.forget_gateway()
     try:
         backends.get_backend().register_webhook()
     except GatewayError as error:

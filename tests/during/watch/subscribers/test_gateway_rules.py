@@ -3,6 +3,7 @@
 import pytest
 from django.conf import settings
 
+from boucle.during.watch.subscribers import audience
 from boucle.foundation.sms.actions import receive
 from tests import gateways, scenes
 from tests.during.watch.subscribers.helpers import subscribe, work
@@ -40,3 +41,14 @@ def test_nothing_is_blocked_and_no_reply_is_asked_in_vain(
     code, alert = (text for _number, text in gateway.sent)
     assert (gateway.blocked, "://" in alert, "STOP" in code) == ([], has_link, has_stop)
     assert has_stop or "répondez" not in (code + alert).lower()
+
+
+@pytest.mark.parametrize("gateway", ["ovh"], indirect=True)
+def test_numbers_that_the_gateway_cannot_text_are_counted_and_listed_as_calls(crew, gateway, monkeypatch):
+    monkeypatch.setitem(settings.BOUCLE, "SMS_SENDER", "")
+    for number in ("+33639980001", "+32470654321", "+596696201234"):
+        subscribe(crew, number)
+    alert = send(crew)
+    work()
+    preview = audience.preview_audience(alert)
+    assert (preview.channels["sms"], preview.channels["call"]) == (len(gateway.sent), alert.calls.count()) == (1, 2)

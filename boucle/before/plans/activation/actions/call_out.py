@@ -218,10 +218,12 @@ def _add_how_to_answer(call: str, recipient: Recipient) -> str:
             if can_reply
             else _("Do not reply by SMS. Answer here:")
         )
+    elif can_reply:
+        how = _("Reply OK 15 (there in 15 min) or NO.")
+    elif (starter := recipient.activation.started_by) and starter.phone:
+        how = _("Do not reply by SMS. Phone %(phone)s.") % {"phone": starter.phone}
     else:
-        how = (
-            _("Reply OK 15 (there in 15 min) or NO.") if can_reply else _("Do not reply by SMS. Phone the crisis team.")
-        )
+        how = _("Do not reply by SMS. Phone the crisis team.")
     return f"{call} {how}"
 
 

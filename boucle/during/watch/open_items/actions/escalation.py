@@ -6,7 +6,7 @@ Danger to a person goes by SMS and email at once. Late work goes in an emailed d
 import hashlib
 from collections import Counter, defaultdict
 from datetime import timedelta
-from functools import cache
+from functools import cache, partial
 
 from django.conf import settings
 from django.db import transaction
@@ -103,12 +103,17 @@ def _is_ready_for_digest(user: User, is_urgent: bool) -> bool:
 def _notify_staff(due: list[DueItem], *, wakes: bool) -> int:
     """Notify each item's recipients. An item waits while all of them have had a digest too recently."""
     load_duty, is_ready = cache(duty.load_duty), cache(_is_ready_for_digest)
+    can_be_texted = cache(duty.can_be_texted)
     by_user: dict[User, list[DueItem]] = defaultdict(list)
     handled: list[tuple[DueItem, list[User]]] = []
     for each in due:
         _label, item, round_ = each
-        on_duty = load_duty(item.territory_id)
+        on_duty, can_ring = load_duty(item.territory_id), partial(can_be_texted, territory_id=item.territory_id)
         users = on_duty.list_recipients(round_, wakes=wakes, on_call=on_duty.keep_on_duty(list(item.list_on_call())))
+        is_with_author = round_ == 1 and any(user.pk == item.author_id for user in users)
+        if wakes and not is_with_author and not any(map(can_ring, users)):
+            # An email wakes nobody, so go straight on to the nearest members whose phone can ring.
+            users = users + next(filter(None, ([*filter(can_ring, group)] for group in on_duty.list_groups())), [])
         ready = [user for user in users if wakes or is_ready(user, item.is_urgent)]
         if ready or not users:
             handled.append((each, ready))

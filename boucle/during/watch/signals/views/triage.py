@@ -87,6 +87,8 @@ def _reply_to_posted_message(request: HttpRequest, ctx: RoomContext, signal: Sig
     key = forms.UUIDField().clean(request.POST.get("key"))
     message = _get_posted_message(request, signal)
     sms.reply_to_sender(message=message, user=ctx.user, text=request.POST.get("text", ""), key=key)
+    signal.last_seen_message = signal.last_seen_message or message.pk  # a later message stays unread
+    triage.mark_signal_read(signal=signal, user=ctx.user)
 
 
 def _assign_posted_task(request: HttpRequest, ctx: RoomContext, signal: Signal) -> None:

@@ -100,10 +100,10 @@ def resume_alerts(sender: object, *, number: str, **kwargs: object) -> None:
 
 
 def _queue_recipients(alert: PublicAlert, audience: Audience, recipients: list[Recipient]) -> None:
-    has_gateway = sms_queries.has_gateway()
+    prefix = sms_queries.get_reachable_prefix()
     groups: dict[tuple[str, str], list[Recipient]] = defaultdict(list)
     for recipient in recipients:
-        groups[get_channel(recipient, has_gateway=has_gateway), recipient.language].append(recipient)
+        groups[get_channel(recipient, prefix), recipient.language].append(recipient)
     _add_calls(
         alert, [each for (channel, _), group in groups.items() if channel == AlertChannel.CALL for each in group]
     )
