@@ -8,10 +8,7 @@ from boucle.during.watch.models import Seat
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import phones
 from boucle.foundation.situations.enums import PUBLIC_NATURES
-from boucle.foundation.sms import queries as sms_queries
-from boucle.foundation.territories.models import Territory
 
 
 @dataclass(frozen=True)
@@ -52,11 +49,3 @@ def load_duty(territory_id: int) -> Duty:
     available = [found for group in present if (found := [user for user in group if user.pk not in relieved])]
     wider = [user for group in available[1:] for user in group]
     return Duty([user for user in members if user.pk in holders], [*available[:1], wider, members])
-
-
-def can_be_texted(user: User, territory_id: int) -> bool:
-    prefix = sms_queries.get_reachable_prefix()
-    if prefix is None or not user.phone:
-        return False
-    numbers = phones.list_numbers(user.phone, Territory.objects.get(pk=territory_id).country)
-    return any(phones.is_mobile(number) and number.startswith(prefix) for number in numbers)

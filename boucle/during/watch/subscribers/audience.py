@@ -149,7 +149,6 @@ def load_subscribers(after: int) -> tuple[list[Recipient], int | None]:
 
 @dataclass
 class Preview:
-    has_gateway: bool
     gateway_error: ErrorType | None
     channels: Counter[str] = field(default_factory=Counter)
     # Number of subscribers in each street; 0 may mean a misspelt name.
@@ -169,9 +168,7 @@ class Preview:
 
 def preview_audience(alert: PublicAlert) -> Preview:
     audience = Audience(alert)
-    preview = Preview(
-        sms_queries.has_gateway(), sms_queries.get_blocking_error(), streets=dict.fromkeys(alert.streets, 0)
-    )
+    preview = Preview(sms_queries.get_blocking_error(), streets=dict.fromkeys(alert.streets, 0))
     prefix = sms_queries.get_reachable_prefix()
     skipped, callees = set(OptOut.objects.values_list("number", flat=True)), Callees()
     after: int | None = 0

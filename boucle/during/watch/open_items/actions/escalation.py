@@ -20,9 +20,11 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, sms
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.actions.notifier import list_mobiles
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue as sms_enqueue
 from boucle.foundation.sms.enums import ErrorType
 from boucle.foundation.sms.models import OutgoingSms
@@ -103,7 +105,7 @@ def _is_ready_for_digest(user: User, is_urgent: bool) -> bool:
 def _notify_staff(due: list[DueItem], *, wakes: bool) -> int:
     """Notify each item's recipients. An item waits while all of them have had a digest too recently."""
     load_duty, is_ready = cache(duty.load_duty), cache(_is_ready_for_digest)
-    can_be_texted = cache(duty.can_be_texted)
+    can_be_texted = cache(_can_be_texted)
     by_user: dict[User, list[DueItem]] = defaultdict(list)
     handled: list[tuple[DueItem, list[User]]] = []
     for each in due:
@@ -123,6 +125,13 @@ def _notify_staff(due: list[DueItem], *, wakes: bool) -> int:
     if handled:
         _send_and_record(by_user, handled, wakes=wakes)
     return len(handled)
+
+
+def _can_be_texted(user: User, territory_id: int) -> bool:
+    prefix = sms_queries.get_reachable_prefix()
+    if prefix is None or not user.phone:
+        return False
+    return any(each.startswith(prefix) for each in list_mobiles(user.phone, Territory.objects.get(pk=territory_id)))
 
 
 @transaction.atomic
