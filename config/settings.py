@@ -113,6 +113,7 @@ TEMPLATES = [
             ],
             "builtins": [
                 "boucle.site.templatetags.boucle",
+                "boucle.site.templatetags.components",
                 "boucle.site.templatetags.formatting",
                 "boucle.foundation.documents.templatetags.documents",
                 "boucle.foundation.figures.templatetags.figures",

@@ -127,4 +127,5 @@ def _disable_if_refused(request: HttpRequest, form: re.Match[str]) -> str:
     if rules.can_submit(urlsplit(urljoin(request.path_info, html.unescape(action[1]) if action else "")).path):
         return form[0]
     reason = html.escape(_("Not available on the standby laptop. Do this on the usual site once it is back."))
-    return f'{form[1]}<p class="call">{reason}</p><fieldset disabled class="unavailable">{form[2]}</fieldset></form>'
+    notice = f'<p class="notice is-warning">{reason}</p>'
+    return f'{form[1]}{notice}<fieldset disabled class="unavailable">{form[2]}</fieldset></form>'

@@ -10,9 +10,10 @@ SOURCES = {short(path): path.read_text(encoding="utf-8") for path in TEMPLATES}
 TEXT_FIELD = re.compile(
     r'<input(?![^>]*type="(hidden|radio|checkbox|file|submit)")|{% field |{{ [\w.]*(form\.\w+|field) }}'
 )
-BUTTON = re.compile(r'<button(?![^>]*type="button").*?</button>|<input type="submit"[^>]*>', re.S)
+BUTTON = re.compile(r'<button(?![^>]*type="button").*?</button>|<input type="submit"[^>]*>|{% button .*?%}', re.S)
 DECISION = re.compile(
-    r'class="[^"]*\bstop\b|{{ sheet\.button }}|(translate "|%})\s*(Activate|Agree|Approve|Archive|Import(?= {{)'
+    r'class="[^"]*\bis-danger\b|kind="[^"]*\bremove\b|sheet\.button\b'
+    r'|(translate "|_\("|%})\s*(Activate|Agree|Approve|Archive|Import(?= {{)'
     r"|Close|Count this|Set it aside"
     r"|Decide|Delete|Done|Draw|Drop|End|Go on to|Hand over|I agree|Invite them|It is (done|handed|met|true|false)|Leave"
     r"|Merge|Move it|My objection|Nothing is left|Open round|Publish|Refuse|Reject|Remove|Replace|Send my vote"

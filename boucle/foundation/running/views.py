@@ -4,17 +4,16 @@ import secrets
 
 from django.conf import settings
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
 from django.db import DatabaseError
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_safe
 
 from boucle.foundation.accounts import queries as accounts_queries
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.running.actions import mail_check
 from boucle.foundation.running.queries import diagnostics, mail_server, outages
 from boucle.foundation.running.queries import health as running_health
@@ -56,12 +55,10 @@ def metrics(request: HttpRequest) -> HttpResponse:
     return HttpResponse(running_health.render_metrics(), content_type="text/plain; version=0.0.4; charset=utf-8")
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def status_page(request: HttpRequest) -> HttpResponse:
+@member_view("GET", "POST")
+def status_page(request: MemberRequest) -> HttpResponse:
     """Show coordinators the findings of `boucle doctor`; POST sends them a test email."""
-    user = current_user.get_member(request)
+    user = request.user
     if not accounts_queries.list_coordinated_territories(user).exists():
         raise PermissionDenied(_("This page is for coordinators only."))
     if request.method == "POST":

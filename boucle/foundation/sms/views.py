@@ -3,7 +3,6 @@
 from typing import Any
 
 from django import forms
-from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -16,7 +15,7 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts import queries as accounts_queries
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import phones
 from boucle.foundation.core.fields import PhoneField
 from boucle.foundation.sms import backends, queries, rehearsals
@@ -62,12 +61,10 @@ def receive_webhook(request: HttpRequest, token: str) -> HttpResponse:
     return HttpResponse(content_type="text/plain")  # empty, because Kannel would send the body as a reply
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def gateway_status(request: HttpRequest) -> HttpResponse:
+@member_view("GET", "POST")
+def gateway_status(request: MemberRequest) -> HttpResponse:
     """Show coordinators the state of SMS sending; POST sends a test, retries or lifts today's limit."""
-    user = current_user.get_member(request)
+    user = request.user
     territory = accounts_queries.list_coordinated_territories(user).first()
     if territory is None:
         raise PermissionDenied(_("This page is for coordinators only."))

@@ -6,7 +6,6 @@ from typing import Any
 from uuid import UUID
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
@@ -14,10 +13,11 @@ from django.urls import reverse
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import attachments, clock, page_cache
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import or_404
@@ -47,12 +47,10 @@ TASK_ACTIONS: dict[str, TaskAction] = {
 }
 
 
-@require_safe
-@never_cache
-@login_required
-def task_list(request: HttpRequest) -> HttpResponse:
+@member_view("GET")
+def task_list(request: MemberRequest) -> HttpResponse:
     """List the user's tasks, and the unclaimed role tasks of their territories."""
-    user = current_user.get_member(request)
+    user = request.user
     context = {
         "own": list(queries.list_user_tasks(user)[:MAX_LISTED_TASKS]),
         "waiting": list(queries.list_unclaimed_tasks(user)[:MAX_LISTED_TASKS]),
@@ -62,19 +60,15 @@ def task_list(request: HttpRequest) -> HttpResponse:
     return render(request, "tasks/mine.html", context)
 
 
-@require_safe
-@never_cache
-@login_required
-def task_detail(request: HttpRequest, uid: UUID) -> HttpResponse:
+@member_view("GET")
+def task_detail(request: MemberRequest, uid: UUID) -> HttpResponse:
     """Show a task and its history."""
     task = _get_visible_task_or_404(request, uid)
     return _render_task(request, task)
 
 
-@require_POST
-@never_cache
-@login_required
-def update_task(request: HttpRequest, uid: UUID) -> HttpResponseBase:
+@member_view("POST")
+def update_task(request: MemberRequest, uid: UUID) -> HttpResponseBase:
     """Start, finish, drop, reopen or assign a task, then redirect back."""
     task = _get_visible_task_or_404(request, uid)
     _forward_alarming_note(request, task)
@@ -85,7 +79,7 @@ def update_task(request: HttpRequest, uid: UUID) -> HttpResponseBase:
     form = _build_action_form(action, task, request.POST)
     if form is not None and not form.is_valid():
         return _render_task(request, task, form)
-    user = current_user.get_member(request)
+    user = request.user
     try:
         with transaction.atomic():
             # On an ended task, check the version only to reopen it. Other actions cannot change its status.
@@ -108,12 +102,10 @@ def update_task(request: HttpRequest, uid: UUID) -> HttpResponseBase:
     )
 
 
-@require_POST
-@never_cache
-@login_required
-def upload_evidence(request: HttpRequest, uid: UUID) -> HttpResponseBase:
+@member_view("POST")
+def upload_evidence(request: MemberRequest, uid: UUID) -> HttpResponseBase:
     """Attach photos or documents to a task."""
-    task, user = _get_visible_task_or_404(request, uid), current_user.get_member(request)
+    task, user = _get_visible_task_or_404(request, uid), request.user
 
     def attach() -> None:
         actions.attach_evidence(task=task, by=user, files=attachments.clean_uploads(request.FILES.getlist("files")))
@@ -122,10 +114,8 @@ def upload_evidence(request: HttpRequest, uid: UUID) -> HttpResponseBase:
     return redirect("tasks:task", uid)
 
 
-@require_safe
-@never_cache
-@login_required
-def download_evidence(request: HttpRequest, uid: UUID, number: int) -> HttpResponse:
+@member_view("GET")
+def download_evidence(request: MemberRequest, uid: UUID, number: int) -> HttpResponse:
     """Serve a task's evidence file: a re-encoded image inline, anything else as a download."""
     file = or_404(_get_visible_task_or_404(request, uid).files.filter(pk=number).first())
     return attachments.build_file_response(attachments.Attachment(file.name, file.type, bytes(file.content)))

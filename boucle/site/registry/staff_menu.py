@@ -66,12 +66,14 @@ def _build_coordinator_item(label: Any, route: str, pages: str = "", *, is_publi
 @dataclass(frozen=True)
 class StaffMenuGroup:
     label: Any  # lazy translation
+    icon: str
     items: Sequence[StaffMenuItem]
 
 
 STAFF_MENU = (
     StaffMenuGroup(
         _("My home"),
+        "house",
         (
             StaffMenuItem(_("To decide"), "moderation:queue", _is_member),
             StaffMenuItem(_("My tasks"), "tasks:mine", _is_member),
@@ -80,6 +82,7 @@ STAFF_MENU = (
     ),
     StaffMenuGroup(
         _("Crises"),
+        "siren",
         (
             StaffMenuItem(
                 _("Crisis room"), "watch:rooms", _can_see_all_themes, pages="boucle.during.watch.urls.patterns"
@@ -90,6 +93,7 @@ STAFF_MENU = (
     ),
     StaffMenuGroup(
         _("Mutual aid"),
+        "heart-handshake",
         (
             _build_coordinator_item(
                 _("Neighbours"), "exchange:board", "boucle.during.exchange.urls.dispatcher_patterns"
@@ -99,6 +103,7 @@ STAFF_MENU = (
     ),
     StaffMenuGroup(
         _("Plans"),
+        "book-open",
         (
             _build_coordinator_item(_("Plans"), "plans:kept", "boucle.before.plans.urls.staff.patterns"),
             _build_coordinator_item(
@@ -108,6 +113,7 @@ STAFF_MENU = (
     ),
     StaffMenuGroup(
         _("Participation"),
+        "messages-square",
         (
             _build_coordinator_item(
                 _("Consultations"), "consultations:prepared", "boucle.together.consultations.urls.facilitator_patterns"
@@ -119,10 +125,12 @@ STAFF_MENU = (
     ),
     StaffMenuGroup(
         _("Lessons"),
+        "lightbulb",
         (_build_coordinator_item(_("The loop"), "lessons:kept", "boucle.after.lessons.urls.staff_patterns"),),
     ),
     StaffMenuGroup(
         _("Administration"),
+        "settings",
         (
             StaffMenuItem(_("Site set-up"), "site:setup", lambda scopes: True, is_for_administrators=True),
             StaffMenuItem(_("Members"), "accounts:people", _is_coordinator),
@@ -157,7 +165,7 @@ def build_staff_menu(request: HttpRequest) -> list[NavLink]:
         ]
         if links:
             is_current, count = any(link.is_current for link in links), sum(link.count for link in links)
-            menu.append(NavLink(group.label, links[0].url, is_current, count, links if links[1:] else ()))
+            menu.append(NavLink(group.label, links[0].url, is_current, count, links if links[1:] else (), group.icon))
     return menu
 
 

@@ -1,13 +1,9 @@
-"""Built-in template tags: navigation links and URLs, icons, state badges and form fields."""
-
-from typing import Any
+"""Built-in template tags: navigation links and URLs, theme icons and state badges."""
 
 from django import template
-from django.forms import BoundField
 from django.template import Context
 from django.urls import reverse
-from django.utils.html import format_html
-from django.utils.safestring import SafeString, mark_safe
+from django.utils.safestring import SafeString
 
 from boucle.commons.search.lists import projection
 from boucle.foundation.core.navigation import NavLink
@@ -15,11 +11,12 @@ from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.enums import Nature
 from boucle.site.registry import navigation
-from boucle.site.templatetags import icons
+from boucle.site.templatetags import components, icons
 
 register = template.Library()
 
 EXERCISE_NATURES = frozenset({Nature.EXERCISE, Nature.TEST})
+STATE_TONES: dict[str, str] = {State.PROPOSED: "info", State.RETURNED: "warning", State.PUBLISHED: "success"}
 
 
 @register.simple_tag(takes_context=True)
@@ -48,23 +45,14 @@ def footer_links(context: Context, column: str) -> list[NavLink]:
 
 
 @register.simple_tag
-def icon(name: str) -> SafeString:
-    drawing = icons.ICONS.get(name, icons.ICONS["liens"])
-    return mark_safe(f'<svg class="icon" viewBox="0 0 32 32" aria-hidden="true">{drawing}</svg>')
+def theme_icon(name: str) -> SafeString:
+    return icons.render_icon(icons.THEME_ICONS.get(name, icons.THEME_ICONS["liens"]))
 
 
 @register.simple_tag
 def mark(state: str, word: str = "") -> SafeString:
     """Render a badge for a contribution's state. `word` replaces the state's label."""
-    return format_html('<span class="mark {}">{}</span>', state, word or State(state).label)
-
-
-@register.inclusion_tag("site/field.html")
-def field(bound: BoundField) -> dict[str, Any]:
-    widget = bound.field.widget
-    kind = getattr(widget, "input_type", "")
-    is_group = kind in {"radio", "checkbox"} and hasattr(widget, "choices")
-    return {"field": bound, "is_group": is_group, "is_choice": kind == "checkbox" and not is_group}
+    return components.badge(word or State(state).label, STATE_TONES.get(state, ""))
 
 
 @register.simple_tag(takes_context=True)

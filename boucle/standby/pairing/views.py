@@ -8,12 +8,13 @@ from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_safe
 
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.administrator import administrator_required
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import get_post_int
 from boucle.standby.journals import changes, comparison, queries
 from boucle.standby.journals.actions import conflicts, receive
@@ -23,9 +24,8 @@ from boucle.standby.pairing import actions
 from boucle.standby.pairing.queries import describe_status
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def overview(request: HttpRequest) -> HttpResponse:
+@member_view("GET", "POST")
+def overview(request: MemberRequest) -> HttpResponse:
     """Show coordinators the standby laptop's state and conflicts. POST settles one, or receives a hand-back file."""
     user = _get_coordinator(request)
     if request.method == "POST":

@@ -4,9 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.views.decorators.cache import never_cache
 
 from boucle.after.lessons import rules
 from boucle.after.lessons.models import Lesson
@@ -38,10 +36,6 @@ def get_readable_lesson(request: HttpRequest, reference: str) -> Lesson:
         raise Http404
     layout.set_nearest_page_context(request, lesson.contribution.territory)
     return lesson
-
-
-def private_login_required(view: View) -> View:
-    return never_cache(login_required(view))
 
 
 def get_managed_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:

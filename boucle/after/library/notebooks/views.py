@@ -2,21 +2,19 @@
 
 from django import forms
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_safe
 
 from boucle.after.library.models import Entry, Notebook
 from boucle.after.library.notebooks import actions, queries
 from boucle.after.library.publications import documents
 from boucle.during.initiatives.views.leaflet import build_leaflet_response
 from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.fields import LineField, textarea
 from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.lifecycle.views import form_actions
@@ -110,10 +108,8 @@ def download_leaflet(request: HttpRequest, slug: str) -> HttpResponseBase:
     return layout.cache_if_anonymous(request, build_leaflet_response(notebook.title, chapters, path))
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def create_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_notebook(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a notebook, which only its editors can see until they publish it."""
     place = layout.enter_territory(request, slug)
     accounts_rules.check_coordinate(request.user, place.pk)
@@ -121,9 +117,7 @@ def create_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
     result: list[Notebook] = []
 
     def create() -> None:
-        result.append(
-            actions.create_notebook(territory=place, user=current_user.get_member(request), **form.cleaned_data)
-        )
+        result.append(actions.create_notebook(territory=place, user=request.user, **form.cleaned_data))
 
     if form_actions.run_form_action(form, create):
         return redirect("library:edit_notebook", result[0].slug)
@@ -131,17 +125,15 @@ def create_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
     return layout.render_page(request, "library/notebooks/new.html", context, status=form_actions.get_form_status(form))
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def edit_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_notebook(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Edit a notebook's title, introduction and entries."""
     notebook = _get_readable_notebook(request, slug)
     accounts_rules.check_coordinate(request.user, notebook.territory_id)
     form = NotebookForm(form_actions.get_post_data(request), instance=notebook)
 
     def save() -> None:
-        actions.update_notebook(notebook=notebook, user=current_user.get_member(request), **form.cleaned_data)
+        actions.update_notebook(notebook=notebook, user=request.user, **form.cleaned_data)
 
     if form_actions.run_form_action(form, save):
         messages.success(request, _("Kept."))
@@ -163,28 +155,24 @@ def _render_edit_page(request: HttpRequest, notebook: Notebook, form: NotebookFo
     return layout.render_page(request, "library/notebooks/edit.html", context, status=status)
 
 
-@never_cache
-@require_POST
-@login_required
-def add_entry(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("POST")
+def add_entry(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Add a contribution to a notebook by its reference."""
     notebook = _get_readable_notebook(request, slug)
     accounts_rules.check_coordinate(request.user, notebook.territory_id)
     form = EntryForm(request.POST)
     if form_actions.run_form_action(
-        form, lambda: actions.add_entry(notebook=notebook, user=current_user.get_member(request), **form.cleaned_data)
+        form, lambda: actions.add_entry(notebook=notebook, user=request.user, **form.cleaned_data)
     ):
         return redirect("library:edit_notebook", notebook.slug)
     return _render_edit_page(request, notebook, NotebookForm(instance=notebook), form)
 
 
-@never_cache
-@require_POST
-@login_required
-def move_or_remove_entry(request: HttpRequest, slug: str, entry: int) -> HttpResponseBase:
+@member_view("POST")
+def move_or_remove_entry(request: MemberRequest, slug: str, entry: int) -> HttpResponseBase:
     """Move a notebook entry up, or remove it."""
     notebook = _get_readable_notebook(request, slug)
     row = get_object_or_404(Entry.objects.select_related("notebook"), notebook=notebook, pk=entry)
     act = actions.remove_entry if "remove" in request.POST else actions.move_entry_up
-    act(entry=row, user=current_user.get_member(request))
+    act(entry=row, user=request.user)
     return redirect("library:edit_notebook", notebook.slug)

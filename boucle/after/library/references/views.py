@@ -3,12 +3,10 @@
 from typing import Any
 
 from django import forms
-from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_safe
 
 from boucle.after.library.articles import detail
 from boucle.after.library.engine import formats, items
@@ -21,6 +19,7 @@ from boucle.after.library.views import base
 from boucle.commons.search.lists import pagination, parser
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import downloads, page_cache
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -85,10 +84,8 @@ def _build_references_response(articles: list[Article], name: str, basename: str
     return downloads.as_file(response, f"boucle-{basename.lower()}.{file_format.extension}")
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def import_references(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def import_references(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Import references from a BibTeX, RIS or CSL-JSON file, and report each one's outcome."""
     place = layout.enter_territory(request, slug)
     accounts_rules.check_coordinate(request.user, place.pk)

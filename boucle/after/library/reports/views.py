@@ -4,14 +4,11 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponseBase, QueryDict
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.after.library.enums import ArticleType, Licence
 from boucle.after.library.forms.files import TextFileForm
@@ -19,7 +16,7 @@ from boucle.after.library.models import Draft
 from boucle.after.library.reports import queries
 from boucle.after.library.reports.actions import drafts, publish
 from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.lifecycle.views import form_actions
@@ -126,10 +123,8 @@ class DraftForm(forms.Form):
         return {**self.cleaned_data, "sessions": [session_form.get_corrections() for session_form in self.sessions]}
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def import_report(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def import_report(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Upload a report and parse it into a draft, publishing nothing."""
     place = layout.enter_territory(request, slug)
     accounts_rules.check_coordinate(request.user, place.pk)
@@ -138,11 +133,7 @@ def import_report(request: HttpRequest, slug: str) -> HttpResponseBase:
 
     def create() -> None:
         data = form.cleaned_data
-        saved.append(
-            drafts.create_draft(
-                territory=place, user=current_user.get_member(request), words=data["text"], form_key=data["key"]
-            )
-        )
+        saved.append(drafts.create_draft(territory=place, user=request.user, words=data["text"], form_key=data["key"]))
 
     if form_actions.run_form_action(form, create):
         return redirect("library:draft", saved[0].key)
@@ -161,10 +152,8 @@ def _get_draft_or_404(request: HttpRequest, key: str) -> Draft:
     return draft
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def review_draft(request: HttpRequest, key: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def review_draft(request: MemberRequest, key: str) -> HttpResponseBase:
     """Review and correct a parsed report, then publish it as a whole."""
     draft = _get_draft_or_404(request, key)
     if draft.is_publishing or draft.is_done:
@@ -173,9 +162,9 @@ def review_draft(request: HttpRequest, key: str) -> HttpResponseBase:
     form = DraftForm(form_actions.get_post_data(request), draft=draft)
 
     def save() -> None:
-        drafts.correct_draft(draft=draft, user=current_user.get_member(request), **form.get_corrections())
+        drafts.correct_draft(draft=draft, user=request.user, **form.get_corrections())
         if "publish" in request.POST:
-            publish.queue_draft(draft=draft, user=current_user.get_member(request))
+            publish.queue_draft(draft=draft, user=request.user)
 
     if form_actions.run_form_action(form, save):
         if "publish" not in request.POST:
@@ -195,10 +184,8 @@ def _build_draft_context(draft: Draft) -> dict[str, Any]:
     return {"draft": draft, "place": draft.territory}
 
 
-@never_cache
-@require_safe
-@login_required
-def draft_progress(request: HttpRequest, key: str) -> HttpResponseBase:
+@member_view("GET")
+def draft_progress(request: MemberRequest, key: str) -> HttpResponseBase:
     """Return a draft's progress bar, with an htmx redirect once publication ends or fails."""
     draft = _get_draft_or_404(request, key)
     response = render(request, "library/imports/draft_bar.html", _build_draft_context(draft))
@@ -207,15 +194,11 @@ def draft_progress(request: HttpRequest, key: str) -> HttpResponseBase:
     return response
 
 
-@never_cache
-@require_POST
-@login_required
-def discard_draft(request: HttpRequest, key: str) -> HttpResponseBase:
+@member_view("POST")
+def discard_draft(request: MemberRequest, key: str) -> HttpResponseBase:
     """Delete a draft; articles already published stay."""
     draft = _get_draft_or_404(request, key)
     message = _("The draft has been deleted, with the names it contained.")
-    if form_actions.run_with_message(
-        request, message, lambda: drafts.discard_draft(draft=draft, user=current_user.get_member(request))
-    ):
+    if form_actions.run_with_message(request, message, lambda: drafts.discard_draft(draft=draft, user=request.user)):
         return redirect("library:list", draft.territory.slug)
     return redirect("library:draft", draft.key)

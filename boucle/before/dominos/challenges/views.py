@@ -20,7 +20,7 @@ from boucle.before.dominos.models import Challenge, Dependency, Service
 from boucle.before.dominos.models.challenge import Fate
 from boucle.before.dominos.models.provenance import SERVICE_FIGURES, Figure
 from boucle.before.dominos.queries import figures
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.guard import actions as guard_actions
@@ -217,9 +217,8 @@ def _build_challenge_context(challenge: Challenge) -> dict[str, Any]:
     }
 
 
-@require_safe
-@current_user.require_sign_in
-def challenge_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def challenge_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List an inventory's pending and published challenges, for its coordinators."""
     inventory, _user = access.get_managed_inventory(request, slug)
     challenges = Challenge.objects.filter(service__inventory=inventory).select_related("contribution", "service")
@@ -227,9 +226,8 @@ def challenge_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     return access.render_manage_page(request, inventory, "challenges", {"rows": list(shown)})
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def answer_challenge(request: HttpRequest, slug: str, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def answer_challenge(request: MemberRequest, slug: str, reference: str) -> HttpResponseBase:
     """Accept or decline a challenge, with a reason."""
     inventory, user = access.get_managed_inventory(request, slug)
     challenge = _find_challenge(reference)

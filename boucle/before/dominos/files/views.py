@@ -7,10 +7,9 @@ from itertools import islice
 from typing import Any
 
 from django.core.cache import cache
-from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
+from django.http import HttpResponse, HttpResponseBase, QueryDict
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
-from django.views.decorators.http import require_http_methods
 
 from boucle.before.dominos.files import parser
 from boucle.before.dominos.files.actions import import_files
@@ -21,7 +20,7 @@ from boucle.before.dominos.models import Inventory
 from boucle.before.dominos.queries import formatting
 from boucle.commons.opendata.views.wizard import ImportWizard
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.files.cells import weekly_hours
 from boucle.foundation.lifecycle.views import form_actions
@@ -96,17 +95,15 @@ class InventoryImport(ImportWizard[ParsedFiles]):
         return access.render_manage_page(self.request, self.inventory, template, context, status=status)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def upload_files(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def upload_files(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Upload service, dependency and schedule files for preview."""
     inventory, user = access.get_managed_inventory(request, slug)
     return InventoryImport(request, inventory, user, secrets.token_urlsafe(16)).handle_upload()
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def preview_import(request: HttpRequest, slug: str, token: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def preview_import(request: MemberRequest, slug: str, token: str) -> HttpResponseBase:
     """Preview what the uploaded files would change, and import them on POST. Uploads expire after an hour."""
     wizard = InventoryImport(request, *access.get_managed_inventory(request, slug), token)
     return wizard.handle_review(wizard.parse_cached_files(), form_actions.get_post_data(request))

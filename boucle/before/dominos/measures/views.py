@@ -1,10 +1,9 @@
 """Pages of an inventory's mitigation measures."""
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpResponseBase
 from django.shortcuts import get_object_or_404
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.before.dominos.inventory import access
 from boucle.before.dominos.measures.actions import MeasureChange, remove_measure, save_measure
@@ -12,13 +11,12 @@ from boucle.before.dominos.measures.forms import MeasureForm
 from boucle.before.dominos.models import Inventory, Measure
 from boucle.before.dominos.queries import formatting
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle.views import form_actions
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def measure_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def measure_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List an inventory's measures and add one."""
     inventory, user = access.get_managed_inventory(request, slug)
     form = MeasureForm(form_actions.get_post_data(request), inventory=inventory)
@@ -52,9 +50,8 @@ def _add_change(inventory: Inventory, user: User, form: MeasureForm) -> None:
     )
 
 
-@require_POST
-@current_user.require_sign_in
-def delete_measure(request: HttpRequest, slug: str, pk: int) -> HttpResponseBase:
+@member_view("POST")
+def delete_measure(request: MemberRequest, slug: str, pk: int) -> HttpResponseBase:
     """Delete a measure."""
     inventory, user = access.get_managed_inventory(request, slug)
     measure = get_object_or_404(inventory.measures, pk=pk)

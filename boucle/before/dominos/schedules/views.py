@@ -1,9 +1,8 @@
 """Pages of an inventory's outage schedules."""
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpResponseBase
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.before.dominos.inventory import access, queries
 from boucle.before.dominos.models import Inventory, Schedule
@@ -13,13 +12,12 @@ from boucle.before.dominos.runs import results
 from boucle.before.dominos.schedules.actions import add_cut, add_rotation, create_schedule, remove_schedule
 from boucle.before.dominos.schedules.forms import ComputeForm, CutForm, RotationForm, ScheduleForm
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle.views import form_actions
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def schedule_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def schedule_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List an inventory's schedules, and create one by hand or several from a rotation."""
     inventory, user = access.get_managed_inventory(request, slug)
     is_rotation = "rotation" in request.POST
@@ -46,9 +44,8 @@ def schedule_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     return access.render_manage_page(request, inventory, "schedules", context, status=status)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def schedule_detail(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def schedule_detail(request: MemberRequest, slug: str, schedule: str) -> HttpResponseBase:
     """Show a schedule's cuts and add one."""
     inventory, user = access.get_managed_inventory(request, slug)
     outage_schedule = access.get_schedule_or_404(inventory, schedule)
@@ -77,9 +74,8 @@ def _add_cut_from_form(inventory: Inventory, schedule: Schedule, user: User, for
     add_cut(schedule=schedule, user=user, tranche=tranche, service=service, **times)
 
 
-@require_POST
-@current_user.require_sign_in
-def delete_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
+@member_view("POST")
+def delete_schedule(request: MemberRequest, slug: str, schedule: str) -> HttpResponseBase:
     """Delete a schedule."""
     inventory, user = access.get_managed_inventory(request, slug)
     outage_schedule = access.get_schedule_or_404(inventory, schedule)
@@ -87,9 +83,8 @@ def delete_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpRespo
     return access.redirect_to("schedules", inventory)
 
 
-@require_POST
-@current_user.require_sign_in
-def recompute_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
+@member_view("POST")
+def recompute_schedule(request: MemberRequest, slug: str, schedule: str) -> HttpResponseBase:
     """Queue a computation with another seed or number of draws. `whole=1` includes private services."""
     inventory, user = access.get_managed_inventory(request, slug)
     outage_schedule = access.get_schedule_or_404(inventory, schedule)

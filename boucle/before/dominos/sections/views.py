@@ -8,7 +8,6 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from boucle.before.dominos.inventory import access
 from boucle.before.dominos.models import Attachment, Inventory, Schedule
@@ -27,6 +26,7 @@ from boucle.before.plans.models import Note, Plan, Section
 from boucle.before.plans.sections import tree
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.enums import State
@@ -38,9 +38,8 @@ MAX_SECTIONS = 300
 ACTIVE_STATES = (State.PROPOSED, State.PUBLISHED)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def attach_to_section(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def attach_to_section(request: MemberRequest, slug: str, schedule: str) -> HttpResponseBase:
     """Attach a run to one of the plan sections that the user may edit."""
     inventory, row, user = _load_schedule(request, slug, schedule)
     sections = _list_writable_sections(inventory, user)
@@ -89,9 +88,8 @@ def _list_writable_sections(inventory: Inventory, user: User) -> list[Section]:
     return shown
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def attachment_detail(request: HttpRequest, slug: str, schedule: str, pk: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def attachment_detail(request: MemberRequest, slug: str, schedule: str, pk: int) -> HttpResponseBase:
     """Copy an attached run's knock-on risks and measures into the plan, or detach the run."""
     inventory, row, user = _load_schedule(request, slug, schedule)
     attachment = get_object_or_404(

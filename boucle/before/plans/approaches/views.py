@@ -13,13 +13,13 @@ from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_POST
+from django.views.decorators.http import require_http_methods
 
 from boucle.before.plans import rules, views
 from boucle.before.plans.approaches import actions, charts, placements
 from boucle.before.plans.models import Plan
 from boucle.before.plans.models.placement import AXIS_LIMIT
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
@@ -169,9 +169,8 @@ def _render_approaches(
     return page_cache.mark_private(views.render_plan_page(request, "plans/approaches.html", context, status=status))
 
 
-@require_POST
-@current_user.require_sign_in
-def choose_approach(request: HttpRequest, slug: str) -> HttpResponse:
+@member_view("POST")
+def choose_approach(request: MemberRequest, slug: str) -> HttpResponse:
     """Set a plan's planning approach, optionally creating a draft section from its steps."""
     plan, user = views.get_managed_plan(request, slug)
     try:

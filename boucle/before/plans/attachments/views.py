@@ -2,25 +2,23 @@
 
 from django.contrib import messages
 from django.db.models.functions import Length
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.before.plans import rules, views
 from boucle.before.plans.attachments import actions
 from boucle.before.plans.attachments.forms import AttachmentForm
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import downloads, page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def attachment_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def attachment_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a plan's attachments for its crisis staff. Its managers can add one."""
-    plan, user = views.get_readable_plan(request, slug), current_user.get_member(request)
+    plan, user = views.get_readable_plan(request, slug), request.user
     rules.check_staff(plan, user)
     form = AttachmentForm(form_actions.get_post_data(request), request.FILES or None)
 
@@ -40,9 +38,8 @@ def attachment_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     return views.render_plan_page(request, "plans/attachments.html", context, status=form_actions.get_form_status(form))
 
 
-@require_safe
-@current_user.require_sign_in
-def download_attachment(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+@member_view("GET")
+def download_attachment(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Download an attachment, for crisis staff only."""
     plan = views.get_readable_plan(request, slug)
     rules.check_staff(plan, request.user)
@@ -52,9 +49,8 @@ def download_attachment(request: HttpRequest, slug: str, number: int) -> HttpRes
     return page_cache.mark_private(downloads.as_file(response, attachment.name))
 
 
-@require_http_methods(["POST"])
-@current_user.require_sign_in
-def delete_attachment(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+@member_view("POST")
+def delete_attachment(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Delete an attachment."""
     plan, user = views.get_managed_plan(request, slug)
     actions.delete_attachment(plan=plan, user=user, number=number)

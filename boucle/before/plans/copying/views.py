@@ -4,18 +4,17 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.http import require_http_methods
 
 from boucle.before.plans import views
 from boucle.before.plans.copying import actions, queries
 from boucle.before.plans.forms import PlanForm
 from boucle.before.plans.models import Plan
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle.views import form_actions
 
 
@@ -35,11 +34,10 @@ class CopyForm(forms.Form):
         return self.sources[self.cleaned_data["source"]]
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def copy_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def copy_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Copy the public parts of another territory's plan into a new, private plan."""
-    place, user = views.get_coordinated_territory(request, slug), current_user.get_member(request)
+    place, user = views.get_coordinated_territory(request, slug), request.user
     form = CopyForm(form_actions.get_post_data(request), sources=queries.list_copyable_plans(place))
     created: list[Plan] = []
     if form_actions.run_form_action(

@@ -5,14 +5,13 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from boucle.before.plans import views
 from boucle.before.plans.attachments import actions as attachments_actions
 from boucle.before.plans.importing import actions, forms, preview
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Attachment
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
@@ -20,11 +19,10 @@ from boucle.foundation.territories.models import Territory
 MAX_TITLES_SHOWN = 10
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def upload_document(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def upload_document(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Upload a docx, odt or PDF document to import as a plan."""
-    place, user = views.get_coordinated_territory(request, slug), current_user.get_member(request)
+    place, user = views.get_coordinated_territory(request, slug), request.user
     form = forms.UploadForm(form_actions.get_post_data(request), request.FILES or None)
     saved: list[Attachment] = []
 
@@ -45,11 +43,10 @@ def upload_document(request: HttpRequest, slug: str) -> HttpResponseBase:
     return views.render_form(request, form, page, {"place": place})
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def confirm_import(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def confirm_import(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Preview an uploaded document, choose what each table is, and create the plan."""
-    place, user = views.get_coordinated_territory(request, slug), current_user.get_member(request)
+    place, user = views.get_coordinated_territory(request, slug), request.user
     original = or_404(Attachment.objects.filter(pk=number, created_by=user).first())
     if original.plan is not None:
         return redirect("plans:plan", original.plan.slug)

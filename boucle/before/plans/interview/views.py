@@ -4,20 +4,19 @@ from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from boucle.before.plans import views
 from boucle.before.plans.interview import actions, model_text, queries
 from boucle.before.plans.interview.forms import STEPS
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def answer_interview(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def answer_interview(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Show and save one step of the plan interview. `?step=` defaults to the step where the user stopped."""
     place = views.get_coordinated_territory(request, slug)
     answers, names = queries.get_answers(place), list(STEPS)
@@ -29,7 +28,7 @@ def answer_interview(request: HttpRequest, slug: str) -> HttpResponseBase:
     if "plan" in request.GET:
         form.initial = {**form.initial, "plan": request.GET["plan"]}
     if form.is_valid():
-        user, is_paused = current_user.get_member(request), "pause" in request.POST
+        user, is_paused = request.user, "pause" in request.POST
         actions.save_step(territory=place, user=user, step=step, data=form.cleaned_data, is_paused=is_paused)
         if is_paused:
             messages.success(request, _("Your answers are saved. You can resume from this page."))

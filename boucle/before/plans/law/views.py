@@ -8,7 +8,7 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_safe
 
 from boucle.before.plans import actions, queries, rules, views
 from boucle.before.plans.activation import queries as activation_queries
@@ -19,6 +19,7 @@ from boucle.before.plans.law.forms import ChecklistForm, MilestoneForm, PointsFo
 from boucle.before.plans.models import Plan, Section
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import downloads, page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.enums import State
@@ -95,9 +96,8 @@ def _set_cache_headers(response: HttpResponse, plan: Plan, *, is_staff: bool) ->
     return page_cache.mark_private(response)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def choose_checklists(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def choose_checklists(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a plan's checklists and adopt another. Changing the version of a checklist shows the differences first."""
     plan, user = _get_managed_plan(request, slug)
     form = ChecklistForm(form_actions.get_post_data(request), plan=plan)
@@ -114,9 +114,8 @@ def choose_checklists(request: HttpRequest, slug: str) -> HttpResponseBase:
     return _render_law_page(request, plan, "lists", context, status=form_actions.get_form_status(form))
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def compare_checklist_version(request: HttpRequest, slug: str, code: str, since: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def compare_checklist_version(request: MemberRequest, slug: str, code: str, since: str) -> HttpResponseBase:
     """Show what another version of a checklist changes, and adopt it on POST."""
     plan, user = _get_managed_plan(request, slug)
     chosen = next((regime for regime in plan.regimes.all() if regime.code == code), None)
@@ -141,9 +140,8 @@ def compare_checklist_version(request: HttpRequest, slug: str, code: str, since:
     return _render_law_page(request, plan, "version", {"chosen": chosen, "new": new, "changes": changes})
 
 
-@require_POST
-@current_user.require_sign_in
-def drop_checklist(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
+@member_view("POST")
+def drop_checklist(request: MemberRequest, slug: str, code: str) -> HttpResponseBase:
     """Remove a checklist from a plan. Sections keep their points, in case it is adopted again."""
     plan, user = _get_managed_plan(request, slug)
     message = _("The plan no longer follows this list. The points its sections cover are kept.")
@@ -151,9 +149,8 @@ def drop_checklist(request: HttpRequest, slug: str, code: str) -> HttpResponseBa
     return redirect("plans:law_lists", plan.slug)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def edit_milestones(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_milestones(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a plan's milestones with the resulting deadlines, and record a new one."""
     plan, user = _get_managed_plan(request, slug)
     form = MilestoneForm(form_actions.get_post_data(request), country=plan.territory.country)
@@ -168,9 +165,8 @@ def edit_milestones(request: HttpRequest, slug: str) -> HttpResponseBase:
     return _render_law_page(request, plan, "dates", context, status=form_actions.get_form_status(form))
 
 
-@require_POST
-@current_user.require_sign_in
-def delete_milestone(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+@member_view("POST")
+def delete_milestone(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Delete a milestone recorded by mistake."""
     plan, user = _get_managed_plan(request, slug)
     message = _("Date removed.")
@@ -180,9 +176,8 @@ def delete_milestone(request: HttpRequest, slug: str, number: int) -> HttpRespon
     return redirect("plans:law_dates", plan.slug)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def edit_section_points(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_section_points(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Choose the checklist points that a section covers."""
     section, user = _get_editable_section(request, reference)
     form = PointsForm(form_actions.get_post_data(request), section=section)

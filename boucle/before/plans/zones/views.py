@@ -2,7 +2,7 @@
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.before.plans import rules, views
 from boucle.before.plans.models import HazardZone, Plan
@@ -10,6 +10,7 @@ from boucle.before.plans.printing import content
 from boucle.before.plans.zones import actions, drawing
 from boucle.before.plans.zones.forms import ZoneForm
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
@@ -43,9 +44,8 @@ def map_image(request: HttpRequest, slug: str) -> HttpResponseBase:
     return page_cache.mark_private(response)
 
 
-@require_POST
-@current_user.require_sign_in
-def change_zone(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+@member_view("POST")
+def change_zone(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Make a hazard zone public or private, or delete it."""
     plan, user = views.get_managed_plan(request, slug)
     if "delete" in request.POST:

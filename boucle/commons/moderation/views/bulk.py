@@ -1,12 +1,9 @@
 """Bulk decisions, with a result per item."""
 
-from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods
 
 from boucle.commons.moderation import rules
 from boucle.commons.moderation.actions import decide
@@ -15,18 +12,17 @@ from boucle.commons.moderation.forms.decision import BulkForm
 from boucle.commons.moderation.queries import queue as moderation_queue
 from boucle.commons.moderation.views import workspace
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.models import Contribution
 
 MAX_ITEMS = 50  # per page and per decision
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def bulk_decide(request: HttpRequest) -> HttpResponse:
+@member_view("GET", "POST")
+def bulk_decide(request: MemberRequest) -> HttpResponse:
     """Apply one decision to several items of the queue."""
-    rules.check_moderate(current_user.get_member(request))
+    rules.check_moderate(request.user)
     if request.method != "POST":
         return _render_bulk(request, BulkForm())
     form, chosen = BulkForm(request.POST), request.POST.getlist("item")[:MAX_ITEMS]

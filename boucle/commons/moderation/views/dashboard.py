@@ -1,11 +1,9 @@
 """A territory's dashboard, its CSV downloads and its coordinator actions."""
 
-from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.commons.moderation import registry
 from boucle.commons.moderation.actions import dashboard_unblock
@@ -13,6 +11,7 @@ from boucle.commons.moderation.queries import dashboard as moderation_dashboard
 from boucle.commons.moderation.queries import situation_people
 from boucle.commons.moderation.queries.stats import Scope
 from boucle.commons.moderation.views import dashboard_charts, dashboard_labels, dashboard_tables, situation_context
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, csv_writer, downloads
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
@@ -27,9 +26,8 @@ ALL_SITUATIONS = "tout"  # value of `?situation=`
 MAX_SHORTAGES_SHOWN = 6  # the dispatchers' board shows a longer list
 
 
-@require_safe
-@login_required
-def dashboard(request: HttpRequest, slug: str) -> HttpResponse:
+@member_view("GET")
+def dashboard(request: MemberRequest, slug: str) -> HttpResponse:
     """Show a territory's decision times, stuck items, activity and gaps. Nothing is broken down by person."""
     territory, user = situation_context.require_coordinator(request, slug)
     active = situations_queries.list_active_situations(territory)
@@ -61,9 +59,8 @@ def _resolve_situation(request: HttpRequest, territory: Territory, active: list[
     return next((situation for situation in active if situation.nature in PUBLIC_NATURES), None)
 
 
-@require_safe
-@login_required
-def download_table(request: HttpRequest, slug: str, name: str) -> HttpResponse:
+@member_view("GET")
+def download_table(request: MemberRequest, slug: str, name: str) -> HttpResponse:
     """Download one complete dashboard table as CSV."""
     territory, _user = situation_context.require_coordinator(request, slug)
     if name not in dashboard_tables.TABLES:
@@ -76,9 +73,8 @@ def download_table(request: HttpRequest, slug: str, name: str) -> HttpResponse:
     return downloads.as_file(response, f"{territory.slug}-{name}.csv")
 
 
-@require_safe
-@login_required
-def search_appeal(request: HttpRequest, slug: str) -> HttpResponse:
+@member_view("GET")
+def search_appeal(request: MemberRequest, slug: str) -> HttpResponse:
     """Prepare an appeal for something that residents searched for in vain: a text to share and a prefilled form."""
     territory, _user = situation_context.require_coordinator(request, slug)
     searched = " ".join(request.GET.get("q", "").split())[:80]
@@ -91,9 +87,8 @@ def search_appeal(request: HttpRequest, slug: str) -> HttpResponse:
     return render(request, "moderation/dashboard_appeal.html", context)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def assign_fiche(request: HttpRequest, slug: str, reference: str) -> HttpResponse:
+@member_view("GET", "POST")
+def assign_fiche(request: MemberRequest, slug: str, reference: str) -> HttpResponse:
     """Assign a stuck fiche to a referent."""
     territory, user = situation_context.require_coordinator(request, slug)
     contribution = _get_fiche_or_404(territory, reference)
@@ -119,9 +114,8 @@ def assign_fiche(request: HttpRequest, slug: str, reference: str) -> HttpRespons
     return redirect(reverse("moderation:dashboard", args=[territory.slug]) + "#bloque")
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def send_reminder(request: HttpRequest, slug: str, reference: str) -> HttpResponse:
+@member_view("GET", "POST")
+def send_reminder(request: MemberRequest, slug: str, reference: str) -> HttpResponse:
     """Preview, then send a reminder to the author or the assigned referents."""
     territory, user = situation_context.require_coordinator(request, slug)
     contribution = _get_fiche_or_404(territory, reference)

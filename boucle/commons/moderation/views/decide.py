@@ -1,20 +1,18 @@
 """Apply a moderator's decision (publish, return, reject…) to one contribution of the queue."""
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods
 
 from boucle.commons.moderation.actions import decide as moderation_decide
 from boucle.commons.moderation.forms.decision import DecisionForm
 from boucle.commons.moderation.queries import item, queue
 from boucle.commons.moderation.views import workspace
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
@@ -33,10 +31,8 @@ SUCCESS_MESSAGES = {
 TOP_FRAGMENT = "#"
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def decide(request: HttpRequest, reference: str) -> HttpResponse:
+@member_view("GET", "POST")
+def decide(request: MemberRequest, reference: str) -> HttpResponse:
     """Apply a decision, then open the next item. On error the form keeps its input."""
     contribution = workspace.get_item_or_404(request, reference)
     if request.method != "POST":

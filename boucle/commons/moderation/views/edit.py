@@ -3,17 +3,14 @@
 from typing import Any
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.core.exceptions import BadRequest
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
-from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods
 
 from boucle.commons.moderation.views import workspace
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, registry, rules
@@ -22,13 +19,11 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def edit_item(request: HttpRequest, reference: str) -> HttpResponse:
+@member_view("GET", "POST")
+def edit_item(request: MemberRequest, reference: str) -> HttpResponse:
     """Submit a correction of a fiche as a pending revision."""
     contribution = workspace.get_item_or_404(request, reference)
-    by = rules.Principal(user=current_user.get_member(request))
+    by = rules.Principal(user=request.user)
     try:
         rules.check_move(contribution, Verb.REVISE, by)
     except rules.NotAllowedError as error:

@@ -1,29 +1,24 @@
 """Merge two duplicate fiches."""
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods
 
 from boucle.commons.moderation.queries import changes
 from boucle.commons.moderation.views import workspace
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.models import Contribution
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def merge_items(request: HttpRequest, reference: str, other: str) -> HttpResponse:
+@member_view("GET", "POST")
+def merge_items(request: MemberRequest, reference: str, other: str) -> HttpResponse:
     """Compare two fiches and merge them. The duplicate's URL then redirects to the fiche that is kept."""
     contribution, similar = workspace.get_item_or_404(request, reference), queries.find_by_reference(other)
-    if similar is None or not rules.can_see(similar, rules.Principal(user=current_user.get_member(request))):
+    if similar is None or not rules.can_see(similar, rules.Principal(user=request.user)):
         raise Http404(_("No fiche has this reference."))
     if request.method != "POST":
         return _render_merge(request, contribution, similar)
@@ -35,14 +30,14 @@ def merge_items(request: HttpRequest, reference: str, other: str) -> HttpRespons
         lifecycle_actions.merge(
             contribution=duplicate,
             into=survivor,
-            by=rules.Principal(user=current_user.get_member(request)),
+            by=rules.Principal(user=request.user),
             seen=get_seen(request, f"seen_{duplicate.reference}"),
         )
     except rules.NotAllowedError as error:
         return _render_merge(request, contribution, similar, error=str(error), chosen=survivor.reference, status=409)
     message = _("Merged: “%(gone)s” now leads to “%(kept)s”.")
     messages.success(request, message % {"gone": duplicate.title, "kept": survivor.title})
-    can_see_survivor = rules.can_read_contact(survivor, current_user.get_member(request))
+    can_see_survivor = rules.can_read_contact(survivor, request.user)
     return redirect(workspace.build_item_url(survivor if can_see_survivor else duplicate, workspace.get_tab(request)))
 
 

@@ -1,19 +1,14 @@
 """The moderation queue view."""
 
-from django.contrib.auth.decorators import login_required
-from django.http import HttpRequest, HttpResponse
-from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_safe
+from django.http import HttpResponse
 
 from boucle.commons.moderation import rules
 from boucle.commons.moderation.views import workspace
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 
 
-@never_cache
-@require_safe
-@login_required
-def queue_list(request: HttpRequest) -> HttpResponse:
+@member_view("GET")
+def queue_list(request: MemberRequest) -> HttpResponse:
     """Show the moderation queue, with its first item open on wide screens."""
-    rules.check_moderate(current_user.get_member(request))
+    rules.check_moderate(request.user)
     return workspace.render_workspace(request, None)

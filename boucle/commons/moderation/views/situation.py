@@ -4,12 +4,10 @@ from typing import Any
 from uuid import uuid4
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
 from boucle.commons.moderation.actions import situation as moderation_situation
 from boucle.commons.moderation.forms.situation import (
@@ -21,15 +19,15 @@ from boucle.commons.moderation.forms.situation import (
     build_initial_texts,
 )
 from boucle.commons.moderation.views import situation_context
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
 from boucle.foundation.situations import queries, rules
 from boucle.foundation.situations.enums import Phase
 from boucle.foundation.situations.models import Situation
 
 
-@require_GET
-@login_required
-def situation_list(request: HttpRequest, slug: str) -> HttpResponse:
+@member_view("GET")
+def situation_list(request: MemberRequest, slug: str) -> HttpResponse:
     """List a territory's situations, open ones first, and those of enclosing territories."""
     territory, _user = situation_context.require_coordinator(request, slug)
     own = list(queries.list_own_situations(territory))
@@ -39,9 +37,8 @@ def situation_list(request: HttpRequest, slug: str) -> HttpResponse:
     return render(request, "moderation/situations.html", {"own": own, "enclosing": enclosing, "today": clock.today()})
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def create_situation(request: HttpRequest, slug: str) -> HttpResponse:
+@member_view("GET", "POST")
+def create_situation(request: MemberRequest, slug: str) -> HttpResponse:
     """Choose a template, edit its texts and activate the situation."""
     territory, user = situation_context.require_coordinator(request, slug)
     template = queries.find_template(request.GET.get("template", ""))
@@ -70,9 +67,8 @@ def _build_initial(fields: Any) -> dict[str, Any]:
     return {**fields, "themes": [theme.slug for theme in fields["themes"]], "form_key": uuid4()}
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def edit_situation(request: HttpRequest, slug: str, name: str) -> HttpResponse:
+@member_view("GET", "POST")
+def edit_situation(request: MemberRequest, slug: str, name: str) -> HttpResponse:
     """Edit a situation's texts and deadlines."""
     territory, user = situation_context.require_coordinator(request, slug)
     situation = situation_context.get_own_situation_or_404(territory, name)
@@ -115,9 +111,8 @@ def _render_edit_page(request: HttpRequest, situation: Situation, form: TextsFor
     return render(request, "moderation/situation.html", context, status=422 if form.is_bound else 200)
 
 
-@require_POST
-@login_required
-def change_phase(request: HttpRequest, slug: str, name: str) -> HttpResponseRedirect:
+@member_view("POST")
+def change_phase(request: MemberRequest, slug: str, name: str) -> HttpResponseRedirect:
     """Change a situation's phase."""
     territory, user = situation_context.require_coordinator(request, slug)
     situation = situation_context.get_own_situation_or_404(territory, name)
@@ -134,9 +129,8 @@ def change_phase(request: HttpRequest, slug: str, name: str) -> HttpResponseRedi
     return redirect("moderation:situation", territory.slug, situation.slug)
 
 
-@require_POST
-@login_required
-def postpone_end_review(request: HttpRequest, slug: str, name: str) -> HttpResponseRedirect:
+@member_view("POST")
+def postpone_end_review(request: MemberRequest, slug: str, name: str) -> HttpResponseRedirect:
     """Postpone the date on which coordinators are asked whether the situation should end."""
     territory, user = situation_context.require_coordinator(request, slug)
     situation = situation_context.get_own_situation_or_404(territory, name)

@@ -5,11 +5,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse, QueryDict, StreamingHttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.commons.opendata import rules
 from boucle.commons.opendata.actions import batches, follow
@@ -21,6 +19,7 @@ from boucle.commons.opendata.queries import followed as followed_queries
 from boucle.commons.opendata.queries import imports
 from boucle.commons.opendata.views.wizard import MAX_ROWS_SHOWN, ImportWizard
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import csv_writer, downloads
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.files import queries as files_queries
@@ -30,7 +29,6 @@ from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-METHODS = ["GET", "HEAD", "POST"]
 RUNNING_STAGES = (Stage.DRY_RUNNING, Stage.WAITING)
 MAX_RECENT_RUNS = 10
 
@@ -79,16 +77,14 @@ class FicheImport(ImportWizard[ImportRun]):
         return render(self.request, template, {"runs": runs, "followed_files": followed, **context}, status=status)
 
 
-@login_required
-@require_http_methods(METHODS)
-def upload_file(request: HttpRequest, slug: str) -> HttpResponse:
+@member_view("GET", "POST")
+def upload_file(request: MemberRequest, slug: str) -> HttpResponse:
     """Upload a file and parse it into an import run. No fiche is created yet."""
     return FicheImport(request, require_import_territory(request, slug)).handle_upload()
 
 
-@login_required
-@require_http_methods(METHODS)
-def run_detail(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
+@member_view("GET", "POST")
+def run_detail(request: MemberRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
     """Show an import's mapping form, progress or report, depending on its stage."""
     run = _get_run_or_404(request, slug, uid)
     if run.stage in RUNNING_STAGES:
@@ -98,9 +94,8 @@ def run_detail(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
     return FicheImport(request, run.territory).handle_review(run, form_actions.get_post_data(request))
 
 
-@login_required
-@require_safe
-def run_progress(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
+@member_view("GET")
+def run_progress(request: MemberRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
     """Render the progress bar fragment, redirecting to the report when the run ends."""
     run = _get_run_or_404(request, slug, uid)
     response = render(request, "opendata/import_bar.html", _build_progress_context(run))
@@ -126,9 +121,8 @@ def _build_report_context(run: ImportRun) -> dict[str, Any]:
     }
 
 
-@login_required
-@require_safe
-def download_report(request: HttpRequest, slug: str, uid: uuid.UUID) -> StreamingHttpResponse:
+@member_view("GET")
+def download_report(request: MemberRequest, slug: str, uid: uuid.UUID) -> StreamingHttpResponse:
     """Download every row's outcome as CSV."""
     run = _get_run_or_404(request, slug, uid)
     response = StreamingHttpResponse(
@@ -143,9 +137,8 @@ def _iter_report_lines(run: ImportRun) -> Iterator[list[object]]:
         yield [row.number, row.outcome, row.title, row.sentence, row.contribution.reference if row.contribution else ""]
 
 
-@login_required
-@require_POST
-def stop_or_delete_run(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
+@member_view("POST")
+def stop_or_delete_run(request: MemberRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
     """Stop the import if it is running, and otherwise delete it. The imported fiches are kept.
 
     Deleting a followed file's last import also stops the scheduled downloads.

@@ -1,10 +1,6 @@
 """Sign-in and permission checks shared by the dispatchers' views."""
 
-from collections.abc import Callable
-
-from django.contrib.auth.decorators import login_required
-from django.http import HttpRequest, HttpResponseBase
-from django.views.decorators.cache import never_cache
+from django.http import HttpRequest
 
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
@@ -13,11 +9,6 @@ from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
-
-
-def private_login_required(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
-    """Require sign-in, and forbid caching of the response."""
-    return never_cache(login_required(view))
 
 
 def get_board_territory(request: HttpRequest, slug: str) -> Territory:

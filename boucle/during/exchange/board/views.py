@@ -6,10 +6,9 @@ from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.during.exchange.board import commands, queries
-from boucle.during.exchange.board.access import get_board_territory, private_login_required
+from boucle.during.exchange.board.access import get_board_territory
 from boucle.during.exchange.board.callbacks import group_by_person, list_callbacks_and_log_access
 from boucle.during.exchange.enums import ACTIVE_STATUSES, NOT_SENSITIVE, Sensitivity, Stage, TrustLevel
 from boucle.during.exchange.matching import candidates as matching_candidates
@@ -31,6 +30,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import phones
 from boucle.foundation.core.shortcuts import build_shared_url, or_404
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -43,9 +43,8 @@ from boucle.foundation.territories import queries as territories_queries
 CALLBACKS_ON_BOARD = 5
 
 
-@require_safe
-@private_login_required
-def dispatch_board(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def dispatch_board(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Show the dispatcher's board: open needs, callbacks, closed needs and shortages."""
     territory = get_board_territory(request, slug)
     context = {
@@ -64,20 +63,18 @@ def dispatch_board(request: HttpRequest, slug: str) -> HttpResponseBase:
     return render(request, "exchange/board/board.html", context)
 
 
-@require_safe
-@private_login_required
-def callback_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def callback_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List the calls that staff must make to requesters and volunteers."""
-    territory, user = get_board_territory(request, slug), current_user.get_member(request)
+    territory, user = get_board_territory(request, slug), request.user
     people = group_by_person(queries.select_callbacks(territory, user))
     page = Paginator(people, queries.PAGE_SIZE).get_page(request.GET.get("page"))
     context = {"place": territory, "page": page, "callbacks": list_callbacks_and_log_access(page, user)}
     return render(request, "exchange/board/callbacks.html", context)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def create_need_for_caller(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_need_for_caller(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Record a need on somebody's behalf, from a phone call or a paper slip."""
     territory = get_board_territory(request, slug)
     form = PhoneRequestForm(form_actions.get_post_data(request), territory=territory)
@@ -89,7 +86,7 @@ def create_need_for_caller(request: HttpRequest, slug: str) -> HttpResponseBase:
                 territory=form.place,
                 content=form.content(),
                 contact=form.contact(),
-                user=current_user.get_member(request),
+                user=request.user,
                 is_by_agent=True,
                 follow=PAGES.build_private_path,
                 alarm=form.alarm,
@@ -124,9 +121,8 @@ def _get_need_and_user(request: HttpRequest, reference: str) -> tuple[Need, User
     return found, current_user.get_member(request)
 
 
-@require_safe
-@private_login_required
-def need_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET")
+def need_detail(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show a need with its matches, callbacks and candidate volunteers."""
     erased = Contribution.objects.filter(kind="need", reference=reference).exclude(erased_at=None).first()
     if erased:  # emails sent to staff before the erasure still link to this page
@@ -212,9 +208,8 @@ def _set_helper_names(matches: list[Match], reader: User) -> None:
         match.helper_name = contacts[match.offer_id].name if match.offer_id in contacts else ""
 
 
-@require_POST
-@private_login_required
-def run_need_command(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("POST")
+def run_need_command(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Run a dispatcher's command on a need."""
     need, user = _get_need_and_user(request, reference)
     row, name = need.contribution, request.POST.get("do", "")

@@ -11,10 +11,9 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import formats
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.exchange.actions import claim_callee
-from boucle.during.exchange.board.access import get_board_territory, private_login_required
+from boucle.during.exchange.board.access import get_board_territory
 from boucle.during.exchange.calls import actions
 from boucle.during.exchange.enums import Access, Outcome
 from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
@@ -27,6 +26,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import LineField, TextField, textarea
 from boucle.foundation.lifecycle.views import form_actions
@@ -73,9 +73,8 @@ class CallForm(forms.Form):
     knows_emergency = forms.BooleanField(required=False)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def campaign_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def campaign_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's call campaigns, and start one from the register or a file."""
     territory = get_board_territory(request, slug)
     name = _("Calls of %(day)s") % {"day": formats.date_format(clock.today(), "j F")}
@@ -126,9 +125,8 @@ def _get_campaign_and_user(request: HttpRequest, number: int) -> tuple[Campaign,
     return campaign, current_user.get_member(request)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def campaign_detail(request: HttpRequest, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def campaign_detail(request: MemberRequest, number: int) -> HttpResponseBase:
     """List a campaign's callees, most worrying first. A POST adds any registered people who are not listed yet."""
     campaign, user = _get_campaign_and_user(request, number)
     missing = _select_register(campaign.territory).exclude(contact__in=campaign.callees.values("contact"))
@@ -154,9 +152,8 @@ def campaign_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     return render(request, "exchange/calls/campaign.html", context)
 
 
-@require_POST
-@private_login_required
-def claim_next_call(request: HttpRequest, number: int) -> HttpResponseBase:
+@member_view("POST")
+def claim_next_call(request: MemberRequest, number: int) -> HttpResponseBase:
     """Claim the next callee who is due and redirect to their call page."""
     campaign, user = _get_campaign_and_user(request, number)
     callee = actions.claim_next_callee(campaign=campaign, user=user)
@@ -166,9 +163,8 @@ def claim_next_call(request: HttpRequest, number: int) -> HttpResponseBase:
     return redirect("exchange:one_call", callee.pk)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def call_detail(request: MemberRequest, number: int) -> HttpResponseBase:
     """Show a callee and the script, and record the call's outcome."""
     callee = get_object_or_404(Callee.objects.select_related("campaign", "contact"), pk=number)
     campaign, user = _get_campaign_and_user(request, callee.campaign_id)
@@ -216,9 +212,8 @@ def _record_call(request: HttpRequest, callee: Callee, user: User, data: dict[st
     return redirect("exchange:one_call", callee.pk)
 
 
-@require_POST
-@private_login_required
-def end_campaign(request: HttpRequest, number: int) -> HttpResponseBase:
+@member_view("POST")
+def end_campaign(request: MemberRequest, number: int) -> HttpResponseBase:
     """End a call campaign."""
     campaign, user = _get_campaign_and_user(request, number)
     accounts_rules.check_right(user, Right.DECIDE, territory_id=campaign.territory_id, theme_id=None)

@@ -11,12 +11,13 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.exchange.board.access import get_board_territory, private_login_required
+from boucle.during.exchange.board.access import get_board_territory
 from boucle.during.exchange.interest import actions
 from boucle.during.exchange.models import InterestCall
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, page_cache
 from boucle.foundation.core.fields import (
     DateField,
@@ -81,9 +82,8 @@ class ApplicationForm(GuardedForm):
         return [self[name] for name in self.questions]
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def call_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def call_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's calls for interest, and create one."""
     place = get_board_territory(request, slug)
     form = CallForm(form_actions.get_post_data(request))
@@ -142,9 +142,8 @@ def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     return page_cache.mark_private(layout.render_page(request, "exchange/interest/call.html", context, status=status))
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def score_applications(request: HttpRequest, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def score_applications(request: MemberRequest, number: int) -> HttpResponseBase:
     """Score a call's applications on a grid, and decide the call."""
     call = _get_call_or_404(request, number)
     accounts_rules.check_right(request.user, Right.SEE, territory_id=call.territory_id, theme_id=None)

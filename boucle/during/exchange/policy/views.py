@@ -1,23 +1,22 @@
 """View for editing a territory's help rules."""
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
-from boucle.during.exchange.board.access import get_board_territory, private_login_required
+from boucle.during.exchange.board.access import get_board_territory
 from boucle.during.exchange.policy.actions import save_rules
 from boucle.during.exchange.policy.forms import RulesForm
 from boucle.during.exchange.policy.queries import find_rules
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle.views import form_actions
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def edit_rules(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_rules(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Edit the required verification levels and the automatically matched themes."""
     territory = get_board_territory(request, slug)
     accounts_rules.check_right(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None)

@@ -9,9 +9,8 @@ from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.during.exchange.board.access import get_board_territory, private_login_required
+from boucle.during.exchange.board.access import get_board_territory
 from boucle.during.exchange.enums import Access
 from boucle.during.exchange.models import Campaign, RegisterAccess, RegisteredPerson
 from boucle.during.exchange.models.calls import REGISTER_RETENTION
@@ -20,6 +19,7 @@ from boucle.during.exchange.register.forms import ImportForm, PersonForm
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
@@ -28,9 +28,8 @@ PAGE_SIZE = 100
 EXPIRY_WARNING = timedelta(days=90)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def register_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def register_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List the register of vulnerable people, and import a file into it."""
     territory, form = (
         get_board_territory(request, slug),
@@ -46,9 +45,7 @@ def register_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         request.GET.get("page")
     )
     contacts = [person.contact for person in page]
-    actions.log_access(
-        territory=territory, user=current_user.get_member(request), action=Access.VIEW, contacts=contacts
-    )
+    actions.log_access(territory=territory, user=request.user, action=Access.VIEW, contacts=contacts)
     context = {
         "place": territory,
         "form": form,
@@ -88,11 +85,10 @@ def render_import_report(
     return render(request, "exchange/register/imported.html", {"place": territory, "campaign": campaign, **report})
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def edit_person(request: HttpRequest, slug: str, number: int = 0) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_person(request: MemberRequest, slug: str, number: int = 0) -> HttpResponseBase:
     """Add, edit or remove an entry of the register."""
-    territory, user = get_board_territory(request, slug), current_user.get_member(request)
+    territory, user = get_board_territory(request, slug), request.user
     entries = RegisteredPerson.objects.filter(territory=territory).select_related("contact")
     person = get_object_or_404(entries, pk=number) if number else RegisteredPerson(territory=territory)
     if number and "remove" in request.POST:
@@ -117,9 +113,8 @@ def edit_person(request: HttpRequest, slug: str, number: int = 0) -> HttpRespons
     return render(request, "exchange/register/person.html", context, status=form_actions.get_form_status(form))
 
 
-@require_safe
-@private_login_required
-def access_log(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def access_log(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List who read or changed the register."""
     territory = get_board_territory(request, slug)
     accounts_rules.check_right(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None)

@@ -5,10 +5,9 @@ from django.db.models import Count, F, Q
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.exchange.board import queries as board_queries
-from boucle.during.exchange.board.access import get_board_territory, private_login_required
+from boucle.during.exchange.board.access import get_board_territory
 from boucle.during.exchange.board.commands import parse_trust
 from boucle.during.exchange.enums import MatchStatus, TrustLevel
 from boucle.during.exchange.models import Match, Offer
@@ -17,17 +16,17 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 
-@require_safe
-@private_login_required
-def volunteer_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def volunteer_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's volunteers."""
-    territory, user = get_board_territory(request, slug), current_user.get_member(request)
+    territory, user = get_board_territory(request, slug), request.user
     offers = (
         Offer.objects.filter(contribution__territory__outward__outside=territory)
         .annotate(
@@ -45,14 +44,13 @@ def volunteer_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     return render(request, "exchange/volunteers/list.html", {"place": territory, "page": page})
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def volunteer_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def volunteer_detail(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show a volunteer; verify, suspend or reinstate them."""
     offer = get_object_or_404(
         Offer.objects.select_related("contribution__territory"), contribution__reference=reference
     )
-    row, user = offer.contribution, current_user.get_member(request)
+    row, user = offer.contribution, request.user
     right = Right.DECIDE if request.method == "POST" else Right.SEE
     accounts_rules.check_right(user, right, territory_id=row.territory_id, theme_id=row.theme_id)
     layout.set_nearest_page_context(request, row.territory)

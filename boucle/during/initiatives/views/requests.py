@@ -1,13 +1,10 @@
 """Staff views of the reports and claims that await a referent."""
 
 from django.contrib import messages as notices
-from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.initiatives import rules
 from boucle.during.initiatives.actions import visitors
@@ -16,7 +13,7 @@ from boucle.during.initiatives.queries import fiche, requests
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -26,12 +23,10 @@ from boucle.foundation.lifecycle.models import Contribution
 MAX_ROWS = 100
 
 
-@never_cache
-@login_required
-@require_safe
-def request_list(request: HttpRequest) -> HttpResponseBase:
+@member_view("GET")
+def request_list(request: MemberRequest) -> HttpResponseBase:
     """List the pending reports and claims in the user's scopes. For referents only."""
-    user = current_user.get_member(request)
+    user = request.user
     if not accounts_queries.list_permitted_territories(user, Right.DECIDE).exists():
         raise PermissionDenied(_("This page is for referents."))
     context = {
@@ -41,12 +36,10 @@ def request_list(request: HttpRequest) -> HttpResponseBase:
     return render(request, "initiatives/requests.html", context)
 
 
-@never_cache
-@login_required
-@require_http_methods(["GET", "HEAD", "POST"])
-def fiche_requests(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def fiche_requests(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show and handle a fiche's pending reports and claims. Access to the senders' contacts is logged."""
-    user, contribution = current_user.get_member(request), fiche.find_by_reference(reference)
+    user, contribution = request.user, fiche.find_by_reference(reference)
     if contribution is None:
         raise Http404
     rules.check_decide(contribution, user)

@@ -41,12 +41,14 @@ class Page:
 @dataclass(frozen=True)
 class Section:
     label: Any  # lazy
+    icon: str
     pages: Sequence[Page]
 
 
 SECTIONS = (
     Section(
         _("Overview"),
+        "layout-dashboard",
         (
             Page(_("Overview"), "watch:board", (f"{WATCH}.board.views", f"{WATCH}.open_items")),
             Page(_("Operational map"), "watch:map", (f"{WATCH}.zones",)),
@@ -63,10 +65,12 @@ SECTIONS = (
     ),
     Section(
         _("Log"),
+        "scroll-text",
         (Page(_("Log"), "watch:log", (f"{WATCH}.log",)),),
     ),
     Section(
         _("Signals"),
+        "inbox",
         (
             Page(
                 _("Signals"),
@@ -77,6 +81,7 @@ SECTIONS = (
     ),
     Section(
         _("Tasks"),
+        "list-checks",
         (
             Page(
                 _("Tasks and roll call"),
@@ -94,6 +99,7 @@ SECTIONS = (
     ),
     Section(
         pgettext_lazy("workspace", "People"),
+        "users",
         (
             Page(
                 _("Emergency shelters"),
@@ -118,6 +124,7 @@ SECTIONS = (
     ),
     Section(
         pgettext_lazy("workspace", "Resources"),
+        "truck",
         (
             Page(pgettext_lazy("workspace", "Resources"), "watch:resources", (f"{WATCH}.resources",)),
             Page(_("Neighbouring sites"), "watch:room_neighbour_sites", (f"{WATCH}.neighbour_sites",)),
@@ -125,6 +132,7 @@ SECTIONS = (
     ),
     Section(
         _("Communication"),
+        "megaphone",
         (
             Page(_("Alerts"), "watch:alerts", (f"{WATCH}.alerts.views.staff",)),
             Page(_("Situation reports"), "watch:reports", (f"{WATCH}.reports.views",)),
@@ -170,7 +178,7 @@ def build_workspace(request: HttpRequest) -> Workspace | None:
         if links:
             is_current, count = any(link.is_current for link in links), sum(link.count for link in links)
             children = [link for link in links if link.label != section.label] if links[1:] else []
-            menu.append(NavLink(section.label, links[0].url, is_current, count, children))
+            menu.append(NavLink(section.label, links[0].url, is_current, count, children, section.icon))
     return Workspace(situation, menu)
 
 

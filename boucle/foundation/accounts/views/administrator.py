@@ -8,13 +8,13 @@ from allauth.account.authentication import get_authentication_records
 from allauth.account.views import password_set
 from django.contrib import messages
 from django.contrib.auth import logout
-from django.contrib.auth.decorators import login_required
 from django.contrib.auth.views import redirect_to_login
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponseBase
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
 
 MAX_SIGN_IN_AGE = timedelta(minutes=30)
@@ -29,7 +29,7 @@ def check_administrator(request: HttpRequest) -> None:
 
 def administrator_required(view: current_user.View) -> current_user.View:
     @wraps(view)
-    @current_user.require_sign_in
+    @current_user.member_view("GET", "POST")
     def checked(request: HttpRequest, *args: Any, **kwargs: Any) -> Any:
         check_administrator(request)
         return view(request, *args, **kwargs) if _has_recent_sign_in(request) else _ask_to_sign_in(request)
@@ -37,13 +37,13 @@ def administrator_required(view: current_user.View) -> current_user.View:
     return checked
 
 
-@login_required
-def set_first_password(request: HttpRequest) -> Any:
+@member_view("GET", "POST")
+def set_first_password(request: MemberRequest) -> Any:
     """Let a user without a password set one. An administrator must have signed in recently.
 
     Otherwise anybody with an old session could set a password and use it to pass `administrator_required`.
     """
-    is_stale = current_user.get_member(request).is_staff and not _has_recent_sign_in(request)
+    is_stale = request.user.is_staff and not _has_recent_sign_in(request)
     return _ask_to_sign_in(request) if is_stale else password_set(request)
 
 

@@ -6,6 +6,7 @@ from typing import Any
 from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponseBase
 from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -13,6 +14,12 @@ from boucle.foundation.core import clock
 SIGNED_IN_AT = "signed_in_at"  # session key
 
 View = Callable[..., HttpResponseBase]
+
+
+class MemberRequest(HttpRequest):
+    """The type of the request that a `member_view` receives."""
+
+    user: User
 
 
 def record_sign_in(request: HttpRequest, **kwargs: Any) -> None:
@@ -28,6 +35,10 @@ def get_member_or_none(request: HttpRequest) -> User | None:
     return request.user if isinstance(request.user, User) else None
 
 
-def require_sign_in(view: View) -> View:
-    """Require a signed-in user, and keep the response out of every cache."""
-    return never_cache(login_required(view))
+def member_view(*methods: str) -> Callable[[View], View]:
+    """Allow only these methods, require a signed-in user, and keep the response out of every cache.
+
+    "GET" also allows "HEAD". Annotate the view's request as `MemberRequest`.
+    """
+    allowed = [*methods, "HEAD"] if "GET" in methods else methods
+    return lambda view: require_http_methods(allowed)(never_cache(login_required(view)))

@@ -2,7 +2,6 @@
 
 from allauth.account.utils import perform_login
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -14,15 +13,14 @@ from boucle.foundation.accounts import actions, forms, queries, rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.shortcuts import get_form_status
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def create_invitation(request: HttpRequest) -> HttpResponse:
+@member_view("GET", "POST")
+def create_invitation(request: MemberRequest) -> HttpResponse:
     """Invite somebody to a scope by email; coordinators only."""
-    user = current_user.get_member(request)
+    user = request.user
     places = queries.list_coordinated_territories(user)
     own = queries.list_scopes(user).filter(post="coordinator").first()
     if own is None:

@@ -1,30 +1,26 @@
 """Coordinators' views of members, their scopes (rights on a territory and theme) and pending invitations."""
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.foundation.accounts import actions, forms, queries, rules
 from boucle.foundation.accounts.models import Invitation, Scope
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
 from boucle.foundation.core.shortcuts import get_form_status
 
 PAGE_SIZE = 100
 
 
-@never_cache
-@require_safe
-@login_required
-def member_list(request: HttpRequest) -> HttpResponse:
+@member_view("GET")
+def member_list(request: MemberRequest) -> HttpResponse:
     """List the members and pending invitations of the coordinator's territories."""
-    user = current_user.get_member(request)
+    user = request.user
     slug = request.GET.get("territoire", "")
     place = queries.list_coordinated_territories(user).filter(slug=slug).first() if slug else None
     if not place and (slug or not queries.list_coordinated_territories(user).exists()):
@@ -39,12 +35,10 @@ def member_list(request: HttpRequest) -> HttpResponse:
     return render(request, "accounts/people.html", context)
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def edit_scope(request: HttpRequest, number: int) -> HttpResponse:
+@member_view("GET", "POST")
+def edit_scope(request: MemberRequest, number: int) -> HttpResponse:
     """Change a scope's rights, or remove it."""
-    user = current_user.get_member(request)
+    user = request.user
     scope = get_object_or_404(Scope.objects.select_related("user", "territory", "theme"), pk=number)
     rules.check_coordinate(user, scope.territory_id)
     if "remove" in request.POST:
@@ -69,25 +63,21 @@ def _submit_rights(request: HttpRequest, scope: Scope, form: forms.RightsForm) -
     return True
 
 
-@require_POST
-@login_required
-def withdraw_invitation(request: HttpRequest, number: int) -> HttpResponse:
+@member_view("POST")
+def withdraw_invitation(request: MemberRequest, number: int) -> HttpResponse:
     """Withdraw an invitation."""
-    actions.withdraw_invitation(
-        by=current_user.get_member(request), invitation=get_object_or_404(Invitation, pk=number)
-    )
+    actions.withdraw_invitation(by=request.user, invitation=get_object_or_404(Invitation, pk=number))
     messages.success(request, _("The invitation has been withdrawn: its link no longer works."))
     return redirect("accounts:people")
 
 
-@require_POST
-@login_required
-def resend_invitation(request: HttpRequest, number: int) -> HttpResponse:
+@member_view("POST")
+def resend_invitation(request: MemberRequest, number: int) -> HttpResponse:
     """Replace an invitation with a new one and email it."""
     old = get_object_or_404(Invitation, pk=number, accepted_at=None)
     try:
         actions.invite(
-            by=current_user.get_member(request),
+            by=request.user,
             email=old.email,
             offer=actions.build_offer(old),
             phone=old.phone,

@@ -3,25 +3,21 @@
 from allauth.mfa.utils import is_mfa_enabled
 from django.contrib import messages
 from django.contrib.auth import logout
-from django.contrib.auth.decorators import login_required
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.accounts import actions, forms, queries
-from boucle.foundation.accounts.views import current_user, sign_in
+from boucle.foundation.accounts.views import sign_in
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
 from boucle.foundation.core.shortcuts import get_form_status
 
 
-@never_cache
-@require_safe
-@login_required
-def account_detail(request: HttpRequest) -> HttpResponse:
+@member_view("GET")
+def account_detail(request: MemberRequest) -> HttpResponse:
     """Show the user's scopes, absence and security settings."""
-    user = current_user.get_member(request)
+    user = request.user
     scopes = list(queries.list_scopes(user))
     away = max((scope.absent_until for scope in scopes if scope.absent_until), default=None)
     context = {
@@ -34,12 +30,10 @@ def account_detail(request: HttpRequest) -> HttpResponse:
     return render(request, "accounts/space.html", context)
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def edit_profile(request: HttpRequest) -> HttpResponse:
+@member_view("GET", "POST")
+def edit_profile(request: MemberRequest) -> HttpResponse:
     """Edit the user's name and phone number."""
-    user = current_user.get_member(request)
+    user = request.user
     form = forms.ProfileForm(request.POST or None, initial={"name": user.name, "phone": user.phone})
     if form.is_valid():
         actions.update_profile(user=user, **form.cleaned_data)
@@ -48,12 +42,10 @@ def edit_profile(request: HttpRequest) -> HttpResponse:
     return render(request, "accounts/name.html", {"form": form}, status=get_form_status(form))
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def edit_absence(request: HttpRequest) -> HttpResponse:
+@member_view("GET", "POST")
+def edit_absence(request: MemberRequest) -> HttpResponse:
     """Set or end the user's absence."""
-    user = current_user.get_member(request)
+    user = request.user
     held = queries.list_scopes(user).filter(absent_until__gte=clock.today()).first()
     form_data = request.POST if request.method == "POST" else None
     form = forms.AbsenceForm(form_data, initial={"until": held and held.absent_until})
@@ -69,12 +61,10 @@ def edit_absence(request: HttpRequest) -> HttpResponse:
     return render(request, "accounts/absence.html", {"form": form}, status=get_form_status(form))
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def delete_account(request: HttpRequest) -> HttpResponse:
+@member_view("GET", "POST")
+def delete_account(request: MemberRequest) -> HttpResponse:
     """Erase the user's account after confirmation."""
-    user = current_user.get_member(request)
+    user = request.user
     form_data = request.POST if request.method == "POST" else None
     form = forms.DeleteAccountForm(form_data)
     if form.is_valid():

@@ -1,11 +1,13 @@
 """Run an action from a view, turning its errors into form errors or flash messages."""
 
-from collections.abc import Callable
-from typing import Any
+from collections.abc import Callable, Mapping
+from typing import Any, TypeVar
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.http import HttpRequest, QueryDict
+from django.forms import BaseForm
+from django.http import HttpRequest, HttpResponse, HttpResponseRedirect, QueryDict
+from django.shortcuts import render
 
 from boucle.foundation.core import shortcuts
 from boucle.foundation.lifecycle.rules import NotAllowedError, StaleError
@@ -13,9 +15,38 @@ from boucle.foundation.lifecycle.rules import NotAllowedError, StaleError
 STATUS_INVALID, STATUS_CONFLICT = 422, 409
 get_form_status = shortcuts.get_form_status  # defined in `core`, because `accounts` cannot import this package
 
+Result = TypeVar("Result")
+
 
 def get_post_data(request: HttpRequest) -> QueryDict | None:
     return request.POST if request.method == "POST" else None
+
+
+def form_page(
+    request: HttpRequest,
+    form_class: Callable[..., BaseForm],
+    *,
+    title: Any,
+    save: Callable[[dict[str, Any]], Result],
+    next_url: str | Callable[[Result], str],
+    success: Any = "",
+    form_options: Mapping[str, Any] | None = None,
+    template: str = "site/form.html",
+    **context: Any,
+) -> HttpResponse:
+    """Show a form. Once it is valid, call `save` with its cleaned data, flash `success` and redirect.
+
+    `next_url` may be a function of `save`'s result. The errors that `save` raises are shown on the form. The
+    template reads `lede`, `submit_label`, `cancel_url` and `guards_enter` from `context`.
+    """
+    data = {"data": request.POST, "files": request.FILES} if request.method == "POST" else {}
+    form = form_class(**data, **(form_options or {}))
+    results: list[Result] = []
+    if not run_form_action(form, lambda: results.append(save(form.cleaned_data))):
+        return render(request, template, {"form": form, "title": title, **context}, status=get_form_status(form))
+    if success:
+        messages.success(request, success)
+    return HttpResponseRedirect(next_url(results[0]) if callable(next_url) else next_url)
 
 
 def run_form_action(form: Any, action: Callable[[], object]) -> bool:

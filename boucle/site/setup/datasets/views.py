@@ -4,18 +4,17 @@ from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
-from boucle.foundation.accounts.views import administrator, current_user
+from boucle.foundation.accounts.views import administrator
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.enums import Dataset
 from boucle.site.setup.datasets import queries
 from boucle.site.setup.datasets.actions import queue
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def dataset_list(request: HttpRequest) -> HttpResponse:
+@member_view("GET", "POST")
+def dataset_list(request: MemberRequest) -> HttpResponse:
     """Show the map data and its progress. POST queues a download, or an uploaded file."""
     administrator.check_administrator(request)
     states = queries.list_states()

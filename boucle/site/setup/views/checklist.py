@@ -1,12 +1,12 @@
 """The set-up checklist, and the site's logo."""
 
-from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
-from django.views.decorators.cache import cache_control, never_cache
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.cache import cache_control
+from django.views.decorators.http import require_safe
 
-from boucle.foundation.accounts.views import administrator, current_user
+from boucle.foundation.accounts.views import administrator
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.attachments import IMAGE_CONTENT_TYPE
 from boucle.foundation.running.actions.settings import save_settings
 from boucle.foundation.running.models import StoredSetting
@@ -17,14 +17,12 @@ from boucle.site.setup import queries
 YEAR_SECONDS = 365 * 24 * 60 * 60
 
 
-@never_cache
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def checklist(request: HttpRequest) -> HttpResponse:
+@member_view("GET", "POST")
+def checklist(request: MemberRequest) -> HttpResponse:
     """Show an administrator what is still to set up. POST postpones a step."""
     administrator.check_administrator(request)
     stored_settings.refresh()  # another process may have just saved
-    found = queries.build_checklist(current_user.get_member(request))
+    found = queries.build_checklist(request.user)
     if request.method == "POST":
         keys = {step.key for step in found.steps} & set(request.POST.getlist("postpone"))
         save_settings(values={f"{queries.POSTPONED}{key}": "1" for key in keys})

@@ -13,11 +13,11 @@ from boucle.foundation.accounts.views.administrator import administrator_require
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.actions import themes
 from boucle.foundation.situations.models import Theme
-from boucle.site.templatetags.icons import ICONS
+from boucle.site.templatetags.icons import THEME_ICONS
 
 
 class ThemeForm(forms.ModelForm):  # type: ignore[type-arg]  # no type argument at run time
-    icon = forms.ChoiceField(label=gettext_lazy("Icon"), choices=[(name, name) for name in sorted(ICONS)])
+    icon = forms.ChoiceField(label=gettext_lazy("Icon"), choices=[(name, name) for name in sorted(THEME_ICONS)])
 
     class Meta:
         model = Theme

@@ -29,7 +29,7 @@
     pins.clearLayers();
     places.forEach(function (row) {
       var card = document.createElement('div');
-      card.className = 'card';
+      card.className = 'map-popup';
       card.innerHTML = row.innerHTML;
       var name = row.firstElementChild.textContent;
       var icon = shown.L.divIcon({ className: 'spot one', html: '<span></span>', iconSize: [44, 44] });

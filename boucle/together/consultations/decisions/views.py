@@ -8,11 +8,11 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpResponseBase
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.http import require_http_methods
 
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.lifecycle.views import form_actions
@@ -84,9 +84,8 @@ class DecisionForm(forms.Form):
 DEFAULT_REVIEW_MONTHS = 12
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def decision_page(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def decision_page(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show the decision form once the consultation is closed, or the published decision."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     context: dict[str, Any] = {

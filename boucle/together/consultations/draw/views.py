@@ -3,9 +3,9 @@
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.draw import actions
@@ -16,9 +16,8 @@ from boucle.together.consultations.models import Consultation, Draw
 from boucle.together.consultations.views.facilitate import layout
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def draw_list(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def draw_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List a consultation's draws and request a new one. The same files and seed give the same draw."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     form = DrawForm(form_actions.get_post_data(request), request.FILES or None, initial={"seed": consultation.seed})
@@ -42,9 +41,8 @@ def _get_draw_url(consultation: Consultation, draw: Draw) -> str:
     return reverse("consultations:panel_drawn", args=[consultation.contribution.reference, draw.pk])
 
 
-@require_safe
-@layout.private_login_required
-def draw_detail(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("GET")
+def draw_detail(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Show a draw's result or why it is infeasible. The page polls while the draw runs."""
     consultation, _user = layout.get_facilitated_or_404(request, reference)
     draw = get_object_or_404(consultation.draws, pk=number)

@@ -2,11 +2,11 @@
 
 from typing import Any, BinaryIO
 
-from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
+from django.http import HttpResponse, HttpResponseBase, QueryDict
 from django.utils.translation import gettext_lazy, pgettext_lazy
-from django.views.decorators.http import require_http_methods
 
 from boucle.foundation import files
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.files.forms import ColumnMappingForm
 from boucle.together.consultations.panel import imports, views
 from boucle.together.consultations.views.facilitate import layout
@@ -76,9 +76,8 @@ class PanelImport(ConsultationImport):
         return super().render_page(template, context, status)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def import_people(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def import_people(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Invite a pasted or uploaded list of people. Each row is reported as invited, duplicate or invalid."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     if request.method != "POST":

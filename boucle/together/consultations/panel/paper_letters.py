@@ -7,9 +7,9 @@ from django.db import transaction
 from django.http import HttpRequest, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -28,9 +28,8 @@ def issue_letter_codes(*, panellists: Iterable[Panellist], user: User) -> list[I
     return [actions.issue_extra_code(panellist=panellist, user=user) for panellist in panellists]
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def print_letters(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def print_letters(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List the panellists without an email address and print their letters.
 
     A POST issues new codes, shown only once.
@@ -65,9 +64,8 @@ def print_letters(request: HttpRequest, reference: str) -> HttpResponseBase:
     )
 
 
-@require_safe
-@layout.private_login_required
-def print_blank_ballot(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET")
+def print_blank_ballot(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Print a blank ballot to photocopy for a meeting or a front desk."""
     consultation, _user = layout.get_facilitated_or_404(request, reference)
     round_ = lookups.find_open_round(consultation) or consultation.rounds.filter(opened_at=None).first()

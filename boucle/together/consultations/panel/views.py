@@ -9,9 +9,9 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
-from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -105,9 +105,8 @@ SHARED_EMAIL_WARNING = gettext_lazy(
 )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def panel_list(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def panel_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List the panellists and handle the form that invites another."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     form = InviteForm(
@@ -181,9 +180,8 @@ def _can_remind(consultation: Consultation) -> bool:
     return lookups.select_nonrespondents(round_).exclude(contact=None).exclude(contact__email="").exists()
 
 
-@require_POST
-@layout.private_login_required
-def add_group(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("POST")
+def add_group(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Add a stakeholder group."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     form = GroupForm(request.POST)
@@ -195,9 +193,8 @@ def add_group(request: HttpRequest, reference: str) -> HttpResponseBase:
     return render_panel(request, consultation, user, group_form=form)
 
 
-@require_POST
-@layout.private_login_required
-def remove_panellist(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("POST")
+def remove_panellist(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Remove a person from the panel; their answers remain."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     panellist = get_object_or_404(turnout.list_panel(consultation, None), pk=number)
@@ -206,9 +203,8 @@ def remove_panellist(request: HttpRequest, reference: str, number: int) -> HttpR
     return layout.redirect_to_route("panel", consultation)
 
 
-@require_POST
-@layout.private_login_required
-def renew_panellist_code(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("POST")
+def renew_panellist_code(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Email a panellist a new access code, or redirect to print their letter."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     panellist = get_object_or_404(turnout.list_panel(consultation, None), pk=number)
@@ -221,9 +217,8 @@ def renew_panellist_code(request: HttpRequest, reference: str, number: int) -> H
     return layout.redirect_to_route("panel", consultation)
 
 
-@require_POST
-@layout.private_login_required
-def remind_panel(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("POST")
+def remind_panel(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Remind those who have not answered the open round, at most once a day."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = lookups.find_open_round(consultation)

@@ -11,8 +11,8 @@ from django.shortcuts import get_object_or_404
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.http import require_http_methods, require_POST
 
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import Principal
 from boucle.foundation.lifecycle.views import form_actions
@@ -89,9 +89,8 @@ def _build_initial(round_: Round) -> dict[str, Any]:
 DEFAULT_DURATION, FAST_DURATION = timedelta(days=14), timedelta(hours=24)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def round_list(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def round_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List a consultation's rounds and plan the next one."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     all_rounds = list(consultation.rounds.all())
@@ -149,9 +148,8 @@ def _render_rounds(
     return layout.render_page(request, consultation, "facilitate/rounds", context)
 
 
-@require_POST
-@layout.private_login_required
-def open_round(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("POST")
+def open_round(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Open a planned round."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = get_object_or_404(consultation.rounds, number=number)
@@ -160,9 +158,8 @@ def open_round(request: HttpRequest, reference: str, number: int) -> HttpRespons
     return layout.redirect_to_route("rounds", consultation)
 
 
-@require_POST
-@layout.private_login_required
-def extend_round(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("POST")
+def extend_round(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Change the open round's deadline."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = get_object_or_404(consultation.rounds, number=number)
@@ -176,9 +173,8 @@ def extend_round(request: HttpRequest, reference: str, number: int) -> HttpRespo
     )
 
 
-@require_POST
-@layout.private_login_required
-def close_round(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("POST")
+def close_round(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Close the open round."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = get_object_or_404(consultation.rounds, number=number)
@@ -187,9 +183,8 @@ def close_round(request: HttpRequest, reference: str, number: int) -> HttpRespon
     return layout.redirect_to_route("rounds", consultation)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def close_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def close_consultation(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Close the consultation and publish its results. Asks for confirmation, as it cannot be undone."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     if request.method == "POST":

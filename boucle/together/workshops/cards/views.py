@@ -13,11 +13,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
-from boucle.together.consultations.views.facilitate.layout import private_login_required
 from boucle.together.workshops.cards import forms
 from boucle.together.workshops.cards.actions import conversion, projects, sheets
 from boucle.together.workshops.enums import StepType
@@ -30,9 +30,8 @@ from boucle.together.workshops.steps.actions import photos
 from boucle.together.workshops.steps.board import Board, load_board
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def card_detail(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def card_detail(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit, move, set aside or follow up a card, or edit a model's sheet."""
     workshop, user = access.get_facilitated_or_404(request, reference)
     board = load_board(workshop)
@@ -75,9 +74,8 @@ def _save_sheet(form: forms.ModelSheetForm, card: Card, user: User) -> None:
         photos.add_photo(step=card.step, user=user, image=data["photo"], description=description, card=card)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def edit_project(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_project(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Confirm a project sheet, or create one from a card; card 0 is a blank sheet."""
     workshop, user = access.get_facilitated_or_404(request, reference)
     board = load_board(workshop)

@@ -4,16 +4,15 @@ from uuid import uuid4
 
 from django import forms
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.http import require_http_methods
 
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.fields import TextField, textarea
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.together.consultations.views.facilitate.layout import private_login_required
 from boucle.together.workshops.lineage import actions, queries
 from boucle.together.workshops.models import Card
 from boucle.together.workshops.steps import access
@@ -30,9 +29,8 @@ class PlanChangeForm(forms.Form):
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def import_themes(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def import_themes(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Turn a consultation's themes and quotes into cards of a step."""
     workshop, user = access.get_facilitated_or_404(request, reference)
     step = get_object_or_404(workshop.steps, number=number)
@@ -49,9 +47,8 @@ def import_themes(request: HttpRequest, reference: str, number: int) -> HttpResp
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def propose_plan_change(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def propose_plan_change(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Propose a card as a change to the plan section named by `?section=`."""
     workshop, user = access.get_facilitated_or_404(request, reference)
     card = get_object_or_404(Card, step__workshop=workshop, pk=number, is_aside=False)

@@ -10,15 +10,15 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_POST, require_safe
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import downloads
 from boucle.foundation.core.fields import DateTimeField
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.together.consultations.views.facilitate.layout import private_login_required
 from boucle.together.workshops.enums import DateAnswer
 from boucle.together.workshops.meeting import actions, attendance, dates
 from boucle.together.workshops.models import ProposedDate, Workshop
@@ -36,9 +36,8 @@ class DateForm(forms.Form):
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def prepare_meeting(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def prepare_meeting(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Manage a workshop's proposed dates, venue and expected roles."""
     workshop, user = get_facilitated_or_404(request, reference)
     form = DateForm(request.POST if "starts_at" in request.POST else None)

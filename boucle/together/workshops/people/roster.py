@@ -3,13 +3,12 @@
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.together.consultations.views.facilitate.layout import private_login_required
 from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Participant, Table, Workshop
 from boucle.together.workshops.people import actions
@@ -18,9 +17,8 @@ from boucle.together.workshops.steps.board import load_board
 from boucle.together.workshops.tables import actions as tables_actions
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def participant_list(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def participant_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List the participants with their resume codes, seat them, or merge somebody who joined twice."""
     workshop, user = access.get_facilitated_or_404(request, reference)
     if request.method == "POST":

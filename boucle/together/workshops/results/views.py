@@ -6,15 +6,15 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_safe
 
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import csv_writer, downloads, page_cache
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
-from boucle.together.consultations.views.facilitate.layout import private_login_required
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import Stage, StepType
 from boucle.together.workshops.models import Photo, Workshop
@@ -51,9 +51,8 @@ def workshop_detail(request: HttpRequest, reference: str) -> HttpResponse:
     return render(request, "workshops/results/workshop.html", {"workshop": workshop, **context})
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def preview_report(request: HttpRequest, reference: str) -> HttpResponse:
+@member_view("GET", "POST")
+def preview_report(request: MemberRequest, reference: str) -> HttpResponse:
     """Preview the public report, and publish or withdraw it."""
     workshop, user = get_facilitated_or_404(request, reference)
     if request.method == "POST":

@@ -8,13 +8,13 @@ from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
-from boucle.together.consultations.views.facilitate.layout import get_coordinated_territory, private_login_required
+from boucle.together.consultations.views.facilitate.layout import get_coordinated_territory
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import Stage
 from boucle.together.workshops.formats.presets import FORMATS, TABLE_FORMATS
@@ -28,9 +28,8 @@ from boucle.together.workshops.steps.actions import workshop as steps_workshop
 from boucle.together.workshops.steps.board import Board, load_board
 
 
-@require_safe
-@private_login_required
-def workshop_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def workshop_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's workshops by stage for its coordinators."""
     territory, _user = get_coordinated_territory(request, slug)
     workshops = Workshop.objects.select_related("contribution").filter(contribution__territory=territory)[:200]
@@ -40,9 +39,8 @@ def workshop_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def create_workshop(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_workshop(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a workshop from a format."""
     territory, user = get_coordinated_territory(request, slug)
     form = forms.WorkshopForm(form_actions.get_post_data(request))
@@ -61,9 +59,8 @@ def create_workshop(request: HttpRequest, slug: str) -> HttpResponseBase:
     return render(request, "workshops/steps/new.html", context, status=form_actions.get_form_status(form))
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def edit_workshop(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_workshop(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Edit a workshop's title, date and facilitators, or copy it."""
     workshop, user = access.get_facilitated_or_404(request, reference)
     contribution = workshop.contribution
@@ -95,9 +92,8 @@ def edit_workshop(request: HttpRequest, reference: str) -> HttpResponseBase:
     return render(request, "workshops/steps/settings.html", context, status=form_actions.get_form_status(form))
 
 
-@require_safe
-@private_login_required
-def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET")
+def dashboard(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show the facilitator the current step, with its timer and board. `?table=` or `?step=` selects another."""
     workshop, _user = access.get_facilitated_or_404(request, reference)
     board = load_board(workshop)
@@ -129,9 +125,8 @@ def _select_step(request: HttpRequest, board: Board) -> Step | None:
     return board.find_step(number) or next(iter(board.list_steps(table.pk if table else None)), None)
 
 
-@require_POST
-@private_login_required
-def run_command(request: HttpRequest, reference: str, command: str) -> HttpResponseBase:
+@member_view("POST")
+def run_command(request: MemberRequest, reference: str, command: str) -> HttpResponseBase:
     """Run a button of the facilitator's dashboard."""
     workshop, user = access.get_facilitated_or_404(request, reference)
 
@@ -145,9 +140,8 @@ def run_command(request: HttpRequest, reference: str, command: str) -> HttpRespo
     return commands.run(request, workshop, user, facilitator_commands.HANDLERS.get(command), get_url)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def edit_step(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_step(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit a step's texts, timing, sources and settings, or delete it."""
     workshop, user = access.get_facilitated_or_404(request, reference)
     board = load_board(workshop)

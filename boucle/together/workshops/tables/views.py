@@ -10,13 +10,13 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_POST, require_safe
 
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.together.consultations.views.facilitate.layout import private_login_required
 from boucle.together.workshops.models import Card, Participant, Table
 from boucle.together.workshops.people import cookies
 from boucle.together.workshops.steps import access, commands
@@ -57,9 +57,8 @@ class TableForm(forms.Form):
             self.add_error("question", _("Choose a question above or enter one here, not both."))
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@private_login_required
-def edit_table(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_table(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit a table's name, question and rapporteur, or delete it."""
     workshop, user = access.get_facilitated_or_404(request, reference)
     table = get_object_or_404(Table.objects.select_related("breakout", "topic"), pk=number, breakout__workshop=workshop)

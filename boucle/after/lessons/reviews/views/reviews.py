@@ -10,7 +10,7 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_safe
 
 from boucle.after.lessons import catalogue, rules
 from boucle.after.lessons.catalogue import VALIDITY_QUESTIONS, validity
@@ -21,6 +21,7 @@ from boucle.after.lessons.queries import lookups
 from boucle.after.lessons.reviews import actions, queries
 from boucle.after.lessons.views import base
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, page_cache
 from boucle.foundation.core.fields import DateField, TextField, textarea
 from boucle.foundation.lifecycle.views import form_actions
@@ -106,9 +107,8 @@ def _build_review_context(review: Review, raised: list[Lesson]) -> dict[str, Any
     }
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@base.private_login_required
-def create_review(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_review(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Record a review held during or after an event."""
     place, user = base.get_managed_territory(request, slug)
     form = ReviewForm(form_actions.get_post_data(request), events=lookups.list_events(place), initial={"key": uuid4()})

@@ -9,7 +9,6 @@ from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.after.lessons import rules
 from boucle.after.lessons.enums import Channel
@@ -23,7 +22,7 @@ from boucle.after.lessons.testimonies import views
 from boucle.after.lessons.testimonies.forms import EmbargoForm, StaffTestimonyForm
 from boucle.after.lessons.views import base
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.lifecycle import rules as lifecycle_rules
@@ -34,9 +33,8 @@ from boucle.foundation.territories.models import Territory
 PAGE_SIZE, MAX_TITLE_LENGTH = 50, 120
 
 
-@require_safe
-@base.private_login_required
-def dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def dashboard(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's open lessons and unused testimonies."""
     place, _user = base.get_managed_territory(request, slug)
     context = {
@@ -49,9 +47,8 @@ def dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
     return base.render_lessons_page(request, "work/dashboard", context)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@base.private_login_required
-def create_lesson(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_lesson(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a lesson. `?from=` names its source testimonies, and `?review=` its review."""
     place, user = base.get_managed_territory(request, slug)
     chosen, review = (
@@ -107,9 +104,8 @@ def _save_new_lesson(
     return lessons.create_lesson(territory=place, user=user, form_key=key, testimonies=chosen, review=review, **data)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@base.private_login_required
-def enter_testimony(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def enter_testimony(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Enter a testimony received by phone or on paper."""
     place, user = base.get_managed_territory(request, slug)
     options: dict[str, Any] = {"events": lookups.list_events(place), "places": views.get_place_names(place)}
@@ -136,9 +132,8 @@ def _save_entered_testimony(place: Territory, user: User, form: StaffTestimonyFo
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@base.private_login_required
-def edit_embargo(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_embargo(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Hide a testimony during an inquiry or until a date."""
     testimony = lookups.find_testimony(reference)
     if testimony is None:
@@ -153,7 +148,7 @@ def edit_embargo(request: HttpRequest, reference: str) -> HttpResponseBase:
 
     def save() -> None:
         is_inquired, until = form.cleaned_data["is_inquired"], form.cleaned_data["embargo_until"]
-        user = current_user.get_member(request)
+        user = request.user
         testimonies_actions.set_embargo(testimony=testimony, user=user, is_inquired=is_inquired, until=until)
 
     if form_actions.run_form_action(form, save):

@@ -13,7 +13,6 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.after.lessons import rules
 from boucle.after.lessons.models import Lesson, Review
@@ -34,6 +33,7 @@ from boucle.after.lessons.steps.verification_forms import ChangeForm, CheckForm
 from boucle.after.lessons.views import base
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -65,9 +65,8 @@ def _run_step_and_redirect(
     return redirect("lessons:lesson", lesson.contribution.reference)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@base.private_login_required
-def analyse_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def analyse_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Edit a lesson's analysis, next to its raw notes and the event's statistics."""
     lesson, user = base.get_managed_lesson(request, reference)
     contribution = lesson.contribution
@@ -94,18 +93,16 @@ def _save_analysis(lesson: Lesson, user: User, theme: Theme | None, reason: str 
     )
 
 
-@require_POST
-@base.private_login_required
-def publish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("POST")
+def publish_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Publish a lesson."""
     lesson, user = base.get_managed_lesson(request, reference)
     message = _("It is now public, as its next steps will be.")
     return _run_step_and_redirect(request, lesson, message, lambda: lessons.publish_lesson(lesson=lesson, user=user))
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@base.private_login_required
-def publish_error(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def publish_error(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Publish a lesson in the register of errors."""
     lesson, _user = base.get_managed_lesson(request, reference)
     form = PublishErrorForm(
@@ -127,9 +124,8 @@ def _suggest_error_text(lesson: Lesson) -> str:
     return "\n\n".join(each for each in (lesson.happened, lesson.why, lesson.next) if each)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@base.private_login_required
-def link_lesson_source(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def link_lesson_source(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Link a lesson to a testimony, an earlier lesson or the review that raised it."""
     lesson, _user = base.get_managed_lesson(request, reference)
     nearby = reviews_queries.list_nearby_reviews(lesson.contribution.territory)
@@ -153,9 +149,8 @@ def _save_source_links(lesson: Lesson, user: User, reference: str = "", review: 
         lessons.set_review(lesson=lesson, user=user, review=review)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@base.private_login_required
-def reopen_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def reopen_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Reopen a verified or refused lesson."""
     lesson, _user = base.get_managed_lesson(request, reference)
     form = ReopenForm(form_actions.get_post_data(request))
@@ -167,9 +162,8 @@ def reopen_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     return _serve_step_form(request, lesson, form, lessons.reopen_lesson, labels)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@base.private_login_required
-def create_recommendation(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_recommendation(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Add a recommendation to a lesson."""
     lesson, _user = base.get_managed_lesson(request, reference)
     form = RecommendForm(form_actions.get_post_data(request))
@@ -181,9 +175,8 @@ def create_recommendation(request: HttpRequest, reference: str) -> HttpResponseB
     return _serve_step_form(request, lesson, form, decisions.add_recommendation, labels)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@base.private_login_required
-def create_decision(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_decision(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Record the decision on a lesson: accepted, amended or refused, with a public reason."""
     lesson, _user = base.get_managed_lesson(request, reference)
     form = DecideForm(form_actions.get_post_data(request))
@@ -196,9 +189,8 @@ def create_decision(request: HttpRequest, reference: str) -> HttpResponseBase:
     return _serve_step_form(request, lesson, form, decisions.decide_lesson, labels, **recommendations)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@base.private_login_required
-def create_task(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_task(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Create a task for a lesson, with its assignee, due date and resources."""
     lesson, _user = base.get_managed_lesson(request, reference)
     people = lookups.list_possible_owners(lesson.contribution.territory)
@@ -218,9 +210,8 @@ def _save_task(request: HttpRequest, *, due: date, key: UUID | None, **fields: A
         messages.warning(request, unknown % {"role": task.role})
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@base.private_login_required
-def create_change(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_change(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Record a change: two revisions of a plan section, or a rule, training or equipment with evidence."""
     lesson, _user = base.get_managed_lesson(request, reference)
     sections = timeline.list_nearby_sections(lesson)
@@ -238,18 +229,16 @@ def create_change(request: HttpRequest, reference: str) -> HttpResponseBase:
     return _serve_step_form(request, lesson, form, changes.record_change, labels, **extra_context)
 
 
-@require_POST
-@base.private_login_required
-def finish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("POST")
+def finish_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Mark a lesson as done and ready to be verified."""
     lesson, user = base.get_managed_lesson(request, reference)
     message = _("All actions are complete: their effectiveness still needs checking.")
     return _run_step_and_redirect(request, lesson, message, lambda: changes.mark_done(lesson=lesson, user=user))
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@base.private_login_required
-def verify_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def verify_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Record whether a lesson's change works. The lesson is then closed, or sent back to its tasks."""
     lesson, _user = base.get_managed_lesson(request, reference)
     form = CheckForm(form_actions.get_post_data(request), events=lookups.list_events(lesson.contribution.territory))

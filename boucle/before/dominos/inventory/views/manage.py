@@ -2,11 +2,10 @@
 
 from django.contrib import messages
 from django.core.paginator import Paginator
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpResponseBase
 from django.shortcuts import get_object_or_404, render
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.before.dominos.enums import Kind
 from boucle.before.dominos.inventory import access, actions, forms, queries
@@ -18,7 +17,7 @@ from boucle.before.dominos.models import Dependency, Inventory, Service
 from boucle.before.dominos.queries import figures, formatting
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -29,13 +28,12 @@ MAX_ADDITIONS_SHOWN = 200
 PAGE_SIZE = 100
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def create_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create an inventory in a territory that the user coordinates."""
     place = or_404(territories_queries.find_by_slug(slug))
     accounts_rules.check_coordinate(request.user, place.pk)
-    user = current_user.get_member(request)
+    user = request.user
     layout.set_nearest_page_context(request, place)
     form = InventoryForm(form_actions.get_post_data(request))
     created: list[Inventory] = []
@@ -49,9 +47,8 @@ def create_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def inventory_dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def inventory_dashboard(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Show an inventory's summary, and edit its name and introduction."""
     inventory, user = access.get_managed_inventory(request, slug)
     initial = {"name": inventory.name, "introduction": inventory.introduction}
@@ -85,9 +82,8 @@ def inventory_dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def open_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def open_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Preview what would become public, then publish the inventory."""
     inventory, user = access.get_managed_inventory(request, slug)
     if request.method != "POST":
@@ -104,9 +100,8 @@ def open_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
     return access.redirect_to("keep", inventory)
 
 
-@require_POST
-@current_user.require_sign_in
-def close_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("POST")
+def close_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Restrict an inventory to crisis staff again."""
     inventory, user = access.get_managed_inventory(request, slug)
     form_actions.run_with_message(
@@ -123,9 +118,8 @@ def _get_service_or_404(inventory: Inventory, code: str) -> Service:
     return service
 
 
-@require_safe
-@current_user.require_sign_in
-def manage_services(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def manage_services(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List all of an inventory's services, private ones included."""
     inventory, _user = access.get_managed_inventory(request, slug)
     services = queries.list_services(inventory, is_whole=True).order_by("name", "code")
@@ -133,9 +127,8 @@ def manage_services(request: HttpRequest, slug: str) -> HttpResponseBase:
     return access.render_manage_page(request, inventory, "services", {"page": page, "kinds": Kind.choices})
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def create_service(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_service(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Add a service, prefilled with the typical values of `?kind=`."""
     inventory, user = access.get_managed_inventory(request, slug)
     kind = request.GET.get("kind", "")
@@ -149,9 +142,8 @@ def create_service(request: HttpRequest, slug: str) -> HttpResponseBase:
     return access.render_manage_page(request, inventory, "service", context, status=form_actions.get_form_status(form))
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def edit_service(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_service(request: MemberRequest, slug: str, code: str) -> HttpResponseBase:
     """Edit a service."""
     inventory, user = access.get_managed_inventory(request, slug)
     service = _get_service_or_404(inventory, code)
@@ -168,9 +160,8 @@ def edit_service(request: HttpRequest, slug: str, code: str) -> HttpResponseBase
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def edit_dependencies(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_dependencies(request: MemberRequest, slug: str, code: str) -> HttpResponseBase:
     """List a service's dependencies and add one."""
     inventory, user = access.get_managed_inventory(request, slug)
     service = _get_service_or_404(inventory, code)
@@ -201,9 +192,8 @@ def edit_dependencies(request: HttpRequest, slug: str, code: str) -> HttpRespons
     return access.render_manage_page(request, inventory, "needs", context, status=form_actions.get_form_status(form))
 
 
-@require_POST
-@current_user.require_sign_in
-def delete_service(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
+@member_view("POST")
+def delete_service(request: MemberRequest, slug: str, code: str) -> HttpResponseBase:
     """Delete a service and its dependencies."""
     inventory, user = access.get_managed_inventory(request, slug)
     service = _get_service_or_404(inventory, code)
@@ -211,9 +201,8 @@ def delete_service(request: HttpRequest, slug: str, code: str) -> HttpResponseBa
     return access.redirect_to("keep_services", inventory)
 
 
-@require_POST
-@current_user.require_sign_in
-def delete_dependency(request: HttpRequest, slug: str, pk: int) -> HttpResponseBase:
+@member_view("POST")
+def delete_dependency(request: MemberRequest, slug: str, pk: int) -> HttpResponseBase:
     """Delete a dependency."""
     inventory, user = access.get_managed_inventory(request, slug)
     dependency = get_object_or_404(
@@ -225,9 +214,8 @@ def delete_dependency(request: HttpRequest, slug: str, pk: int) -> HttpResponseB
     return access.redirect_to("needs", inventory, dependency.service.code)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def library_rules(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def library_rules(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Preview (GET) or apply (POST) the library rules selected by `rule`."""
     inventory, user = access.get_managed_inventory(request, slug)
     rules = list_rules()

@@ -7,7 +7,7 @@ from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_safe
 
 from boucle.before.plans import rules
 from boucle.before.plans.activation import board, charts, queries
@@ -19,6 +19,7 @@ from boucle.before.plans.printing.documents import build_debrief_agenda
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
@@ -28,9 +29,8 @@ from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 
 
-@require_safe
-@current_user.require_sign_in
-def board_detail(request: HttpRequest, number: int) -> HttpResponseBase:
+@member_view("GET")
+def board_detail(request: MemberRequest, number: int) -> HttpResponseBase:
     """Show an activation's tasks by role. `?role=` filters them; htmx requests get only the live fragment."""
     activation = _get_activation_or_404(request, number)
     is_staff = activation_rules.is_staff(activation, request.user)
@@ -95,16 +95,13 @@ def _build_live_board_context(
     }
 
 
-@require_POST
-@current_user.require_sign_in
-def mark_reached(request: HttpRequest, number: int) -> HttpResponseBase:
+@member_view("POST")
+def mark_reached(request: MemberRequest, number: int) -> HttpResponseBase:
     """Mark a person as reached by phone or as unavailable, or clear that mark."""
     activation = _get_activation_or_404(request, number)
     activation_rules.check_staff(activation, request.user)
     recipient = get_object_or_404(activation.recipients, pk=parse_int(request.GET.get("recipient"), 0))
-    activations.set_reached(
-        recipient=recipient, user=current_user.get_member(request), is_reached="undo" not in request.POST
-    )
+    activations.set_reached(recipient=recipient, user=request.user, is_reached="undo" not in request.POST)
     if "unavailable" in request.POST or "available" in request.POST:
         call_out.record_answer(recipient=recipient, is_coming="available" in request.POST)
     return live_views.acknowledge() if live_views.is_background_write(request) else redirect("plans:board", number)
@@ -116,12 +113,11 @@ def _format_board_summary(board: board.Board) -> str:
     return text + (_(", %(late)s late") % {"late": tally.late_open} if tally.late_open else "") + "."
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def end_activation(request: HttpRequest, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def end_activation(request: MemberRequest, number: int) -> HttpResponseBase:
     """End the activation on POST, dropping the chosen tasks. Then redirect to the debrief or the closing page."""
     activation, form = get_managed_activation(request, number), EndActivationForm(request.POST)
-    situation, user = activation.situation, current_user.get_member(request)
+    situation, user = activation.situation, request.user
     if request.method == "POST" and form.is_valid():
         form_actions.run_with_message(
             request, "", lambda: activations.end_activation(activation=activation, user=user, **form.cleaned_data)
@@ -160,16 +156,14 @@ def build_debrief_context(activation: Activation, *, is_staff: bool) -> dict[str
     }
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def edit_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_debrief(request: MemberRequest, number: int) -> HttpResponseBase:
     """Redirect to the crisis room's debrief page, preserving the method and any posted data."""
     return redirect("watch:debrief", get_managed_activation(request, number).situation_id, preserve_request=True)
 
 
-@require_safe
-@current_user.require_sign_in
-def blank_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
+@member_view("GET")
+def blank_debrief(request: MemberRequest, number: int) -> HttpResponseBase:
     """Show a printable blank debrief form, with roles and timings for a half-day meeting."""
     activation = _get_activation_or_404(request, number)
     activation_rules.check_follow(activation, request.user)

@@ -6,12 +6,11 @@ from typing import Any, BinaryIO
 
 from django import forms
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
-from django.views.decorators.http import require_http_methods
 
 from boucle.before.plans.activation import engine, queries
 from boucle.before.plans.activation.actions.injects import build_injects, create_injects
@@ -20,7 +19,7 @@ from boucle.before.plans.activation.views import activations
 from boucle.before.plans.models import Scenario
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import DateTimeField
 from boucle.foundation.files import forms as files_forms
@@ -63,12 +62,11 @@ class ChronologyForm(forms.Form):
     ends_at = DateTimeField(label=gettext_lazy("Until"), required=False)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def upload_chronology(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def upload_chronology(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Import a file of events as injects, compressed to the exercise's length."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
-    scenario, user = activations.get_scenario_or_404(plan, number), current_user.get_member(request)
+    scenario, user = activations.get_scenario_or_404(plan, number), request.user
     form = ChronologyForm(form_actions.get_post_data(request), request.FILES or None)
     counts: list[int] = []
     notes: list[str] = []

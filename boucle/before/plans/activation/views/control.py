@@ -1,24 +1,22 @@
 """Views for an exercise's controller: play injects (fictional events) and record the players' reactions."""
 
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_POST, require_safe
 
 from boucle.before.plans.activation import board, rules
 from boucle.before.plans.activation.actions import injects
 from boucle.before.plans.activation.views import activations
 from boucle.before.plans.models import Inject
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 
 
-@require_safe
-@current_user.require_sign_in
-def exercise_control(request: HttpRequest, number: int) -> HttpResponseBase:
+@member_view("GET")
+def exercise_control(request: MemberRequest, number: int) -> HttpResponseBase:
     """Show all of an exercise's injects to its controller, with their status and observations."""
     activation = activations.get_managed_activation(request, number)
     now = clock.now()
@@ -31,28 +29,26 @@ def exercise_control(request: HttpRequest, number: int) -> HttpResponseBase:
     return activations.render_activation_page(request, "conduct", context)
 
 
-@require_POST
-@current_user.require_sign_in
-def play_inject(request: HttpRequest, number: int, inject: int) -> HttpResponseBase:
+@member_view("POST")
+def play_inject(request: MemberRequest, number: int, inject: int) -> HttpResponseBase:
     """Play an inject, making it visible to the players."""
     activation = activations.get_managed_activation(request, number)
     row = get_object_or_404(Inject, scenario=activation.scenario_id, pk=inject)
     message = _("Played: %(title)s") % {"title": row.title}
-    user = current_user.get_member(request)
+    user = request.user
     form_actions.run_with_message(
         request, message, lambda: injects.play_inject(activation=activation, inject=row, user=user)
     )
     return redirect(reverse("plans:conduct", args=[activation.pk]) + f"#inject-{row.pk}")
 
 
-@require_POST
-@current_user.require_sign_in
-def record_reaction(request: HttpRequest, number: int, inject: int) -> HttpResponseBase:
+@member_view("POST")
+def record_reaction(request: MemberRequest, number: int, inject: int) -> HttpResponseBase:
     """Save the controller's observation after an inject."""
     activation = activations.get_managed_activation(request, number)
     played_injects = activation.played.select_related("activation__scenario__plan")
     played_inject = or_404(played_injects.filter(inject=inject).first())
-    text, user = request.POST.get("seen", ""), current_user.get_member(request)
+    text, user = request.POST.get("seen", ""), request.user
     form_actions.run_with_message(
         request,
         _("Your changes are saved."),
@@ -61,11 +57,10 @@ def record_reaction(request: HttpRequest, number: int, inject: int) -> HttpRespo
     return redirect(reverse("plans:conduct", args=[activation.pk]) + f"#inject-{inject}")
 
 
-@require_POST
-@current_user.require_sign_in
-def toggle_autoplay(request: HttpRequest, number: int) -> HttpResponseBase:
+@member_view("POST")
+def toggle_autoplay(request: MemberRequest, number: int) -> HttpResponseBase:
     """Switch automatic playing of injects on or off."""
-    activation, user = activations.get_managed_activation(request, number), current_user.get_member(request)
+    activation, user = activations.get_managed_activation(request, number), request.user
     is_on = request.POST.get("alone") == "1"
     message = _("Injects are played automatically.") if is_on else _("Injects are played manually again.")
     form_actions.run_with_message(

@@ -12,7 +12,6 @@ from django.urls import reverse
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.before.plans.activation import queries
 from boucle.before.plans.activation.actions import exercises
@@ -21,7 +20,7 @@ from boucle.before.plans.activation.views import activations
 from boucle.before.plans.law import deadlines
 from boucle.before.plans.models import Exercise, Plan, Scenario
 from boucle.before.plans.registry import PastLesson
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateField, LineField
 from boucle.foundation.core.shortcuts import or_404
@@ -85,15 +84,14 @@ class LessonExerciseForm(ExerciseForm):
         return {**data, "lessons": [self.offered[key] for key in data["lessons"]]}
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def create_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_exercise(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Schedule an exercise, with the legal deadlines shown next to the form."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     scenario_id = request.GET.get("scenario", "")
     initial = {"scenario": scenario_id} if scenario_id.isdecimal() else {}
     form = ExerciseForm(form_actions.get_post_data(request), plan=plan, **({"initial": initial} if initial else {}))
-    user = current_user.get_member(request)
+    user = request.user
     if form_actions.run_form_action(
         form, lambda: exercises.schedule_exercise(plan=plan, user=user, **form.cleaned_data)
     ):
@@ -110,12 +108,11 @@ def create_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
 
 
-@require_POST
-@current_user.require_sign_in
-def cancel_exercise(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+@member_view("POST")
+def cancel_exercise(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Cancel a scheduled exercise."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
-    user = current_user.get_member(request)
+    user = request.user
     message = _("The exercise is called off.")
     form_actions.run_with_message(
         request, message, lambda: exercises.cancel_exercise(plan=plan, user=user, number=number)
@@ -123,12 +120,11 @@ def cancel_exercise(request: HttpRequest, slug: str, number: int) -> HttpRespons
     return redirect("plans:scenarios", plan.slug)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def create_lesson_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_lesson_exercise(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create an exercise from open lessons, with suggested defaults. `?lesson=` preselects one lesson."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
-    user, requested = current_user.get_member(request), _get_requested_lessons(request, plan)
+    user, requested = request.user, _get_requested_lessons(request, plan)
     newest = queries.list_offered_lessons(plan)
     offered = requested + [past_lesson for past_lesson in newest if past_lesson not in requested]
     form = LessonExerciseForm(
@@ -177,9 +173,8 @@ def _get_exercise_initial(plan: Plan, requested: list[PastLesson], newest: list[
     }
 
 
-@require_safe
-@current_user.require_sign_in
-def choose_exercise_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def choose_exercise_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Choose the plan in which to test a territory's lessons. Redirects if there is only one plan."""
     place = or_404(territories_queries.find_by_slug(slug))
     managed = queries.list_managed_plans(place, request.user)

@@ -7,7 +7,6 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.before.plans import rules
 from boucle.before.plans.activation import queries, recipients
@@ -22,6 +21,7 @@ from boucle.before.plans.activation.forms import (
 from boucle.before.plans.activation.views import activations
 from boucle.before.plans.models import Activation, Inject, Plan, Scenario
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.sms import queries as sms_queries
@@ -29,9 +29,8 @@ from boucle.foundation.sms import queries as sms_queries
 MAX_LENGTHS = {"title": 160, "text": 2000, "expected": 500}
 
 
-@require_safe
-@current_user.require_sign_in
-def scenario_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def scenario_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a plan's scenarios with its running and past activations."""
     plan = activations.get_staff_plan(request, slug)
     used = list(queries.list_activations(plan))
@@ -47,9 +46,8 @@ def scenario_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     return activations.render_activation_page(request, "scenarios", context)
 
 
-@require_safe
-@current_user.require_sign_in
-def scenario_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+@member_view("GET")
+def scenario_detail(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Show a scenario. Only plan managers see its injects, since other staff may be players."""
     plan = activations.get_staff_plan(request, slug)
     scenario = activations.get_scenario_or_404(plan, number)
@@ -67,17 +65,15 @@ def scenario_detail(request: HttpRequest, slug: str, number: int) -> HttpRespons
     return activations.render_activation_page(request, "scenario", context)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def create_scenario(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_scenario(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a scenario from a name and a selection of measures."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     return _handle_scenario_form(request, plan, None)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def edit_scenario(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_scenario(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Edit a scenario."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     return _handle_scenario_form(request, plan, activations.get_scenario_or_404(plan, number))
@@ -102,15 +98,14 @@ def _save_scenario(request: HttpRequest, plan: Plan, scenario: Scenario | None, 
     return scenarios.update_scenario(scenario=scenario, user=user, seen=data["seen"], **form.get_scenario_fields())
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def confirm_activation(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def confirm_activation(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Activate a scenario: open a situation with one task per measure, then redirect to the board."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     scenario = activations.get_scenario_or_404(plan, number)
     form = ActivateForm(form_actions.get_post_data(request), scenario=scenario)
     saved: list[Activation] = []
-    user = current_user.get_member(request)
+    user = request.user
     if form_actions.run_form_action(
         form,
         lambda: saved.append(
@@ -138,17 +133,15 @@ def _get_inject_or_404(plan: Plan, number: int, inject: int) -> tuple[Scenario, 
     return scenario, row
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def create_inject(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_inject(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Add an inject to a scenario."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     return _handle_inject_form(request, plan, activations.get_scenario_or_404(plan, number), None)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def edit_inject(request: HttpRequest, slug: str, number: int, inject: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_inject(request: MemberRequest, slug: str, number: int, inject: int) -> HttpResponseBase:
     """Edit an inject. Past exercises keep the version that they played."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     return _handle_inject_form(request, plan, *_get_inject_or_404(plan, number, inject))
@@ -182,12 +175,11 @@ def _save_inject(request: HttpRequest, scenario: Scenario, inject: Inject | None
     return injects.add_inject(scenario=scenario, user=user, form_key=form.cleaned_data["form_key"], **fields)
 
 
-@require_POST
-@current_user.require_sign_in
-def delete_inject(request: HttpRequest, slug: str, number: int, inject: int) -> HttpResponseBase:
+@member_view("POST")
+def delete_inject(request: MemberRequest, slug: str, number: int, inject: int) -> HttpResponseBase:
     """Remove an inject from a scenario."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     scenario, row = _get_inject_or_404(plan, number, inject)
-    user = current_user.get_member(request)
+    user = request.user
     form_actions.run_with_message(request, _("Removed."), lambda: injects.remove_inject(inject=row, user=user))
     return redirect(reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects")

@@ -15,6 +15,7 @@ from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Entry, Plan, Section
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.shortcuts import or_404
 
@@ -45,9 +46,8 @@ def _find_pending_verification(request: HttpRequest, section: Section) -> date |
     return queries.find_unrecorded_verification(section.plan)
 
 
-@require_safe
-@current_user.require_sign_in
-def entry_history(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET")
+def entry_history(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show who changed a section's entries and when, to crisis staff."""
     section = get_section_or_404(reference)
     rules.check_staff(section.plan, request.user)

@@ -16,6 +16,7 @@ from boucle.before.plans.entries.views import detail
 from boucle.before.plans.models import Entry, Means, Person, Plan, Stake
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, csv_writer, downloads, page_cache
 
 GEOJSON_CONTENT_TYPE = "application/geo+json"
@@ -40,9 +41,8 @@ def download_public_geojson(request: HttpRequest, slug: str, model: type[Entry])
     return page_cache.mark_public(response, plan.territory)
 
 
-@require_safe
-@current_user.require_sign_in
-def download_staff_geojson(request: HttpRequest, slug: str, model: type[Entry]) -> HttpResponseBase:
+@member_view("GET")
+def download_staff_geojson(request: MemberRequest, slug: str, model: type[Entry]) -> HttpResponseBase:
     """Download all of a plan's sites at risk or resources as GeoJSON, for crisis staff."""
     plan, _user = _get_exportable_plan(request, slug)
     body = _serialize_geojson(queries.list_all_entries(model, plan))
@@ -50,9 +50,8 @@ def download_staff_geojson(request: HttpRequest, slug: str, model: type[Entry]) 
     return _as_attachment(response, plan, model.__name__.lower(), "geojson")
 
 
-@require_safe
-@current_user.require_sign_in
-def download_directory(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def download_directory(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Download the directory as CSV, with private numbers. Access to each contact is logged."""
     plan, user = _get_exportable_plan(request, slug)
     return _build_csv_response(
@@ -60,9 +59,8 @@ def download_directory(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
 
 
-@require_safe
-@current_user.require_sign_in
-def download_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def download_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Download the inventory of resources as CSV. Access to each contact is logged."""
     plan, user = _get_exportable_plan(request, slug)
     return _build_csv_response(

@@ -7,7 +7,6 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
-from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.before.plans import views
 from boucle.before.plans.entries import access, queries
@@ -18,18 +17,15 @@ from boucle.before.plans.entries.forms import MessageForm
 from boucle.before.plans.entries.views import detail
 from boucle.before.plans.enums import EntryVerb
 from boucle.before.plans.models import Entry, Section
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import sms
 from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 
-METHODS = ["GET", "HEAD", "POST"]
 
-
-@require_http_methods(METHODS)
-@current_user.require_sign_in
-def create_entry(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_entry(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Add an entry to a section. The "add another" button returns an empty form."""
     section, user, _type = detail.get_editable_section(request, reference)
     form = build_entry_form(section, form_actions.get_post_data(request))
@@ -58,9 +54,8 @@ def _add_entry_from_form(section: Section, user: Any, form: EntryForm) -> Entry:
     )
 
 
-@require_http_methods(METHODS)
-@current_user.require_sign_in
-def edit_entry(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_entry(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit an entry."""
     section, user, type_ = detail.get_editable_section(request, reference)
     entry = detail.find_entry(section, type_, number)
@@ -142,9 +137,8 @@ def _measure_message_text(form: EntryForm) -> sms.MessageSize | None:
     return sms.measure_message(text) if text else None
 
 
-@require_http_methods(METHODS)
-@current_user.require_sign_in
-def delete_entry(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def delete_entry(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Confirm and delete an entry. Its last values stay in the history."""
     section, user, type_ = detail.get_editable_section(request, reference)
     entry = detail.find_entry(section, type_, number)
@@ -169,9 +163,8 @@ def _redirect_removed_entry(request: HttpRequest, section: Section, number: int)
     return detail.redirect_to_entries(section)
 
 
-@require_POST
-@current_user.require_sign_in
-def move_entry(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("POST")
+def move_entry(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Move an entry one place up or down."""
     section, user, type_ = detail.get_editable_section(request, reference)
     entry = detail.find_entry(section, type_, number)
@@ -182,9 +175,8 @@ def move_entry(request: HttpRequest, reference: str, number: int) -> HttpRespons
     return detail.redirect_to_entries(section)
 
 
-@require_POST
-@current_user.require_sign_in
-def verify_entry(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("POST")
+def verify_entry(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Mark an entry as verified today."""
     section, user, type_ = detail.get_editable_section(request, reference)
     entry = detail.find_entry(section, type_, number)
@@ -198,9 +190,8 @@ def verify_entry(request: HttpRequest, reference: str, number: int) -> HttpRespo
     return detail.redirect_to_entries(section)
 
 
-@require_POST
-@current_user.require_sign_in
-def verify_all_entries(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("POST")
+def verify_all_entries(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Mark all entries of a section as verified today."""
     section, user, _type = detail.get_editable_section(request, reference)
     done = verification.verify_entries(section=section, user=user)
@@ -209,9 +200,8 @@ def verify_all_entries(request: HttpRequest, reference: str) -> HttpResponseBase
     return detail.redirect_to_entries(section)
 
 
-@require_POST
-@current_user.require_sign_in
-def verify_directory(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("POST")
+def verify_directory(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Record that the plan's contacts were verified, which restarts the legal deadline."""
     section, user, _type = detail.get_editable_section(request, reference)
     done = _("The contact check is recorded in the plan.")

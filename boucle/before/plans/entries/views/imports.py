@@ -7,10 +7,9 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, QueryDict
+from django.http import Http404, HttpResponse, HttpResponseBase, QueryDict
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
-from django.views.decorators.http import require_http_methods
 
 from boucle.before.plans.entries import engine, importer, risk_import
 from boucle.before.plans.entries.import_report import ImportReport
@@ -21,7 +20,7 @@ from boucle.before.plans.models import Section
 from boucle.commons.opendata.views.wizard import MAX_ROWS_SHOWN, ImportWizard
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.files.engine import csv_text
 from boucle.foundation.files.forms import ColumnMappingForm, SpreadsheetField
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -192,9 +191,8 @@ class EntryImport(ImportWizard[str]):
         return detail.render_entries_page(self.request, self.section, template, context, status=status)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def import_list(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def import_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Import entries from a file: upload, preview, then save when "go" is posted.
 
     Returns 404 if the section's content type cannot be imported.

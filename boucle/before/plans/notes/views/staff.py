@@ -7,7 +7,6 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.before.plans import rules, views
 from boucle.before.plans.enums import NoteFate, NoteType
@@ -19,15 +18,15 @@ from boucle.before.plans.sections.forms import AcceptNoteForm, get_section_initi
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 
-@require_safe
-@current_user.require_sign_in
-def pending_note_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def pending_note_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a plan's unanswered notes, oldest first."""
     plan, _user = views.get_managed_plan(request, slug)
     shown_notes = [queries.build_note_display(note) for note in queries.list_unanswered_notes(plan)]
@@ -41,9 +40,8 @@ def _get_answerable_note(request: HttpRequest, reference: str) -> tuple[Note, Us
     return note, current_user.get_member(request)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def answer_note(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def answer_note(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Answer or decline a note, and notify its author."""
     note, user = _get_answerable_note(request, reference)
     form = AnswerForm(form_actions.get_post_data(request), initial={"fate": NoteFate.ANSWERED, "answer": note.answer})
@@ -68,9 +66,8 @@ def _build_note_context(note: Note) -> dict[str, Any]:
     return {"plan": note.section.plan, "section": note.section, "note": note, "shown": queries.build_note_display(note)}
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def accept_note(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def accept_note(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Accept a note by revising the section, starting from the proposed text.
 
     `?into=` selects another section of the plan to revise. The form then starts from that section's own text.

@@ -19,6 +19,7 @@ from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.printing.office import docx, odt
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import downloads, page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -83,9 +84,8 @@ def download_card(request: HttpRequest, reference: str, number: int, is_staff: b
     return _send_document(request, whole_plan, document, f"{reference}-{number}", ())
 
 
-@require_safe
-@current_user.require_sign_in
-def download_directory(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def download_directory(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Download the call chain with private numbers as a PDF. Returns 404 if the directory is empty."""
     whole_plan = load_readable_plan(request, detail.get_plan_or_404(slug), is_staff=True)
     if not whole_plan.has_directory:
@@ -94,9 +94,8 @@ def download_directory(request: HttpRequest, slug: str) -> HttpResponseBase:
     return _send_document(request, whole_plan, document, "annuaire", whole_plan.directory_contacts)
 
 
-@require_safe
-@current_user.require_sign_in
-def download_blank_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
+@member_view("GET")
+def download_blank_debrief(request: MemberRequest, number: int) -> HttpResponseBase:
     """Download a blank debrief form as a PDF, for people who took part in the activation."""
     activation = or_404(board.find_activation(number))
     activation_rules.check_follow(activation, request.user)

@@ -4,21 +4,19 @@ from datetime import timedelta
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
-from django.views.decorators.http import require_safe
 
 from boucle.before.plans import queries, rules, views
 from boucle.before.plans.entries.views import detail
 from boucle.before.plans.printing import content, documents
 from boucle.before.plans.printing.views import documents as printing_documents
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, page_cache
 
 CONTACTS_TTL = timedelta(days=7)  # short, because the device may be lost
 
 
-@require_safe
-@current_user.require_sign_in
-def offline_settings(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def offline_settings(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Explain the offline copy, with buttons to save, refresh or delete it."""
     plan = detail.get_plan_or_404(slug)
     rules.check_staff(plan, request.user)
@@ -27,12 +25,11 @@ def offline_settings(request: HttpRequest, slug: str) -> HttpResponseBase:
     return page_cache.mark_private(render(request, "plans/paper/offline.html", context))
 
 
-@require_safe
-@current_user.require_sign_in
-def offline_copy(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def offline_copy(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Serve the whole plan as one page, with the directory. Access to each contact is logged."""
     plan = detail.get_plan_or_404(slug)
-    reader = current_user.get_member(request)
+    reader = request.user
     whole_plan = printing_documents.load_readable_plan(request, plan, is_staff=True)
     printing_documents.log_exported_contacts(plan=plan, contacts=whole_plan.contacts, reader=reader)
     response = _render_offline_copy(request, whole_plan, has_people=True)
@@ -40,9 +37,8 @@ def offline_copy(request: HttpRequest, slug: str) -> HttpResponseBase:
     return response
 
 
-@require_safe
-@current_user.require_sign_in
-def offline_copy_without_contacts(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def offline_copy_without_contacts(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Serve the offline copy without personal data. The device keeps it after the copy with contacts has expired."""
     plan = detail.get_plan_or_404(slug)
     whole_plan = printing_documents.load_readable_plan(request, plan, is_staff=True)

@@ -4,11 +4,10 @@ from itertools import zip_longest
 from typing import Any
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.before.plans import rules, views
 from boucle.before.plans.models import Plan, Section
@@ -24,15 +23,14 @@ from boucle.before.plans.sections.forms import (
 )
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.views import form_actions
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def create_section(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_section(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a draft section, visible to staff only."""
     plan, user = views.get_managed_plan(request, slug)
     plan_tree = tree.build_tree(plan, is_staff=True)
@@ -64,9 +62,8 @@ def _save_new_section(plan: Plan, user: User, form: NewSectionForm) -> Section:
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def edit_section(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_section(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Revise a section. A plan manager's revision is published at once; a section owner's awaits approval."""
     section, user = views.get_writable_section(request, reference)
     waiting = lifecycle_queries.get_pending_revision(section.contribution)
@@ -113,9 +110,8 @@ def _get_saved_message(section: Section, user: User) -> str:
     return _("Your version is awaiting approval by the coordinators.")
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def move_section(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def move_section(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Move a section in the tree or change its owner."""
     section, user = views.get_managed_section(request, reference)
     plan_tree = tree.build_tree(section.plan, is_staff=True)
@@ -149,9 +145,8 @@ def _save_arrangement(section: Section, user: User, form: MoveSectionForm) -> Se
     )
 
 
-@require_POST
-@current_user.require_sign_in
-def publish_section(request: HttpRequest, reference: str) -> HttpResponse:
+@member_view("POST")
+def publish_section(request: MemberRequest, reference: str) -> HttpResponse:
     """Publish a section's draft."""
     section, user = views.get_managed_section(request, reference)
     seen = get_seen(request)
@@ -163,9 +158,8 @@ def publish_section(request: HttpRequest, reference: str) -> HttpResponse:
     return views.redirect_to_section(section)
 
 
-@require_POST
-@current_user.require_sign_in
-def approve_section(request: HttpRequest, reference: str) -> HttpResponse:
+@member_view("POST")
+def approve_section(request: MemberRequest, reference: str) -> HttpResponse:
     """Approve a section without publishing it, and go to the next section to review."""
     section, user = views.get_managed_section(request, reference)
     message = _("“%(title)s” is approved.") % {"title": section.contribution.title}
@@ -177,9 +171,8 @@ def approve_section(request: HttpRequest, reference: str) -> HttpResponse:
     return views.redirect_to_section(following.section) if following else redirect("plans:plan", section.plan.slug)
 
 
-@require_POST
-@current_user.require_sign_in
-def verify_section(request: HttpRequest, reference: str) -> HttpResponse:
+@member_view("POST")
+def verify_section(request: MemberRequest, reference: str) -> HttpResponse:
     """Confirm that a section is still accurate."""
     section, user = views.get_writable_section(request, reference)
     seen = get_seen(request)
@@ -191,9 +184,8 @@ def verify_section(request: HttpRequest, reference: str) -> HttpResponse:
     return views.redirect_to_section(section)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def archive_section(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def archive_section(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Archive a section, after confirmation."""
     section, user = views.get_managed_section(request, reference)
     if request.method == "POST":
@@ -207,9 +199,8 @@ def archive_section(request: HttpRequest, reference: str) -> HttpResponseBase:
     return views.render_plan_page(request, "plans/work/archive.html", {"plan": section.plan, "section": section})
 
 
-@require_POST
-@current_user.require_sign_in
-def restore_section(request: HttpRequest, reference: str) -> HttpResponse:
+@member_view("POST")
+def restore_section(request: MemberRequest, reference: str) -> HttpResponse:
     """Restore an archived section."""
     section, user = views.get_managed_section(request, reference)
     form_actions.run_with_message(
@@ -218,9 +209,8 @@ def restore_section(request: HttpRequest, reference: str) -> HttpResponse:
     return views.redirect_to_section(section)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def edit_staff_text(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_staff_text(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Edit a section's staff-only text, and show its earlier versions."""
     section, user = views.get_writable_section(request, reference)
     last = summary.find_staff_text(section)
@@ -257,9 +247,8 @@ def _list_staff_text_versions(section: Section) -> list[dict[str, Any]]:
     ]
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def edit_measures(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_measures(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List a section's measures and add one."""
     section, user = views.get_writable_section(request, reference)
     form = MeasureForm(form_actions.get_post_data(request))
@@ -276,9 +265,8 @@ def edit_measures(request: HttpRequest, reference: str) -> HttpResponseBase:
     return views.render_form(request, form, form_page, context, "measures")
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def edit_measure(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_measure(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit a measure."""
     section, user = views.get_writable_section(request, reference)
     measure = get_object_or_404(section.measures, pk=number, card=None)
@@ -299,9 +287,8 @@ def edit_measure(request: HttpRequest, reference: str, number: int) -> HttpRespo
     return views.render_form(request, form, form_page, {"plan": section.plan, "section": section})
 
 
-@require_POST
-@current_user.require_sign_in
-def toggle_measure_retired(request: HttpRequest, reference: str, number: int) -> HttpResponse:
+@member_view("POST")
+def toggle_measure_retired(request: MemberRequest, reference: str, number: int) -> HttpResponse:
     """Retire a measure, or reinstate it."""
     section, user = views.get_writable_section(request, reference)
     measure = get_object_or_404(section.measures, pk=number, card=None)

@@ -3,11 +3,10 @@
 from typing import Any
 
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.before.plans import actions, queries, views
 from boucle.before.plans.forms import PlanForm
@@ -16,14 +15,13 @@ from boucle.before.plans.interview import queries as interview_queries
 from boucle.before.plans.models import Plan
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections import summary
-from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
 
 
-@require_safe
-@current_user.require_sign_in
-def managed_plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def managed_plan_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's plans with their pending work."""
     place = views.get_coordinated_territory(request, slug)
     pending = [summary.get_pending_work(plan) for plan in queries.list_territory_plans(place).filter(territory=place)]
@@ -33,13 +31,12 @@ def managed_plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     return views.render_plan_page(request, "plans/work/managed_plans.html", context)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def create_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Offer the ways to start a plan, and create a blank one."""
     place = views.get_coordinated_territory(request, slug)
     form = PlanForm(form_actions.get_post_data(request))
-    user = current_user.get_member(request)
+    user = request.user
     created: list[Plan] = []
     if form_actions.run_form_action(
         form, lambda: created.append(actions.create_plan(territory=place, user=user, **form.cleaned_data))
@@ -60,9 +57,8 @@ def create_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     return views.render_form(request, form, form_page, context, "new")
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def edit_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Edit a plan's name, introduction and the territories that share it. Its slug does not change."""
     plan, user = views.get_managed_plan(request, slug)
     form = PlanForm(form_actions.get_post_data(request), initial=_get_plan_initial(plan))
@@ -83,9 +79,8 @@ def _get_plan_initial(plan: Plan) -> dict[str, Any]:
     return {"name": plan.name, "introduction": plan.introduction, "shared_with": shared}
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@current_user.require_sign_in
-def open_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def open_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Open a plan to the public, and publish the reviewed drafts that the user ticked."""
     plan, user = views.get_managed_plan(request, slug)
     reviewed = queries.list_sections().filter(plan=plan, contribution__state=State.PROPOSED).exclude(reviewed_on=None)
@@ -100,9 +95,8 @@ def open_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     return redirect("plans:plan", plan.slug)
 
 
-@require_POST
-@current_user.require_sign_in
-def close_plan(request: HttpRequest, slug: str) -> HttpResponse:
+@member_view("POST")
+def close_plan(request: MemberRequest, slug: str) -> HttpResponse:
     """Make a plan visible to its staff only."""
     plan, user = views.get_managed_plan(request, slug)
     actions.close_to_public(plan=plan, user=user)
@@ -110,9 +104,8 @@ def close_plan(request: HttpRequest, slug: str) -> HttpResponse:
     return redirect("plans:plan", plan.slug)
 
 
-@require_safe
-@current_user.require_sign_in
-def removed_section_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def removed_section_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List archived, withdrawn and rejected sections, which can be restored."""
     plan, _user = views.get_managed_plan(request, slug)
     removed = (

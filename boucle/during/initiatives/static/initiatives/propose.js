@@ -34,7 +34,7 @@
         statusLine.textContent = form.dataset.kept;
       });
       var draft = localStorage.getItem(storageKey);
-      if (draft && !form.querySelector('.alarm')) restore(JSON.parse(draft));
+      if (draft && !form.querySelector('.error-summary')) restore(JSON.parse(draft));
     }
   } catch (error) { if (saveButton) saveButton.hidden = true; }
 })();

@@ -30,7 +30,7 @@
       text.value = found.text;
       base.value = found.base; // of the text that these words were typed over
       var said = document.createElement('p');
-      said.className = 'call';
+      said.className = 'notice is-warning';
       said.textContent = form.dataset.found;
       text.after(said);
     }

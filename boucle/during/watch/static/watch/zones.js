@@ -19,7 +19,7 @@
     holder.querySelectorAll('[data-lat]').forEach((row, index) => {
       const link = row.querySelector('a');
       const card = document.createElement('div');
-      card.className = 'card';
+      card.className = 'map-popup';
       card.append(link.cloneNode(true), document.createElement('br'), row.querySelector('td').textContent);
       const icon = L.divIcon({ className: 'spot numbered ' + row.dataset.shape, html: `<span>${index + 1}</span>`, iconSize: [44, 44] });
       shown.bindCard(L.marker([row.dataset.lat, row.dataset.lon], { title: link.textContent, icon }).addTo(map), card);

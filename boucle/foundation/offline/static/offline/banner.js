@@ -17,7 +17,7 @@
   const details = make("details", {}, summary, list);
   banner.append(help, connection, noticeLine, details);
 
-  const makeButton = (label, onclick) => make("button", { type: "button", className: "plain-button", onclick }, label);
+  const makeButton = (label, onclick) => make("button", { type: "button", className: "button button--quiet", onclick }, label);
   const makePhoneLink = number => make("a", { href: `tel:${number.replace(/[^\d+]/g, "")}` }, number);
 
   function formatTime(time) {

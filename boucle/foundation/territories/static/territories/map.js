@@ -84,7 +84,7 @@
         return response.text();
       }).then(function (html) {
         var card = document.createElement('div');
-        card.className = 'card';
+        card.className = 'map-popup';
         card.innerHTML = html;
         var away = card.querySelector('.away');
         if (away && here) away.textContent = data.away.replace('NN', formatDistance(map.distance(here.getLatLng(), marker.getLatLng())));

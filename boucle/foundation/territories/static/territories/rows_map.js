@@ -33,7 +33,7 @@
   // A popup has the row's name and links, its other cells under their headings, and directions.
   function buildCard(row) {
     var card = document.createElement('div');
-    card.className = 'card';
+    card.className = 'map-popup';
     var heading = document.createElement('h3');
     Array.prototype.forEach.call(row.querySelector('th').childNodes, function (part) { heading.appendChild(part.cloneNode(true)); });
     card.appendChild(heading);

@@ -6,11 +6,11 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpResponseBase
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
-from django.views.decorators.http import require_http_methods
 
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.ballots import validators
@@ -135,9 +135,8 @@ def parse_paper_answer(item: Item, text: str) -> Any:
     return validators.clean_value(item, parser(text.strip()) if parser else text)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def enter_paper_ballot(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def enter_paper_ballot(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Enter paper ballots one after another."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = lookups.find_open_round(consultation)

@@ -5,12 +5,12 @@ from typing import Any, BinaryIO
 
 from django import forms
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
+from django.http import HttpResponse, HttpResponseBase, QueryDict
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
-from django.views.decorators.http import require_http_methods
 
 from boucle.foundation import files
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import ImageField
 from boucle.foundation.files.forms import ColumnMappingForm, SpreadsheetField
@@ -131,8 +131,7 @@ class ProjectImport(ConsultationImport):
         )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def import_projects(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def import_projects(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Import projects from a spreadsheet: upload, preview, then save with their images when "go" is posted."""
     return ProjectImport(request, *layout.get_facilitated_or_404(request, reference, Method.BUDGET)).handle()

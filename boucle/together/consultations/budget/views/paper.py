@@ -5,13 +5,13 @@ from typing import Any, BinaryIO, cast
 
 from django import forms
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
+from django.http import HttpResponse, HttpResponseBase, QueryDict
 from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
-from django.views.decorators.http import require_http_methods
 
 from boucle.foundation import files
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.files.forms import ColumnMappingForm, SpreadsheetField
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.ballots import validators
@@ -222,8 +222,7 @@ class BallotImport(ConsultationImport):
         return ballots
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def import_paper_ballots(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def import_paper_ballots(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Count paper ballots from a spreadsheet, given one per row or as totals."""
     return BallotImport(request, *layout.get_facilitated_or_404(request, reference, Method.BUDGET)).handle()

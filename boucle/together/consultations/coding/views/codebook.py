@@ -10,9 +10,9 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.fields import textarea
 from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.core.params import get_post_int, parse_int
@@ -100,9 +100,8 @@ class CoderAgreement:
     alpha: str
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def codebook(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def codebook(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show and edit the codebook, with coding progress, inter-coder agreement and derived items."""
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI, rules.check_code_answers)
     form = CodeForm(request.POST if request.POST.get("do") == "code" else None)
@@ -181,9 +180,8 @@ def _save_new_item(consultation: Consultation, user: User, form: ItemForm) -> It
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def edit_code(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_code(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit or delete a code."""
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI, rules.check_code_answers)
     code = get_object_or_404(queries.list_codes(consultation), pk=number)
@@ -201,9 +199,8 @@ def edit_code(request: HttpRequest, reference: str, number: int) -> HttpResponse
     return layout.render_page(request, consultation, "coding/code", {"code": code, "form": form})
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def choose_quotes(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def choose_quotes(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Choose the quotes shown with an item, editing them so that nobody can be recognised."""
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI, rules.check_code_answers)
     rules.check_facilitate(consultation, user)
@@ -240,9 +237,8 @@ def _build_candidate_row(candidate: queries.QuoteCandidate, data: Any) -> dict[s
     }
 
 
-@require_safe
-@layout.private_login_required
-def reason_list(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET")
+def reason_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List the reasons given with the answers of closed rounds, by item."""
     consultation, _user = layout.get_facilitated_or_404(request, reference, check=rules.check_code_answers)
     return layout.render_page(

@@ -6,12 +6,12 @@ from uuid import UUID
 from django.contrib import messages
 from django.core.paginator import Paginator
 from django.db import transaction
-from django.http import HttpRequest, HttpResponseBase, QueryDict
+from django.http import HttpResponseBase, QueryDict
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import ngettext
-from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations import rules
@@ -26,9 +26,8 @@ from boucle.together.consultations.views.facilitate import layout
 PAGE_SIZE = 20
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def code_answers(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def code_answers(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Code the answers to one open question, twenty per page. Every button saves the whole page."""
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI, rules.check_code_answers)
     item = get_object_or_404(consultation.items, number=number)

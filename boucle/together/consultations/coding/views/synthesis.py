@@ -7,9 +7,9 @@ from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import csv_writer, downloads
 from boucle.foundation.core.fields import TextField, textarea
 from boucle.foundation.lifecycle.views import form_actions
@@ -34,9 +34,8 @@ class SynthesisForm(forms.Form):
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def edit_synthesis(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_synthesis(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Compare the themes by group, choose their quotes, write the synthesis and email it to the panel."""
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI)
     if "send" in request.POST:
@@ -94,9 +93,8 @@ def _list_quote_rows(consultation: Consultation, data: QueryDict) -> list[dict[s
     ]
 
 
-@require_safe
-@layout.private_login_required
-def download_open_answers(request: HttpRequest, reference: str, extension: str) -> HttpResponseBase:
+@member_view("GET")
+def download_open_answers(request: MemberRequest, reference: str, extension: str) -> HttpResponseBase:
     """Download the open answers with their codes, as CSV or as a REFI-QDA project."""
     consultation, _user = layout.get_facilitated_or_404(request, reference, Method.DELPHI, rules.check_code_answers)
     if extension == "csv":

@@ -2,13 +2,12 @@
 
 from django import forms as django_forms
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -25,12 +24,10 @@ from boucle.together.consultations.views import layout
 BoundForms = dict[str, django_forms.Form]
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@login_required
-def consent_dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def consent_dashboard(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show a consent process's current step and pending work, and handle the facilitator's actions."""
     consultation = layout.set_page_context(request, layout.get_or_404(reference))
-    assert isinstance(request.user, User), "login_required lets nobody else in"
     rules.check_facilitate(consultation, request.user)
     if consultation.method != Method.CONSENT:
         return redirect("consultations:consultation", reference)

@@ -6,9 +6,9 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.models import Consultation, GroupName
@@ -26,9 +26,8 @@ class NamedGroup:
     form: forms.GroupNameForm
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def group_list(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def group_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List and name the opinion groups. Names that no longer match a group are listed too."""
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.OPINIONS)
     bound_form = forms.GroupNameForm(request.POST, consultation=consultation) if request.method == "POST" else None
@@ -111,9 +110,8 @@ def _build_name_form(
     return forms.GroupNameForm(initial=initial, consultation=consultation, auto_id=f"id_{letter}_%s")
 
 
-@require_POST
-@layout.private_login_required
-def delete_group_name(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("POST")
+def delete_group_name(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Delete a group's name, so that only its letter identifies it."""
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.OPINIONS)
     message = _("The name is removed.")

@@ -10,9 +10,9 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
-from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
@@ -197,9 +197,8 @@ MAX_LISTED = 200
 MAX_REFERENCE_LENGTH = 20
 
 
-@require_safe
-@layout.private_login_required
-def consultation_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET")
+def consultation_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's draft, running and closed consultations for its coordinators."""
     territory, _user = layout.get_coordinated_territory(request, slug)
     public = list(lookups.list_public(territory)[:MAX_LISTED])
@@ -212,9 +211,8 @@ def consultation_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     return render(request, "consultations/facilitate/list.html", context)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def create_consultation(request: HttpRequest, slug: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def create_consultation(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a consultation. Its method, access and anonymity can never change."""
     territory, user = layout.get_coordinated_territory(request, slug)
     form = CreateConsultationForm(
@@ -243,9 +241,8 @@ def _create_from_form(territory: Territory, user: User, form: CreateConsultation
     return created
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def edit_settings(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_settings(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Edit a consultation's settings before its first round."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     settings = forms.model_to_dict(consultation, setup_consultation.EDITABLE_SETTINGS)

@@ -12,9 +12,9 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
-from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import ImageField, LineField
 from boucle.foundation.lifecycle.views import form_actions
@@ -221,9 +221,8 @@ def _save_item(consultation: Consultation, user: User, form: ItemForm, item: Ite
         budget_actions.save_image(item=item, content=image.image)
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def item_list(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def item_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List a consultation's items and add one. `?type=scale` selects the form."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     type_ = _parse_item_type(consultation, request.POST.get("type") or request.GET.get("type", ""))
@@ -247,9 +246,8 @@ def _render_items(
     return layout.render_page(request, consultation, "facilitate/items", context)
 
 
-@require_POST
-@layout.private_login_required
-def import_items(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("POST")
+def import_items(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Add one item per line, skipping duplicates."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     type_ = _parse_item_type(consultation, request.POST.get("type", ""))
@@ -278,9 +276,8 @@ def _import_from_form(
     )
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def edit_item(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_item(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit an item that has not been asked yet."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     item = get_object_or_404(_list_items(consultation), number=number)
@@ -297,9 +294,8 @@ def edit_item(request: HttpRequest, reference: str, number: int) -> HttpResponse
     return layout.render_page(request, consultation, "facilitate/item", {"item": item, "form": form})
 
 
-@require_POST
-@layout.private_login_required
-def delete_item(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("POST")
+def delete_item(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Delete an item that has not been asked yet."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     item = get_object_or_404(_list_items(consultation), number=number)
@@ -307,9 +303,8 @@ def delete_item(request: HttpRequest, reference: str, number: int) -> HttpRespon
     return layout.redirect_to_route("items", consultation)
 
 
-@require_POST
-@layout.private_login_required
-def move_item(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+@member_view("POST")
+def move_item(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Move an item one position up or down."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     item = get_object_or_404(_list_items(consultation), number=number)

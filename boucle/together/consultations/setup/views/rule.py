@@ -6,11 +6,11 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpResponseBase
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
-from django.views.decorators.http import require_http_methods
 
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.enums import BallotType, Method
 from boucle.together.consultations.models import Consultation
@@ -253,9 +253,8 @@ FORMS_BY_METHOD: dict[Method, type[RuleForm]] = {
 }
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def edit_rule(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET", "POST")
+def edit_rule(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show and edit the decision rule."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     is_json = "letter" in request.POST

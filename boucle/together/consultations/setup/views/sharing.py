@@ -2,11 +2,11 @@
 
 from django import forms
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_POST
 
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations import rules
@@ -18,9 +18,8 @@ class CopyForm(forms.Form):
     form_key = forms.UUIDField(required=False)
 
 
-@require_POST
-@layout.private_login_required
-def copy_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("POST")
+def copy_consultation(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Copy a consultation into a new draft, without its people or answers."""
     source, user = layout.get_facilitated_or_404(request, reference)
     form = CopyForm(request.POST)
@@ -30,9 +29,8 @@ def copy_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
     return layout.redirect_to_route("settings", copy)
 
 
-@require_POST
-@layout.private_login_required
-def edit_team(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("POST")
+def edit_team(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Add a co-facilitator by email address, or remove one."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     if "remove" in request.POST:

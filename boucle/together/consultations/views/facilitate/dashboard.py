@@ -2,18 +2,17 @@
 
 from uuid import uuid4
 
-from django.http import HttpRequest, HttpResponseBase
-from django.views.decorators.http import require_safe
+from django.http import HttpResponseBase
 
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.together.consultations.panel import turnout
 from boucle.together.consultations.rounds import next_step
 from boucle.together.consultations.setup import rule_text
 from boucle.together.consultations.views.facilitate import layout
 
 
-@require_safe
-@layout.private_login_required
-def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
+@member_view("GET")
+def dashboard(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show the facilitator's next step, the turnout and the rounds."""
     consultation, _user = layout.get_facilitated_or_404(request, reference)
     rounds = list(consultation.rounds.all())

@@ -6,14 +6,12 @@ from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.forms import BaseForm
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.cache import never_cache
 
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
@@ -54,10 +52,6 @@ TABS: tuple[tuple[str, Any, frozenset[Method]], ...] = (
 
 
 CODER_ROUTES = frozenset({"coding", "reasons"})  # open to coders who are not facilitators
-
-
-def private_login_required(view: View) -> View:
-    return never_cache(login_required(view))
 
 
 def get_facilitated_or_404(
