@@ -4,10 +4,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.urls import reverse
-from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy as _
 
-from boucle.after.lessons.models import Change
 from boucle.before.plans.enums import Hazard
 from boucle.demo import seed
 from boucle.demo.villeurbanne import context
@@ -20,23 +18,14 @@ from boucle.together.workshops.models import Workshop
 @dataclass(frozen=True)
 class Role:
     label: Any
-    hint: Any
     member: seed.Member | None  # residents have no account
 
 
 ROLES = {
-    "resident": Role(
-        gettext_lazy("Try as a resident"), gettext_lazy("Find a shelter, ask for help or offer it."), None
-    ),
-    "mayor": Role(
-        gettext_lazy("Try as the mayor"), gettext_lazy("Lead the crisis team and alert residents."), context.MAYOR
-    ),
-    "dispatcher": Role(
-        gettext_lazy("Try as a dispatcher"), gettext_lazy("Take calls and verify reports."), context.DISPATCHER
-    ),
-    "facilitator": Role(
-        gettext_lazy("Try as a facilitator"), gettext_lazy("Lead a workshop with residents."), context.FACILITATOR
-    ),
+    "resident": Role(_("Try as a resident"), None),
+    "mayor": Role(_("Try as the mayor"), context.MAYOR),
+    "dispatcher": Role(_("Try as a dispatcher"), context.DISPATCHER),
+    "facilitator": Role(_("Try as a facilitator"), context.FACILITATOR),
 }
 
 
@@ -63,18 +52,3 @@ def build_landing_url(role: str, flood: Situation) -> str:
         reference = workshops.order_by("pk").values_list("contribution__reference", flat=True).first()
         return reverse("workshops:lead", args=[reference]) if reference else reverse("accounts:space")
     return reverse("watch:board" if role == "mayor" else "watch:signals", args=[flood.pk])
-
-
-def list_cycle_links(flood: Situation) -> list[tuple[str, str]]:
-    """Return (label, URL) for the town's plan and for the lesson that changed it, or [] if no lesson did."""
-    changes = Change.objects.filter(section__territory=flood.territory).order_by("pk")
-    change = changes.values_list(
-        "section__section__plan__name", "section__section__plan__slug", "lesson__contribution__reference"
-    ).first()
-    if change is None:
-        return []
-    name, slug, reference = change
-    return [
-        (name, reverse("plans:plan", args=[slug])),
-        (_("The lesson that changed this plan"), reverse("lessons:lesson", args=[reference])),
-    ]

@@ -5,4 +5,7 @@ from django.urls import path
 from boucle.demo import views
 
 app_name = "demo"
-urlpatterns = [path("demo/<slug:role>/", views.try_role, name="try")]
+urlpatterns = [
+    path("demo/components/", views.component_gallery, name="components"),
+    path("demo/<slug:role>/", views.try_role, name="try"),
+]

@@ -1,15 +1,17 @@
-"""One-click sign-in to the demo's accounts."""
+"""The demo's own pages: one-click sign-in, and the gallery of components."""
 
 from django.conf import settings
 from django.contrib import auth
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import redirect
+from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt, csrf_protect
-from django.views.decorators.http import require_POST
+from django.views.decorators.http import require_POST, require_safe
 
-from boucle.demo import roles
+from boucle.demo import roles, tour
+from boucle.foundation.accounts.forms import ProfileForm
 from boucle.foundation.core.shortcuts import or_404
+from boucle.site.templatetags.components import TONES
 
 
 @never_cache
@@ -29,4 +31,12 @@ def _switch_role(request: HttpRequest, role: str) -> HttpResponse:
         auth.logout(request)
     else:
         auth.login(request, or_404(roles.find_account(member)))
-    return redirect(roles.build_landing_url(role, flood))
+    return redirect(tour.find_stop_url(request.POST.get("stop", ""), flood) or roles.build_landing_url(role, flood))
+
+
+@require_safe
+def component_gallery(request: HttpRequest) -> HttpResponse:
+    """Show every shared component, in the demo only."""
+    if not settings.BOUCLE["DEMO"]:
+        raise Http404
+    return render(request, "demo/components.html", {"tones": TONES, "form": ProfileForm({"phone": "12"})})

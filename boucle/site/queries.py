@@ -17,6 +17,7 @@ MAX_RISKS, MAX_RISK_ROWS = 8, 200
 @dataclass(frozen=True)
 class PlaceMatch:
     name: str
+    slug: str
     detail: str  # postal codes and department, to distinguish homonyms
     homes: list[Territory]
 
@@ -28,6 +29,7 @@ def search_communes(query: str) -> list[PlaceMatch]:
     return [
         PlaceMatch(
             candidate.territory.name,
+            candidate.territory.slug,
             ", ".join(filter(None, [*candidate.postal_codes[:MAX_POSTAL_CODES], candidate.department])),
             homes[candidate.territory.pk],
         )

@@ -39,16 +39,21 @@ coordination: list[URLPattern] = [
     ),
 ]
 
-urlpatterns: list[URLPattern] = [
-    *coordination,
-    path("moderation/", queue.queue_list, name="queue"),
+queue_patterns: list[URLPattern] = [
+    path("moderation/pending/", queue.queue_list, name="pending"),
     path("moderation/bulk/", bulk.bulk_decide, name="bulk"),
-    path("moderation/export.csv", export.download_csv, name="export"),
     path("moderation/<str:reference>/", item.item_detail, name="item"),
     path("moderation/<str:reference>/contacts/", item.item_contacts, name="contacts"),
     path("moderation/<str:reference>/hold/", item.claim_item, name="hold"),
     path("moderation/<str:reference>/decide/", decide.decide, name="decide"),
     path("moderation/<str:reference>/edit/", edit.edit_item, name="edit"),
     path("moderation/<str:reference>/merge/<str:other>/", merge.merge_items, name="merge"),
+]
+
+urlpatterns: list[URLPattern] = [
+    *coordination,
+    path("moderation/", queue.staff_home, name="queue"),
+    path("moderation/export.csv", export.download_csv, name="export"),
+    *queue_patterns,
     path("still-true/<str:token>/", still_true.confirm_still_true, name="still_true"),
 ]

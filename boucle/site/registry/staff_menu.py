@@ -26,6 +26,7 @@ from boucle.foundation.territories.queries import match_within
 from boucle.site.registry import navigation
 
 Scopes = Sequence[Scope]
+MODERATION_PAGES = "boucle.commons.moderation.urls.queue_patterns"
 
 
 def _can_decide(scopes: Scopes) -> bool:
@@ -72,11 +73,19 @@ class StaffMenuGroup:
 
 STAFF_MENU = (
     StaffMenuGroup(
-        _("My home"),
+        _("Home"),
         "house",
         (
-            StaffMenuItem(_("To decide"), "moderation:queue", _is_member),
+            StaffMenuItem(_("Home"), "moderation:queue", _is_member),
             StaffMenuItem(_("My tasks"), "tasks:mine", _is_member),
+            StaffMenuItem(_("My space"), "accounts:space", _is_member),
+        ),
+    ),
+    StaffMenuGroup(
+        _("To moderate"),
+        "inbox",
+        (
+            StaffMenuItem(_("To moderate"), "moderation:pending", _is_member, pages=MODERATION_PAGES),
             StaffMenuItem(_("Reports and claims"), "initiatives:waiting", _can_decide),
         ),
     ),
@@ -96,8 +105,10 @@ STAFF_MENU = (
         "heart-handshake",
         (
             _build_coordinator_item(
-                _("Neighbours"), "exchange:board", "boucle.during.exchange.urls.dispatcher_patterns"
+                _("Requests for help"), "exchange:board", "boucle.during.exchange.urls.dispatcher_patterns"
             ),
+            _build_coordinator_item(_("Volunteers"), "exchange:volunteers"),
+            _build_coordinator_item(_("Welfare calls"), "exchange:campaigns"),
             _build_coordinator_item(_("Dashboard"), "moderation:dashboard"),
         ),
     ),
@@ -145,7 +156,7 @@ STAFF_MENU = (
 def build_staff_menu(request: HttpRequest) -> list[NavLink]:
     """Return the menu groups that the user's scopes allow.
 
-    Each group links to its first item. A group with several items has them as its children.
+    Each group links to its first item. Its items are its children, except one that has its name.
     """
     scopes = list(accounts_queries.list_scopes(request.user))
     place = _pick_coordinated_territory(request, scopes)
@@ -165,7 +176,8 @@ def build_staff_menu(request: HttpRequest) -> list[NavLink]:
         ]
         if links:
             is_current, count = any(link.is_current for link in links), sum(link.count for link in links)
-            menu.append(NavLink(group.label, links[0].url, is_current, count, links if links[1:] else (), group.icon))
+            children = [link for link in links if link.label != group.label] if links[1:] else []
+            menu.append(NavLink(group.label, links[0].url, is_current, count, children, group.icon))
     return menu
 
 
@@ -180,7 +192,7 @@ def _count_waiting(request: HttpRequest, scopes: Scopes) -> dict[str, int]:
             "exchange:board": select_open_needs().filter(match_within(visible, "contribution__territory")),
         }
     )
-    return counts | {"moderation:queue": queue.count_assigned(user, scopes) if _can_decide(scopes) else 0}
+    return counts | {"moderation:pending": queue.count_assigned(user, scopes) if _can_decide(scopes) else 0}
 
 
 def _is_current(item: StaffMenuItem, url: str, request: HttpRequest) -> bool:

@@ -23,6 +23,7 @@ from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from boucle.site import queries
+from boucle.site.registry import hazards
 
 LATEST_COUNT = 3  # how many fiches and how many verified notices the home page shows
 MAX_CONFIRMED = 6
@@ -71,25 +72,49 @@ def _render_home(request: HttpRequest, visited: Territory) -> HttpResponse:
     place = territories_queries.find_nearest_open(visited)
     ongoing = situations_queries.list_overlapping(visited)
     slug = request.GET.get("situation", "")
-    situation = layout.get_requested_situation(place, slug) if slug or ongoing else None
+    aid_situation = layout.get_requested_situation(place, slug) if slug or ongoing else None
+    situation = aid_situation if slug else _pick_leading_situation(visited, ongoing, aid_situation)
     layout.set_page_context(request, place, situation)
     is_exercise = situation is not None and layout.is_exercise_or_test(situation.nature)
     notices = [] if is_exercise else notices_queries.list_latest(place, LATEST_COUNT)
+    confirmed = notices_queries.list_confirmed(place, MAX_CONFIRMED) if notices else []
     context = {
-        "shows_alerts": True,  # shown in full on this page, so the layout omits its banner
-        "menu_package": "boucle.during",
-        "figures": counts_queries.count_totals(place, situation),
-        "themes": [each for each in counts_queries.list_theme_counts(place, situation) if each.count or situation],
-        "latest": listing.number_rows(counts_queries.list_latest(place, situation, limit=LATEST_COUNT)),
-        "notices": notices,
-        "confirmed": notices_queries.list_confirmed(place, MAX_CONFIRMED) if notices else [],
+        "aid_situation": aid_situation,
+        "figures": counts_queries.count_totals(place, aid_situation),
+        "themes": [each for each in counts_queries.list_theme_counts(place, aid_situation) if each.count],
+        "latest": listing.number_rows(counts_queries.list_latest(place, aid_situation, limit=LATEST_COUNT)),
+        "notices": [each for each in notices if each not in confirmed],
+        "confirmed": confirmed,
         "situation_slug": situation.slug if situation and slug else "",
         "others": [] if is_exercise else [each for each in ongoing if each != situation],
         "accepts_reports": bool(ongoing),
         "coverage": coverage.get_coverage(place),
         **_build_resident_context(visited, place, situation, is_exercise=is_exercise),
+        **_build_alert_context(place, situation, ongoing),
     }
     return page_cache.mark_public(render(request, "site/home.html", context), place)
+
+
+def _pick_leading_situation(
+    visited: Territory, ongoing: list[Situation], current: Situation | None
+) -> Situation | None:
+    """Pick a real crisis before an event; then the visited place's own, the site's `current` one, and the latest."""
+    return min(
+        ongoing,
+        key=lambda each: (each.nature != Nature.REAL, each.territory_id != visited.pk, each != current),
+        default=None,
+    )
+
+
+def _build_alert_context(place: Territory, situation: Situation | None, ongoing: list[Situation]) -> dict[str, Any]:
+    """Pick the alert that leads the page: the leading crisis's first, and never one of another commune."""
+    alerts, nearby = banner.list_banner_alerts(place), {each.pk for each in ongoing}
+    alert = min(
+        (each for each in alerts if each.alert.room_id in nearby),
+        key=lambda each: situation is None or each.alert.room_id != situation.pk,
+        default=None,
+    )
+    return {"alerts_now": alerts, "alert": alert, "other_alerts": [each for each in alerts if each is not alert]}
 
 
 def _build_resident_context(
@@ -100,6 +125,7 @@ def _build_resident_context(
         return {}
     is_crisis = situation is not None and situation.nature == Nature.REAL and not situation.is_closed
     communes = list(territories_queries.list_communes(place).order_by("name")[: MAX_COMMUNE_CHOICES + 1])
+    risks = [] if situation else queries.list_risks(visited)
     return {
         "is_crisis": is_crisis,
         "visited": visited,
@@ -109,5 +135,5 @@ def _build_resident_context(
         "town_phone": find_help_phone(visited),
         "shelters": list_public_shelters(visited),
         "notebooks": list(list_notebooks(place, is_editor=False)[:MAX_NOTEBOOKS]),
-        "risks": [] if is_crisis else queries.list_risks(visited),
+        "risks": [(risk, hazards.ADVICE.get(risk.hazard, hazards.GENERAL)) for risk in risks],
     }

@@ -66,7 +66,7 @@ def _apply_decision(request: HttpRequest, contribution: Contribution, form: Deci
     next_url = (
         workspace.build_item_url(following, tab)
         if following
-        else reverse("moderation:queue") + workspace.build_tab_query(tab)
+        else reverse("moderation:pending") + workspace.build_tab_query(tab)
     )
     return redirect(next_url + TOP_FRAGMENT)
 

@@ -65,7 +65,7 @@ def render_workspace(
     contacts: list[Contact] | None = None,
     status: int = 200,
 ) -> HttpResponse:
-    """Render the page for a contribution. Without one, render the staff home page, open on the queue's first item."""
+    """Render the page for a contribution. Without one, open the queue's first item."""
     user, tab = current_user.get_member(request), get_tab(request)
     queue = moderation_queue.build_queue(user, tab)
     after = request.GET.get("apres", "")
@@ -78,7 +78,9 @@ def render_workspace(
     entries = moderation_queue.list_queue_entries(references, user)
     context = {
         "queue": queue,
-        "tabs": [(each, queue.counts[each.value], reverse("moderation:queue") + build_tab_query(each)) for each in Tab],
+        "tabs": [
+            (each, queue.counts[each.value], reverse("moderation:pending") + build_tab_query(each)) for each in Tab
+        ],
         "tab": tab,
         "tab_query": build_tab_query(tab),
         "entries": entries,
@@ -101,8 +103,8 @@ def render_workspace(
 def _build_exercise_context(contribution: Contribution | None, *, is_start: bool) -> dict[str, bool]:
     """Return the template flags for an item that belongs to an exercise.
 
-    The `exercise` flag shows a banner saying that nothing on the page is real. The banner is not shown on the staff
-    home page (`is_start`), because that page also lists real crises.
+    The `exercise` flag shows a banner saying that nothing on the page is real. The banner is not shown on the whole
+    queue (`is_start`), which also lists real items.
     """
     is_exercise = contribution is not None and contribution.nature in EXERCISE_NATURES
     return {"exercise": is_exercise and not is_start, "is_exercise_item": is_exercise}

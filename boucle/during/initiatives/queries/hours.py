@@ -28,6 +28,10 @@ class OpenBadge:
     words: str
     full: str
 
+    @property
+    def tone(self) -> str:
+        return {"open": "success", "soon": "warning"}.get(self.css, "")
+
 
 class Schedule(NamedTuple):
     """An initiative's opening hours, its first and last days, and the country whose public holidays apply."""

@@ -1,0 +1,82 @@
+"""The demo's tour: six stops, each of which opens a page in the right role."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from django.urls import reverse
+from django.utils.translation import gettext_lazy as _
+
+from boucle.after.lessons.models import Change
+from boucle.before.dominos.models import Schedule
+from boucle.demo import roles
+from boucle.foundation.situations.models import Situation
+from boucle.together.consultations.enums import Method
+from boucle.together.consultations.models import Consultation
+
+PARAMETER = "tour"  # in the URL, not the session, because public pages are cached for everybody
+
+
+@dataclass(frozen=True)
+class Stop:
+    title: Any  # lazy translation
+    hint: Any
+    icon: str
+    role: str  # a key of `roles.ROLES`
+    find_url: Callable[[Situation], str]  # "" if a visitor has deleted its subject
+
+
+def _find_results(flood: Situation) -> str:
+    surveys = Consultation.objects.filter(method=Method.DELPHI).order_by("pk")
+    return _reverse("consultations:results", surveys.values_list("contribution__reference").first())
+
+
+def _find_plan(flood: Situation) -> str:
+    changes = Change.objects.filter(section__territory=flood.territory).order_by("pk")
+    return _reverse("plans:plan", changes.values_list("section__section__plan__slug").first())
+
+
+def _find_simulation(flood: Situation) -> str:
+    return _reverse("dominos:run", Schedule.objects.order_by("pk").values_list("inventory__slug", "slug").first())
+
+
+def _find_lesson(flood: Situation) -> str:
+    changes = Change.objects.filter(section__territory=flood.territory).order_by("pk")
+    return _reverse("lessons:lesson", changes.values_list("lesson__contribution__reference").first())
+
+
+def _reverse(route: str, arguments: tuple[str, ...] | None) -> str:
+    return reverse(route, args=arguments) if arguments else ""
+
+
+STOPS = {
+    "1": Stop(
+        _("Consult"), _("A Delphi survey shows where people agree."), "messages-square", "resident", _find_results
+    ),
+    "2": Stop(_("Write the plan"), _("Draft it, then check it against the law."), "book-open", "mayor", _find_plan),
+    "3": Stop(
+        _("Anticipate"), _("See what stops without electricity, hour by hour."), "zap-off", "resident", _find_simulation
+    ),
+    "4": Stop(
+        _("Live through the crisis"),
+        _("Instructions, open places and mutual aid, as residents see them."),
+        "life-buoy",
+        "resident",
+        lambda flood: roles.build_landing_url("resident", flood),
+    ),
+    "5": Stop(
+        _("Run the crisis"),
+        _("Calls, teams, map and alerts, as the town hall sees them."),
+        "siren",
+        "mayor",
+        lambda flood: roles.build_landing_url("mayor", flood),
+    ),
+    "6": Stop(
+        _("Learn from it"), _("A lesson ends in a visible change to the plan."), "lightbulb", "mayor", _find_lesson
+    ),
+}
+
+
+def find_stop_url(number: str, flood: Situation) -> str:
+    url = STOPS[number].find_url(flood) if number in STOPS else ""
+    return url and f"{url}{'&' if '?' in url else '?'}{PARAMETER}={number}"
