@@ -6,9 +6,10 @@ from pytest_django import Settings
 
 from boucle.after.lessons.models import Change
 from boucle.before.plans.models import Plan
-from boucle.demo import roles, seed, villeurbanne
+from boucle.demo import roles, seed, tour, villeurbanne
 from boucle.demo.villeurbanne import context
 from boucle.foundation.accounts.models import User
+from tests.roles import read_page
 
 pytestmark = pytest.mark.usefixtures("demo", "db")
 
@@ -44,11 +45,19 @@ def test_the_landing_page_is_not_cached_and_leads_to_the_changed_plan(visitor: C
     page = visitor.get("/")
     assert "public" not in page.headers.get("Cache-Control", "")
     assert page.context["open_territories"][0].name == seed.BASIN_NAME
-    for _label, url in roles.list_cycle_links(roles.find_flood()):
-        assert f'href="{url}"' in page.text
-        assert "Accueil et hébergement" in visitor.get(url).text
+    for number in ("2", "6"):
+        assert "Accueil et hébergement" in visitor.get(tour.find_stop_url(number, roles.find_flood())).text
     section = Change.objects.get(section__territory__code=context.CODE).section
     assert "boîte à code" in visitor.get(f"/s/{section.reference}/").text
+
+
+@pytest.mark.parametrize("number", tour.STOPS)
+def test_each_stop_of_the_tour_is_one_click_away_and_leads_back(visitor: Client, number: str) -> None:
+    button = read_page(visitor.get("/")).get("button", f"{number}. ")
+    [action] = button.node.xpath("ancestor::form/@action")
+    data = {"csrfmiddlewaretoken": visitor.cookies["csrftoken"].value, button["name"]: button["value"]}
+    hint = read_page(visitor.post(action, data, follow=True)).get("region", "Visite guidée")
+    assert hint.text.startswith(f"{number}/6") and hint.get("link")["href"] == "/"
 
 
 def test_outside_the_demo_there_is_no_offer_and_no_route() -> None:

@@ -14,6 +14,7 @@ from boucle.foundation.territories.models import Territory
 from tests.during.watch import test_alerts
 from tests.factories import accounts, contributions, situations
 from tests.factories.lesson_pages import client_for
+from tests.roles import read_main
 from tests.site import places
 
 pytestmark = pytest.mark.django_db
@@ -45,6 +46,14 @@ def test_the_crisis_and_the_alert_of_a_commune_are_on_the_home_of_its_basin(basi
         assert "Nuit noire" not in page
     assert "Crue du Thier" not in client.get("/t/oullins/").text
     assert client.get("/t/oullins/alerts/").status_code == 200
+
+
+def test_a_commune_s_own_crisis_leads_its_page_once(basin: Territory, client: Client) -> None:
+    places.crisis(find("bron"), "Crue du Thier")
+    places.crisis(basin, "Coupures")
+    for slug, leading in (("bron", "Crue du Thier"), ("oullins", "Coupures"), ("vallee", "Coupures")):
+        page = read_main(client.get(f"/t/{slug}/"))
+        assert page.names("heading")[0] == leading and page.text.count(leading) == 1
 
 
 def test_a_later_event_does_not_hide_a_real_crisis(basin: Territory, client: Client) -> None:

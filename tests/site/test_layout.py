@@ -13,7 +13,7 @@ from django.utils import translation
 from boucle.foundation.accounts.models import User
 from boucle.foundation.situations.models import Theme
 from boucle.site.registry import navigation, staff_menu
-from boucle.site.templatetags import boucle, icons
+from boucle.site.templatetags import boucle, components, icons
 from config import translations
 from tests import whitespace
 from tests.factories import accounts, contributions, library
@@ -38,7 +38,7 @@ def test_a_field_ties_its_label_its_hint_and_its_error() -> None:
     html = rendered("{% field form.title %}", form=form)
     assert '<label for="id_title">Un titre court</label>' in html
     assert 'id="id_title_helptext">Ce que c’est, et où.</p>' in html
-    assert 'class="why" id="id_title_error"' in html
+    assert 'id="id_title_error"' in html
     assert 'aria-describedby="id_title_helptext id_title_error"' in html
     assert 'aria-invalid="true"' in html
     assert f'value="{"x" * 30}"' in html
@@ -52,7 +52,7 @@ def test_a_choice_is_a_group_with_its_question() -> None:
     html = rendered("{% field form.theme %}", form=Soup({"theme": "c"}))
     assert "<legend>Thème</legend>" in html
     assert html.count('<label class="choice"') == 2
-    assert 'class="why" id="id_theme_error"' in html
+    assert 'id="id_theme_error"' in html
 
 
 def test_a_checkbox_has_its_label_beside_it() -> None:
@@ -65,31 +65,31 @@ def test_a_hidden_field_shows_nothing() -> None:
 
 
 def test_the_error_summary_links_to_each_invalid_field() -> None:
-    html = rendered('{% include "site/alarm.html" %}', form=Soup({"title": "Soupe", "theme": "a", "key": "1"}))
+    html = rendered("{% error_summary form %}", form=Soup({"title": "Soupe", "theme": "a", "key": "1"}))
     assert "Un champ est à corriger" in html
     assert '<a href="#id_consent">' in html
     assert "Votre saisie est conservée." in html
-    both = rendered('{% include "site/alarm.html" %}', form=Soup({"title": "", "theme": "a", "key": "1"}))
+    both = rendered("{% error_summary form %}", form=Soup({"title": "", "theme": "a", "key": "1"}))
     assert "2 champs sont à corriger" in both
 
 
 def test_a_valid_form_has_no_error_summary() -> None:
-    assert rendered('{% include "site/alarm.html" %}', form=Soup()).strip() == ""
+    assert rendered("{% error_summary form %}", form=Soup()).strip() == ""
 
 
 def test_a_state_has_a_word_and_a_shape() -> None:
-    assert boucle.mark("published", "Publiée") == '<span class="mark published">Publiée</span>'
-    assert boucle.mark("proposed", "<b>") == '<span class="mark proposed">&lt;b&gt;</span>'
+    assert boucle.mark("published", "Publiée") == components.badge("Publiée", "success")
+    assert boucle.mark("proposed", "<b>") == components.badge("<b>", "info")
 
 
 def test_an_icon_is_hidden_from_screen_readers_and_an_unknown_one_is_drawn_too() -> None:
-    assert 'aria-hidden="true"' in boucle.icon("eau")
-    assert icons.ICONS["liens"] in boucle.icon("dragon")
+    assert 'aria-hidden="true"' in boucle.theme_icon("eau")
+    assert boucle.theme_icon("liens") == boucle.theme_icon("dragon")
 
 
 def test_every_theme_has_its_icon(db: None) -> None:
     contributions.theme()
-    assert sorted({theme.icon for theme in Theme.objects.all()} - set(icons.ICONS)) == []
+    assert sorted({theme.icon for theme in Theme.objects.all()} - set(icons.THEME_ICONS)) == []
 
 
 def test_the_main_menu_leads_to_the_pages_of_the_territory(db: None) -> None:
@@ -132,12 +132,12 @@ def test_a_stranger_has_no_staff_menu_item(db: None) -> None:
 
 def test_a_referent_decides(db: None) -> None:
     found = list_menu_items(accounts.referent(contributions.commune("Bron"), contributions.theme()))
-    assert found == ["To decide", "My tasks", "Reports and claims"]
+    assert found == ["My tasks", "My space", "Reports and claims"]
 
 
 def test_a_coordinator_has_the_full_staff_menu(db: None) -> None:
     found = list_menu_items(accounts.coordinator(contributions.commune("Bron")))
-    assert {"To decide", "Dashboard", "Situations", "Members"} <= set(found)
+    assert {"My tasks", "Dashboard", "Situations", "Members"} <= set(found)
 
 
 @pytest.mark.parametrize(
@@ -162,7 +162,7 @@ def test_an_entry_is_current_on_every_page_of_its_work(db: None, route: str, arg
     with translation.override("en"):
         menu = staff_menu.build_staff_menu(request)
         assert [str(item.label) for group in menu for item in group.children or [group] if item.is_current] == [label]
-    assert len(menu) == 7
+    assert len(menu) == 8
 
 
 def test_no_entry_is_current_on_a_page_that_everybody_reads(db: None) -> None:

@@ -20,7 +20,7 @@ SHELTER_IN_PLACE = (
 GENERAL = Advice("triangle-alert")
 ADVICE = {
     "flood": Advice(
-        "waves",
+        "waves-horizontal",
         (_("Go upstairs, never to the cellar."), _("Turn off the gas and electricity."), _("Stay off flooded roads.")),
     ),
     "storm": Advice(
