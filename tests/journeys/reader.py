@@ -89,4 +89,4 @@ def normalize_spaces(words: str) -> str:
 
 def list_form_errors(answer: HttpResponse) -> list[str]:
     page = lxml.html.fromstring(answer.content.decode())
-    return [" ".join(each.text_content().split()) for each in page.find_class("why")]
+    return [" ".join(each.text_content().split()) for each in page.xpath("//*[contains(@id, '_error')]")]

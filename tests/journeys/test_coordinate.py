@@ -65,7 +65,7 @@ def fill(made: Situation, place: Territory) -> tuple[Contribution, Contribution,
 
 def see(page: Page, place: Territory) -> None:
     page.goto(f"/t/{place.slug}/dashboard/")
-    expect(page.locator(".lede")).to_contain_text("Une fiche est bloquée")
+    expect(page.get_by_role("main")).to_contain_text("Une fiche est bloquée")
     expect(page.get_by_role("region", name="Fiches bloquées")).to_contain_text("Odeur de gaz")
     page.locator("summary", has_text="Les mêmes chiffres").first.click()
     page.get_by_role("link", name="Lancer un appel : dialyse").click()
@@ -89,12 +89,12 @@ def close(page: Page, place: Territory, made: Situation) -> None:
         box.uncheck()
     page.get_by_label("Il reste : Manger et faire ses courses").check()
     page.get_by_role("button", name="Voir le récapitulatif").click()
-    expect(page.locator(".counts")).to_contain_text("fiches archivées")
+    expect(page.get_by_role("main")).to_contain_text("fiches archivées")
     assert not Situation.objects.get(pk=made.pk).is_closed
     page.get_by_role("button", name="Clôturer la situation").click()
     page.get_by_role("link", name="Site public").click()
     expect(page.get_by_role("heading", level=1)).to_have_text(made.name)
-    expect(page.locator(".lede")).to_contain_text("close et archivée")
+    expect(page.get_by_role("main")).to_contain_text("close et archivée")
 
 
 def run_journey(page: Page, live_server: LiveServer, place: Territory) -> None:

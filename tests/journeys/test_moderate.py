@@ -16,6 +16,7 @@ from tests.conftest import open_page
 from tests.factories import accounts, contributions
 from tests.site import axe
 
+QUEUE = "File"
 WIDE, NARROW = {"width": 1280, "height": 900}, {"width": 375, "height": 800}
 
 
@@ -47,7 +48,8 @@ def sign_in(page: Page, user: User) -> None:
     page.fill("input[name=password]", accounts.PASSWORD)
     page.locator("main form").first.get_by_role("button").first.click()
     page.wait_for_url("**/moderation/")
-    expect(page.get_by_role("heading", level=1)).to_have_text("Mon accueil")
+    page.get_by_role("link", name="À modérer").first.click()
+    expect(page.get_by_role("heading", level=1)).to_have_text("À modérer")
 
 
 def state(row: Contribution) -> str:
@@ -59,10 +61,10 @@ def decide_them_all(page: Page, scene: Scene) -> None:
     """The whole round, by links and buttons."""
     soup, double, lamps = scene.rows
     sign_in(page, scene.one)
-    expect(page.locator(".lede")).to_contain_text("3 fiches vous attendent")
-    page.locator(".queue").get_by_role("link", name=soup.title).click()
+    expect(page.get_by_role("main")).to_contain_text("3 fiches vous attendent")
+    page.get_by_role("region", name=QUEUE).get_by_role("link", name=soup.title).click()
     page.get_by_role("button", name="Prendre").click()
-    expect(page.locator(".decide .mark.held")).to_contain_text("Prise par vous, encore")
+    expect(page.get_by_role("complementary")).to_contain_text("Prise par vous, encore")
     page.get_by_role("button", name="Afficher les coordonnées").click()
     expect(page.get_by_text("voisine@bron.example")).to_be_visible()
     assert ContactReading.objects.filter(reader=scene.one).count() == 1
@@ -77,7 +79,7 @@ def decide_them_all(page: Page, scene: Scene) -> None:
     page.get_by_label("Motif, communiqué à l’auteur").select_option("advertising")
     page.get_by_role("button", name="Refuser", exact=True).click()
     assert state(lamps) == State.REJECTED
-    page.locator(".queue").get_by_role("link", name=double.title).click()
+    page.get_by_role("region", name=QUEUE).get_by_role("link", name=double.title).click()
     page.get_by_role("button", name="Publier").click()
     assert state(double) == State.PUBLISHED
     expect(page.get_by_text("Aucune fiche n’attend votre décision")).to_be_visible()
@@ -102,15 +104,15 @@ def test_on_a_telephone_the_list_is_a_page_and_the_item_another(
     with open_page(browser, live_server, viewport=NARROW) as page:
         sign_in(page, scene.one)
         expect(page.locator("#titre")).to_be_hidden()
-        page.locator(".queue").get_by_role("link", name=scene.rows[1].title).click()
-        expect(page.locator(".queue")).to_be_hidden()
+        page.get_by_role("region", name=QUEUE).get_by_role("link", name=scene.rows[1].title).click()
+        expect(page.get_by_role("region", name=QUEUE)).to_be_hidden()
         expect(page.locator("#titre")).to_have_text(scene.rows[1].title)
         assert page.evaluate("document.documentElement.scrollWidth") <= NARROW["width"]
         axe.assert_accessible(page)
         page.get_by_role("button", name="Publier").click()
         expect(page.get_by_role("status")).to_be_in_viewport()
         page.get_by_role("link", name="Toute la file (2)").click()
-        expect(page.locator(".queue")).to_be_visible()
+        expect(page.get_by_role("region", name=QUEUE)).to_be_visible()
         assert page.evaluate("document.documentElement.scrollWidth") <= NARROW["width"]
         axe.assert_accessible(page)
 
@@ -123,8 +125,8 @@ def test_everything_is_done_by_keyboard_alone(browser: Browser, live_server: Liv
         expect(title).to_have_text(soup.title)
         press(page, "j", lambda: expect(title).to_have_text(double.title))
         press(page, "k", lambda: expect(title).to_have_text(soup.title))
-        press(page, "t", lambda: expect(page.locator(".decide .mark.held")).to_be_visible())
-        press(page, "t", lambda: expect(page.locator(".decide .mark.held")).to_have_count(0))
+        press(page, "t", lambda: expect(page.get_by_role("complementary").get_by_text("Prise par vous")).to_be_visible())
+        press(page, "t", lambda: expect(page.get_by_role("complementary").get_by_text("Prise par vous")).to_have_count(0))
         page.keyboard.press("r")
         page.keyboard.type("Jusqu’à quelle heure, p j x t ?")
         page.keyboard.press("Tab")
@@ -152,7 +154,7 @@ def test_the_shortcuts_can_be_switched_off_for_good(browser: Browser, live_serve
         page.keyboard.press("p")
         expect(page.get_by_role("button", name="Activer les raccourcis")).to_be_visible()
         assert state(scene.rows[0]) == State.PROPOSED
-        expect(page.locator(".decide kbd").first).to_be_hidden()
+        expect(page.locator("kbd").first).to_be_hidden()
 
 
 def test_a_second_referent_sees_who_claimed_it_and_what_happened_meanwhile(
@@ -172,11 +174,11 @@ def test_a_second_referent_sees_who_claimed_it_and_what_happened_meanwhile(
         second.get_by_label("Votre question à l’auteur").fill("Est-ce chauffé ?")
         second.get_by_role("button", name="Envoyer la question").click()
         expect(second.get_by_role("alert")).to_contain_text("Référente repas")
-        expect(second.locator(".queue")).to_contain_text("Prise par Référente repas, encore")
+        expect(second.get_by_role("region", name=QUEUE)).to_contain_text("Prise par Référente repas, encore")
         first.get_by_role("button", name="Publier").click()
         expect(first.get_by_role("status")).to_contain_text("Publiée")
         second.goto("/moderation/?vue=perimetre")
-        expect(second.locator(".queue")).not_to_contain_text(soup.title)
+        expect(second.get_by_role("region", name=QUEUE)).not_to_contain_text(soup.title)
 
 
 def test_a_stale_decision_preserves_the_question_and_can_be_resubmitted(
@@ -251,7 +253,7 @@ def test_several_are_decided_at_once(browser: Browser, live_server: LiveServer, 
             page.get_by_label(f"Choisir « {row.title} »").check()
         page.get_by_role("button", name="Publier").click()
         expect(page.get_by_role("heading", level=1)).to_have_text("Résultat du traitement")
-        expect(page.locator(".lede")).to_contain_text("2 fiches traitées")
+        expect(page.get_by_role("main")).to_contain_text("2 fiches traitées")
     assert [state(row) for row in scene.rows] == [State.PROPOSED, State.PUBLISHED, State.PUBLISHED]
 
 

@@ -30,7 +30,7 @@ def send(page: Page, button: str) -> str:
     page.locator("[name=email]").fill("quelqu-un@bron.example")
     backdate_form(page)
     page.get_by_role("button", name=button).click()
-    page.locator(".receipt").get_by_role("link", name="Suivre").first.click()
+    page.get_by_role("main").get_by_role("link", name="Suivre").first.click()
     return page.url
 
 
@@ -61,7 +61,7 @@ def sign_in(page: Page, dispatcher: User, path: str) -> None:
 
 def follow_need(page: Page, place: Territory, dispatcher: User) -> None:
     sign_in(page, dispatcher, f"/t/{place.slug}/neighbours/board/")
-    page.locator("main ol.rows a").first.click()
+    page.get_by_role("region", name="Demandes").get_by_role("link").first.click()
     page.get_by_label("La demande n’implique rien").check()
     page.get_by_role("button", name="Mettre en relation").first.click()
     expect(page.get_by_text("C’est enregistré.")).to_be_visible()

@@ -13,7 +13,7 @@ from pytest_django import Settings
 
 from boucle.before.dominos.models import Inventory
 from boucle.before.plans.models import Plan
-from boucle.demo import liege_basin, roles, seed, villeurbanne
+from boucle.demo import liege_basin, roles, seed, tour, villeurbanne
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
@@ -63,17 +63,17 @@ def test_the_readme_screenshots_come_from_the_demo_data(
     page.set_viewport_size({"width": WIDTH, "height": HEIGHT})
     folder = FOLDER if IS_FOR_README else tmp_path
     capture(page, try_role(page, "resident"), folder / "home.png")
-    capture(page, f"/t/{territory.slug}/list/", folder / "list.png", top="form.filters")
+    capture(page, f"/t/{territory.slug}/list/", folder / "list.png")
     capture(page, f"/f/{seen_lately().reference}/", folder / "fiche.png")
     capture(page, try_role(page, "mayor"), folder / "crisis.png")
-    capture(page, reverse("watch:map", args=[flood.pk]), folder / "crisis-map.png", top="h1", zooms=2)
-    capture(page, "/moderation/", folder / "moderation.png")
+    capture(page, reverse("watch:map", args=[flood.pk]), folder / "crisis-map.png", zooms=2)
+    capture(page, "/moderation/pending/", folder / "moderation.png")
     page.context.clear_cookies()
-    capture(page, roles.list_cycle_links(flood)[0][1], folder / "plan.png")
+    capture(page, tour.STOPS["2"].find_url(flood), folder / "plan.png")
     capture(page, reverse("dominos:run", args=[dominos_slug(), liege_basin.SCHEDULE_SLUG]), folder / "dominos.png")
     basin = plan.shared_with.get()
     capture(page, reverse("lessons:loop", args=[basin.slug]), folder / "loop.png")
-    capture(page, reverse("library:list", args=[basin.slug]), folder / "library.png", top="form.filters")
+    capture(page, reverse("library:list", args=[basin.slug]), folder / "library.png")
 
 
 def dominos_slug() -> str:
@@ -89,13 +89,13 @@ def seen_lately() -> Contribution:
 def try_role(page: Page, role: str) -> str:
     """Choose a role on the landing page, and return the URL that it leads to."""
     page.goto("/")
-    page.locator(f'form[action="/demo/{role}/"] button').click()
+    page.locator(f'form[action="/demo/{role}/"] button:not([name])').click()
     page.wait_for_url(lambda url: urlsplit(url).path != "/")
     return page.url
 
 
-def capture(page: Page, address: str, file: Path, *, top: str = "body", zooms: int = 0) -> None:
-    """Capture the settled page from `top` down; a page error fails the test when it closes."""
+def capture(page: Page, address: str, file: Path, *, zooms: int = 0) -> None:
+    """Capture the settled page; a page error fails the test when it closes."""
     answer = page.goto(address, wait_until="networkidle")
     assert answer is not None
     assert answer.ok, f"{address} answers {answer.status}"
@@ -103,7 +103,6 @@ def capture(page: Page, address: str, file: Path, *, top: str = "body", zooms: i
     for _ in range(zooms):
         page.locator(".leaflet-control-zoom-in").click()
         page.wait_for_timeout(700)  # the map moves, then its tiles fade in
-    page.locator(top).evaluate("node => node.scrollIntoView()")
     file.parent.mkdir(exist_ok=True)
     page.screenshot(path=file, animations="disabled")
     with Image.open(file) as picture:

@@ -18,6 +18,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from config import translations
 from tests.factories import contributions
+from tests.roles import read_main
 from tests.site import axe, places
 
 FIRST_VIEW_BYTES = 50_000
@@ -60,8 +61,7 @@ def test_several_territories_are_chosen_by_name_or_postal_code(db: None, client:
     assert "Indiquez votre commune" in page
     found = body(client, "/?ou=bron")
     assert "Lieux trouvés pour «\u00a0bron\u00a0»" in found
-    assert 'href="/t/metropole-de-lyon/">Bron</a>' in found
-    assert 'href="/t/oullins/">Oullins</a>' in body(client, "/?ou=oullins")
+    assert read_main(found).get("link", "Bron")["href"] == "/t/bron/"
 
 
 @pytest.mark.parametrize(
@@ -74,7 +74,7 @@ def test_an_unknown_place_is_reported(db: None, client: Client, entered: str) ->
     assert answer.status_code == 200
     assert b"<script>alert" not in answer.content
     page = lxml.html.fromstring(answer.content.decode())
-    heading = page.get_element_by_id("trouves").text_content()
+    heading = page.get_element_by_id("trouves").text_content().strip()
     assert heading.startswith("Aucun lieu ne s’appelle")
     assert entered[:40].strip("\x00") in heading
 
@@ -137,7 +137,7 @@ def test_an_exercise_is_marked_on_every_side(db: None, client: Client) -> None:
     assert '<body class=" exercise">' in page
     assert "<b>EXERCICE.</b>" in page
     assert '<meta name="robots" content="noindex">' in page
-    assert '<span class="mark trial">Exercice</span>' in page
+    assert ">Exercice</span>" in page
     assert f'name="situation" value="{exercise.slug}"' in page
 
 
@@ -218,7 +218,7 @@ def test_on_a_phone_the_entry_field_is_as_wide_as_its_button(page: Page) -> None
     places.opened(contributions.commune("Oullins"))
     page.set_viewport_size({"width": 375, "height": 667})
     page.goto("/")
-    field, button = (page.locator(f"form.lone {part}").bounding_box() for part in ("input", "button"))
+    field, button = (page.locator(f"[role=search] {part}").bounding_box() for part in ("input", "button"))
     assert field is not None and button is not None
     assert field["width"] > 250 and field["height"] + field["y"] <= button["y"]
 
@@ -244,5 +244,5 @@ def test_the_entry_form_works_with_the_keyboard_and_without_scripts(page_without
     assert window.locator(":focus").inner_text() == "Aller au contenu"
     window.get_by_label("Votre commune ou votre code postal").fill("Oullins")
     window.keyboard.press("Enter")
-    window.get_by_role("heading", level=3).get_by_role("link", name="Oullins").first.click()
-    assert window.get_by_role("heading", level=1).inner_text() == "Trouver ou proposer de l’aide près de chez vous"
+    window.get_by_role("link", name="Oullins").first.click()
+    assert window.get_by_role("heading", level=1).inner_text() == "Oullins\u00a0: les risques et les bons gestes"

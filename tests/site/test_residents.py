@@ -43,7 +43,7 @@ def test_a_crisis_puts_help_and_the_town_s_number_before_the_search(client, plac
 def test_outside_a_crisis_the_home_page_prepares_and_hides_empty_themes(client, place):
     contributions.theme()
     page = client.get("/").text
-    assert "kit pour trois jours" in page and "/neighbours/ask/" not in page and 'class="themes"' not in page
+    assert "kit pour trois jours" in page and "/neighbours/ask/" not in page and "?theme=" not in page
 
 
 def test_a_translation_is_hidden_once_the_instructions_change_without_it(client, place):

@@ -37,8 +37,8 @@ def test_a_revision_shows_the_fields_that_change_and_only_those(signed_in: Signe
     row = revised(text="Ouvert tous les soirs, soupe et fruits.", address="rue du Ruisseau")
     page = signed_in(accounts.coordinator(row.territory)).get(item_url(row)).content.decode()
     assert "Changes: 2 fields of" in page
-    assert '<del><span class="unseen">removed: </span>pain.</del>' in page
-    assert '<ins><span class="unseen">added: </span>fruits.</ins>' in page
+    assert '<del><span class="visually-hidden">removed: </span>pain.</del>' in page
+    assert '<ins><span class="visually-hidden">added: </span>fruits.</ins>' in page
     assert "Published, revision 1" in page
     assert "Revision 2 proposed" in page
 

@@ -57,7 +57,7 @@ def test_a_fiche_displays_all_its_public_fields(lyon: Territory, client: Client)
 def test_a_map_popup_shows_the_essentials(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon, hours="24/7")
     card = client.get(f"/f/{row.reference}/card/").content.decode().replace("\xa0", " ")
-    for output in (row.title, "04 65 71 08 21", 'href="geo:45.', "Itinéraire, sur OpenStreetMap", 'class="mark open"'):
+    for output in (row.title, "04 65 71 08 21", 'href="geo:45.', "Itinéraire, sur OpenStreetMap", "Ouvert"):
         assert output in card
     assert "<html" not in card
     waiting = initiatives_factories.proposed(lyon).contribution
@@ -160,7 +160,7 @@ def test_an_exercise_carries_its_ribbon(lyon: Territory, client: Client) -> None
     row = initiatives_factories.published(lyon, situation=contributions.situation(lyon, nature=Nature.EXERCISE))
     html = page(client, row)
     assert 'class="ribbon"' in html
-    assert '<span class="mark trial">Exercice</span>' in html
+    assert ">Exercice</span>" in html
 
 
 def test_hostile_markdown_is_harmless(lyon: Territory, client: Client) -> None:

@@ -75,7 +75,7 @@ def test_an_exercise_is_listed_only_at_its_own_url_with_its_ribbon(lyon: Territo
     html = page(client, situation=situation.slug)
     assert titles(html) == [row.title]
     assert 'class="ribbon"' in html
-    assert '<span class="mark trial">Exercice</span>' in html
+    assert ">Exercice</span>" in html
 
 
 def test_filters_narrow_the_list(lyon: Territory, client: Client) -> None:
@@ -179,7 +179,7 @@ def test_an_empty_list_offers_suggestions_that_have_results(lyon: Territory, cli
     assert "Aucune fiche ne correspond, pour l’instant" in html
     assert "Chercher jusqu’à 5 km : 1 fiche" in html
     assert "Signaler un manque ou proposer une aide" in html
-    away = re.search(r'class="button" href="(\?[^"]+)">Chercher', html)
+    away = re.search(r'href="(\?[^"]+)">Chercher', html)
     assert away is not None
     assert len(titles(client.get(LIST + away[1].replace("&amp;", "&")).content.decode())) == 1
     assert "Retirer « ouvert maintenant » (1)" in page(client, theme="manger", ouvert="1")

@@ -83,7 +83,7 @@ def test_a_name_is_changed_and_stripped_of_hidden_characters(db: None) -> None:
 def test_a_name_is_required_and_limited_in_length(name: str, db: None) -> None:
     answer = signed_in(accounts.user()).post("/account/name/", {"name": name})
     assert answer.status_code == 422
-    assert 'class="why"' in answer.content.decode()
+    assert 'aria-invalid="true"' in answer.content.decode()
 
 
 def test_an_erased_account_leaves_nothing_personal(bron: Territory) -> None:

@@ -131,7 +131,7 @@ def test_a_figure_carries_its_table() -> None:
     with translation.override("fr"):
         html = template.render({"shown": figure(BARS)})
     assert "<strong>Le 14 a tout changé</strong> Fiches par jour." in html
-    assert '<td class="n">1' in html
+    assert '<td class="number">1' in html
     assert html.count("<tr>") == 3
     assert "Fiches &lt;par&gt; jour" in html
 
