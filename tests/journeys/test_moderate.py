@@ -16,7 +16,7 @@ from tests.conftest import open_page
 from tests.factories import accounts, contributions
 from tests.site import axe
 
-QUEUE = "File"
+QUEUE = "File d’attente"
 WIDE, NARROW = {"width": 1280, "height": 900}, {"width": 375, "height": 800}
 
 
@@ -125,8 +125,12 @@ def test_everything_is_done_by_keyboard_alone(browser: Browser, live_server: Liv
         expect(title).to_have_text(soup.title)
         press(page, "j", lambda: expect(title).to_have_text(double.title))
         press(page, "k", lambda: expect(title).to_have_text(soup.title))
-        press(page, "t", lambda: expect(page.get_by_role("complementary").get_by_text("Prise par vous")).to_be_visible())
-        press(page, "t", lambda: expect(page.get_by_role("complementary").get_by_text("Prise par vous")).to_have_count(0))
+        press(
+            page, "t", lambda: expect(page.get_by_role("complementary").get_by_text("Prise par vous")).to_be_visible()
+        )
+        press(
+            page, "t", lambda: expect(page.get_by_role("complementary").get_by_text("Prise par vous")).to_have_count(0)
+        )
         page.keyboard.press("r")
         page.keyboard.type("Jusqu’à quelle heure, p j x t ?")
         page.keyboard.press("Tab")

@@ -154,7 +154,7 @@ def test_an_invalid_phase_or_date_is_rejected_with_a_message(
 ) -> None:
     made = situations.situation(place)
     answer = signed_in(accounts.coordinator(place)).post(moderation_url(place, name, made.slug), data, follow=True)
-    assert 'class="call"' in answer.content.decode()
+    assert [each.level_tag for each in answer.context["messages"]] == ["error"]
     assert Situation.objects.get(pk=made.pk).phase == Phase.DURING
 
 
