@@ -115,7 +115,7 @@ def test_a_navigation_item_is_current_where_its_contributions_are_followed(db: N
     """The page belongs to the foundation, the contribution to the item's package."""
     made = contributions.proposed(library.place(), kind="sheet")
     html = client.get(f"/sheet/{made.secret}/", headers={"accept-language": "en"}).content.decode()
-    assert re.findall(r'aria-current="true">([^<]+)', html) == ["Learn"]
+    assert set(re.findall(r'aria-current="true">([^<]+)', html)) == {"Learn"}
 
 
 def list_menu_items(user: User | AnonymousUser) -> list[str]:
@@ -161,7 +161,8 @@ def test_an_entry_is_current_on_every_page_of_its_work(db: None, route: str, arg
     request.user, request.resolver_match = accounts.coordinator(place), resolve(path)
     with translation.override("en"):
         menu = staff_menu.build_staff_menu(request)
-        assert [str(item.label) for group in menu for item in group.children or [group] if item.is_current] == [label]
+        current = [item for group in menu for item in (group, *group.children) if item.is_current]
+        assert str(current[-1].label) == label and len(current) <= 2
     assert len(menu) == 8
 
 

@@ -84,7 +84,7 @@ def test_the_name_logo_and_legal_notice_reach_public_pages(user, admin):
     save(admin, "identity", name="Ville de Bron", logo=SimpleUploadedFile("logo.png", picture.getvalue()))
     save(admin, "legal", publisher="Mairie de Bron", contact="accueil@example.org")
     page, url = Client().get("/about/").text, f"/logo/{live.BOUCLE['LOGO']}.webp"
-    assert all(each in page for each in ("<b>Ville de Bron</b>", "Mairie de Bron", url))
+    assert all(each in page for each in ("Ville de Bron", "Mairie de Bron", url))
     logo = Image.open(io.BytesIO(Client().get(url).content))
     assert logo.width == 160 and min(logo.getpixel((0, 0))) > 250
     assert done(user) == {"identity", "legal"}

@@ -58,7 +58,7 @@ def test_each_decision_is_applied_and_recorded(
     coordinator = accounts.coordinator(contributions.commune())
     row = contributions.contribution(start, decider=coordinator)
     answer = signed_in(coordinator).post(item_url(row), {**form, "seen": get_last_transition_number(row)})
-    assert (answer.status_code, answer["Location"]) == (302, "/moderation/#")
+    assert (answer.status_code, answer["Location"]) == (302, "/moderation/pending/#")
     line = queries.get_last_transition(row)
     assert line is not None
     assert (state(row), line.verb, line.actor) == (end, form["verb"], coordinator)

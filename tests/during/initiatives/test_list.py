@@ -17,6 +17,7 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import contributions, search, territories
 from tests.factories import initiatives as initiatives_factories
+from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
 LIST = "/t/metropole-de-lyon/list/"
@@ -119,7 +120,7 @@ def test_distances_and_the_map_show_their_origin(lyon: Territory, client: Client
     for (name, after), query in ways.items():
         html = page(client, **query)
         assert re.search(rf"Bron, à [\d,]+ k?m {after}<", html), after
-        assert f"Croix : {name}<" in html
+        assert name in read_main(html).names("listitem")
         assert f"Distance {after}<" in page(client, **query, vue="tableau")
 
 
@@ -163,7 +164,7 @@ def test_an_ambiguous_place_shows_the_candidates(client: Client) -> None:
 def test_row_numbers_continue_across_pages(more_than_a_page: list[str], client: Client) -> None:
     first = page(client)
     assert "1 à 20 sur 21" in first
-    following = re.search(r'<a href="(\?[^"]+)" rel="next">Suivante</a>', first)
+    following = re.search(r'href="(\?[^"]+)" rel="next">Suivante</a>', first)
     assert following is not None
     second = client.get(LIST + following[1].replace("&amp;", "&"), headers={"accept-language": "fr"}).content.decode()
     assert "21 à 21 sur 21" in second.replace("\xa0", " ")

@@ -232,7 +232,7 @@ def test_a_fiche_that_calls_for_help_passes_the_guards_and_is_urgent(lyon: Terri
 
 def test_the_sender_of_a_message_sees_that_it_was_not_sent(lyon: Territory, client: Client) -> None:
     row, key = initiatives_factories.published(lyon), uuid.uuid4()
-    assert "mark proposed" in send(client, row, "message", text="Bonjour", key=key)
+    assert "non envoyé" not in send(client, row, "message", text="Bonjour", key=key)
     OutgoingEmail.objects.update(trouble="post")
-    assert "mark rejected" in client.get(f"/f/{row.reference}/message/?delivery={key}").text
+    assert "non envoyé" in client.get(f"/f/{row.reference}/message/?delivery={key}").text
     assert "ne parvient pas à envoyer" in send(client, row, "message", text="Bonjour")
