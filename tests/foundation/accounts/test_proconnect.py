@@ -92,7 +92,7 @@ def provider(settings, monkeypatch, bron):
 
 
 def visit_provider(client, path):
-    url = html.unescape(re.search(r'<a class="button[^"]*" href="([^"]+)"', client.post(path).text)[1])
+    url = html.unescape(re.search(r'<a [^>]*href="(https?://[^"]+)"', client.post(path).text)[1])
     response = requests.get(url, allow_redirects=False, timeout=10)
     assert response.status_code == 302, response.text
     return client.get(response.headers["Location"].removeprefix("http://testserver"))

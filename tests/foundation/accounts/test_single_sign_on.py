@@ -37,7 +37,7 @@ def agency(settings: Settings, monkeypatch: pytest.MonkeyPatch) -> Iterator[prov
 def complete_sso_flow(client: Client) -> Any:
     """Redirect to the provider, which consents at once, and return with its code."""
     page = client.post("/account/oidc/sso/login/").content.decode()
-    leaving = re.search(r'<a class="button[^"]*" href="([^"]+)"', page)
+    leaving = re.search(r'<a [^>]*href="(https?://[^"]+)"', page)
     assert leaving
     back = requests.get(leaving[1].replace("&amp;", "&"), allow_redirects=False, timeout=10)
     assert back.status_code == 302, back.text

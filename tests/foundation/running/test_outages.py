@@ -102,7 +102,7 @@ def test_a_page_that_promises_an_email_mentions_the_outage_once(places):
     request.user = accounts.coordinator(places["69029"])
     source = "{% load deliveries %}{% outage_notice %}{% mail_outage 'Promis' %}"
     page = engines["django"].from_string(source).render(request=request)
-    assert page.count("<p") == 1 and "Promis" not in page
+    assert page.count('role="alert"') == 1 and "Promis" not in page
 
 
 def test_late_emails_are_a_stall_unless_others_are_leaving():
