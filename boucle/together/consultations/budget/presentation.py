@@ -126,7 +126,7 @@ def _explain_reason(budget_results: results.BudgetResults, reason: Reason) -> st
         "supporters": formatting.format_integer(reason.supporters or 0),
         "paid": formatting.format_decimal(reason.paid_most or 0),
         "have": formatting.format_integer(reason.supporters_have or 0),
-        "winners": formatting.spell_out(budget_results.budget),
+        "winners": formatting.format_integer(budget_results.budget),
         "budget": formatting.format_integer(budget_results.budget),
         "other": budget_results.item(reason.because).text if reason.because else "",
     }

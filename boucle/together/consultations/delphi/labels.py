@@ -58,20 +58,20 @@ class VerdictPart:
 def get_item_badge(judged: JudgedItem) -> VerdictBadge:
     if judged.is_fragile:
         return VerdictBadge(
-            _("Fragile agreement") if judged.verdict == Verdict.AGREED else _("Fragile rejection"), "soon"
+            _("Fragile agreement") if judged.verdict == Verdict.AGREED else _("Fragile rejection"), "is-warning"
         )
     if judged.verdict == Verdict.NO_CONSENSUS and judged.is_stable:
-        return VerdictBadge(_("Disagreement"), "stuck")
+        return VerdictBadge(_("Disagreement"), "is-warning")
     return get_verdict_badge(judged.verdict)
 
 
 def get_verdict_badge(verdict: Verdict) -> VerdictBadge:
     return {
-        Verdict.AGREED: VerdictBadge(_("Agreement"), "published"),
-        Verdict.REJECTED: VerdictBadge(_("Rejection"), "rejected"),
-        Verdict.UNDECIDED: VerdictBadge(_("Neither for nor against"), "archived"),
-        Verdict.NO_CONSENSUS: VerdictBadge(_("No consensus"), "closed"),
-        Verdict.TOO_FEW: VerdictBadge(_("Too few opinions"), "stale"),
+        Verdict.AGREED: VerdictBadge(_("Agreement"), "is-success"),
+        Verdict.REJECTED: VerdictBadge(_("Rejection"), "is-info"),
+        Verdict.UNDECIDED: VerdictBadge(_("Neither for nor against"), ""),
+        Verdict.NO_CONSENSUS: VerdictBadge(_("No consensus"), ""),
+        Verdict.TOO_FEW: VerdictBadge(_("Too few opinions"), "is-warning"),
     }[verdict]
 
 
@@ -126,8 +126,8 @@ def _explain_consensus(judged: JudgedItem, rule: Rule) -> VerdictPart:
     if judged.verdict == Verdict.TOO_FEW:
         values = {"count": format_number(summary.n), "minimum": format_number(rule.minimum_answers)}
         text = _("%(count)s opinions; the rule requires %(minimum)s.") % values
-        return VerdictPart(_("Consensus"), VerdictBadge(_("Not known"), "stale"), text)
-    badge = VerdictBadge(_("Reached"), "published") if is_met else VerdictBadge(_("Not reached"), "closed")
+        return VerdictPart(_("Consensus"), VerdictBadge(_("Not known"), "is-warning"), text)
+    badge = VerdictBadge(_("Reached"), "is-success") if is_met else VerdictBadge(_("Not reached"), "")
     return VerdictPart(
         _("Consensus"),
         badge,
@@ -182,13 +182,13 @@ def _explain_stability(judged: JudgedItem, rule: Rule) -> VerdictPart:
     if stability is None:
         return VerdictPart(
             name,
-            VerdictBadge(_("Not known"), "stale"),
+            VerdictBadge(_("Not known"), "is-warning"),
             _("The question was asked once: it is not known whether opinions are still changing."),
         )
     if stability.stable is None:
         text = _("Too few people answered twice (%(count)s) to tell whether opinions are still changing.")
-        return VerdictPart(name, VerdictBadge(_("Not known"), "stale"), text % {"count": stability.n})
-    badge = VerdictBadge(_("Stable"), "published") if stability.stable else VerdictBadge(_("Changing"), "soon")
+        return VerdictPart(name, VerdictBadge(_("Not known"), "is-warning"), text % {"count": stability.n})
+    badge = VerdictBadge(_("Stable"), "is-success") if stability.stable else VerdictBadge(_("Changing"), "is-warning")
     values = {"share": format_share(stability.histogram), "changed": stability.changed, "count": stability.n}
     text = _("The histogram shifted by %(share)s between the two rounds") % values
     if rule.stability.histogram_below is not None:
@@ -208,7 +208,7 @@ def _explain_dropouts(judged: JudgedItem) -> VerdictPart:
             if dropout
             else _("The question was asked once: nobody could drop out.")
         )
-        return VerdictPart(name, VerdictBadge(_("None"), "published"), text)
+        return VerdictPart(name, VerdictBadge(_("None"), "is-success"), text)
     dropout_label = ngettext("%(count)s dropout", "%(count)s dropouts", impact.left) % {"count": impact.left}
     if impact.is_worst:
         text = (
@@ -229,7 +229,7 @@ def _explain_dropouts(judged: JudgedItem) -> VerdictPart:
         )
     return VerdictPart(
         name,
-        VerdictBadge(_("No effect"), "published") if impact.holds else VerdictBadge(_("To be watched"), "stale"),
+        VerdictBadge(_("No effect"), "is-success") if impact.holds else VerdictBadge(_("To be watched"), "is-warning"),
         text,
     )
 

@@ -116,7 +116,7 @@ def _format_map_headline(opinion_map: OpinionMap) -> str:
     template = _("%(people)s, %(count)s viewpoints")
     return template % {
         "people": formatting.format_people_count(opinion_map.people),
-        "count": formatting.spell_out(opinion_map.clustering.count),
+        "count": formatting.format_integer(opinion_map.clustering.count),
     }
 
 

@@ -21,12 +21,7 @@ def summarize_map(opinion_map: OpinionMap, bridging: list[StatementChart]) -> st
 
 
 def describe_group_count(count: int) -> str:
-    return {
-        2: _("Two groups do not see it the same way."),
-        3: _("Three groups do not see it the same way."),
-        4: _("Four groups do not see it the same way."),
-        5: _("Five groups do not see it the same way."),
-    }[count]
+    return _("%(count)s opinion groups stand out.") % {"count": count}
 
 
 def _describe_bridging_statements(bridging: list[StatementChart]) -> str:
@@ -37,7 +32,7 @@ def _describe_bridging_statements(bridging: list[StatementChart]) -> str:
         "Yet they agree on %(count)s things, beginning with: “%(first)s”",
         len(bridging),
     )
-    return message % {"count": formatting.spell_out(len(bridging)), "first": bridging[0].text}
+    return message % {"count": formatting.format_integer(len(bridging)), "first": bridging[0].text}
 
 
 def explain_no_groups(opinion_map: OpinionMap) -> str:

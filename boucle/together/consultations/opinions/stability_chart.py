@@ -55,8 +55,7 @@ def _format_stability_headline(opinion_map: OpinionMap) -> str:
     )
     if held is None:
         return _("No grouping is selected")
-    name = formatting.spell_out(opinion_map.clustering.count)
-    values = {"groups": name[:1].upper() + name[1:], "share": formatting.format_percentage(held)}
+    values = {"groups": opinion_map.clustering.count, "share": formatting.format_percentage(held)}
     return _("%(groups)s groups hold in %(share)s of the draws") % values
 
 

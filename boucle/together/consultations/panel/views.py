@@ -4,6 +4,7 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
+from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -99,6 +100,7 @@ class GroupForm(forms.Form):
     )
 
 
+PAGE_SIZE = 20
 MAX_LISTED = 500
 SHARED_EMAIL_WARNING = gettext_lazy(
     "Somebody else on the panel has this email address. Each gets their own link; if they are one person, remove one."
@@ -152,7 +154,9 @@ def get_letters_url(consultation: Consultation, people: list[Panellist]) -> str:
 def render_panel(request: HttpRequest, consultation: Consultation, user: User, **forms: Any) -> HttpResponse:
     """Render the panel page, and log that the user viewed the panellists' names and emails."""
     round_ = lookups.find_last_round(consultation)
-    people = list(turnout.list_panel(consultation, round_)[:MAX_LISTED])
+    panel = list(turnout.list_panel(consultation, round_)[:MAX_LISTED])
+    page = Paginator(panel, PAGE_SIZE).get_page(request.GET.get("page"))
+    people = list(page)
     lifecycle_actions.log_contact_access(
         contacts=[panellist.contact for panellist in people if panellist.contact], reader=user
     )
@@ -164,7 +168,7 @@ def render_panel(request: HttpRequest, consultation: Consultation, user: User, *
         **forms,
         "current_round": round_,
         "people": turnout.get_display_turnout(consultation, round_),
-        "panel": people,
+        "panel": page,
         "deliveries": emails.list_email_statuses(consultation, people),
         "late": turnout.format_nonrespondent_count(consultation),
         "can_remind": _can_remind(consultation),

@@ -2,7 +2,7 @@
 
 from django.utils.formats import number_format
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext, pgettext
+from django.utils.translation import ngettext
 
 MIN_SHOWN_SHARE = 0.001
 
@@ -28,16 +28,6 @@ def format_small_percentage(share: float) -> str:
     if share < MIN_SHOWN_SHARE:
         return _("less than %(number)s%%") % {"number": format_decimal(100 * MIN_SHOWN_SHARE, 1)}
     return _("%(number)s%%") % {"number": format_decimal(100 * share, 1)}
-
-
-def spell_out(number: int) -> str:
-    names = {
-        2: pgettext("number", "two"),
-        3: pgettext("number", "three"),
-        4: pgettext("number", "four"),
-        5: pgettext("number", "five"),
-    }
-    return names.get(number, format_integer(number))
 
 
 def join_names(names: list[str]) -> str:

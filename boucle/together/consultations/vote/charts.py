@@ -27,7 +27,7 @@ class VoteSummary:
     number: int
     text: str
     detail: str
-    mark: str  # CSS class: published, rejected or soon
+    mark: str  # the CSS class of the badge's tone
     verdict: str  # short label
     why: str
     quorum: str
@@ -50,7 +50,7 @@ def _summarize_proposal(consultation: Consultation, result: ProposalResult) -> V
         number=result.item.number,
         text=result.item.text,
         detail=result.item.detail,
-        mark="published" if verdict.met else "rejected",
+        mark="is-success" if verdict.met else "is-info",
         verdict=_("Adopted") if verdict.met else _("Not adopted"),
         why=_explain_majority(verdict),
         quorum=_describe_quorum(result.quorum),
@@ -167,7 +167,7 @@ def _summarize_choice(consultation: Consultation, result: ChoiceResult) -> VoteS
         number=result.item.number,
         text=result.text,
         detail=result.item.detail if result.text == result.item.text else "",
-        mark="published" if result.is_chosen else "soon",
+        mark="is-success" if result.is_chosen else "is-warning",
         verdict=_get_choice_verdict_label(result),
         why=_explain_choice(result),
         quorum=_describe_quorum(result.quorum),

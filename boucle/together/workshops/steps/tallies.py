@@ -2,6 +2,7 @@
 
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
+from functools import cached_property
 from statistics import median
 
 from django.utils.translation import gettext as _
@@ -64,6 +65,10 @@ class Count:
     @property
     def ranked(self) -> list[Tally]:
         return sorted(self.tallies, key=lambda tally: (-tally.dots, not tally.is_chosen))
+
+    @cached_property
+    def max_dots(self) -> int:
+        return max((tally.dots for tally in self.tallies), default=0)
 
     @property
     def tied(self) -> list[Tally]:

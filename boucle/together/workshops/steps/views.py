@@ -43,20 +43,18 @@ def workshop_list(request: MemberRequest, slug: str) -> HttpResponseBase:
 def create_workshop(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a workshop from a format."""
     territory, user = get_coordinated_territory(request, slug)
-    form = forms.WorkshopForm(form_actions.get_post_data(request))
-    created: list[Workshop] = []
-
-    def create() -> None:
-        situation = situations_queries.get_current_situation(territory)
-        created.append(
-            steps_workshop.create_workshop(territory=territory, user=user, situation=situation, **form.cleaned_data)
-        )
-
-    if form_actions.run_form_action(form, create):
-        messages.success(request, _("The workshop is created. Adjust its programme, then open the first step."))
-        return redirect("workshops:lead", created[0].contribution.reference)
-    context = {"place": territory, "form": form}
-    return render(request, "workshops/steps/new.html", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        forms.WorkshopForm,
+        title=_("Prepare a workshop"),
+        save=lambda data: steps_workshop.create_workshop(
+            territory=territory, user=user, situation=situations_queries.get_current_situation(territory), **data
+        ),
+        success=_("The workshop is created. Adjust its programme, then open the first step."),
+        next_url=lambda workshop: reverse("workshops:lead", args=[workshop.contribution.reference]),
+        template="workshops/steps/new.html",
+        place=territory,
+    )
 
 
 @member_view("GET", "POST")

@@ -4,10 +4,10 @@ from typing import Any
 from uuid import uuid4
 
 from django import forms
-from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
@@ -215,15 +215,17 @@ def consultation_list(request: MemberRequest, slug: str) -> HttpResponseBase:
 def create_consultation(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a consultation. Its method, access and anonymity can never change."""
     territory, user = layout.get_coordinated_territory(request, slug)
-    form = CreateConsultationForm(
-        form_actions.get_post_data(request), territory=territory, initial=_get_initial_from_query(request)
+    return form_actions.form_page(
+        request,
+        CreateConsultationForm,
+        form_options={"territory": territory, "initial": _get_initial_from_query(request)},
+        title=_("Create a consultation"),
+        save=lambda data: _create_from_form(territory, user, dict(data)),
+        success=_("Consultation created. It is not visible until its first round opens."),
+        next_url=lambda created: reverse("consultations:facilitate", args=[created.contribution.reference]),
+        template="consultations/facilitate/new.html",
+        place=territory,
     )
-    created: list[Consultation] = []
-    if form_actions.run_form_action(form, lambda: created.append(_create_from_form(territory, user, form))):
-        messages.success(request, _("Consultation created. It is not visible until its first round opens."))
-        return layout.redirect_to_route("facilitate", created[0])
-    context = {"place": territory, "form": form}
-    return render(request, "consultations/facilitate/new.html", context, status=form_actions.get_form_status(form))
 
 
 def _get_initial_from_query(request: HttpRequest) -> dict[str, str]:
@@ -231,8 +233,7 @@ def _get_initial_from_query(request: HttpRequest) -> dict[str, str]:
     return {name: value for name, value in params.items() if value}
 
 
-def _create_from_form(territory: Territory, user: User, form: CreateConsultationForm) -> Consultation:
-    data = dict(form.cleaned_data)
+def _create_from_form(territory: Territory, user: User, data: dict[str, Any]) -> Consultation:
     data["is_anonymous"] = data.pop("anonymity") == "yes"
     created = setup_consultation.create_consultation(territory=territory, user=user, **data)
     if created.is_fast:

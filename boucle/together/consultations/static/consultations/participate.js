@@ -152,7 +152,7 @@
       till.textContent = left === 0 ? till.dataset.none : (left > 0 ? till.dataset.left : till.dataset.over).replace('{number}', shown);
       till.classList.toggle('over', left < 0);
     };
-    Array.prototype.forEach.call(ballot.querySelectorAll('.count input'), function (field) {
+    Array.prototype.forEach.call(ballot.querySelectorAll('.stepper input'), function (field) {
       var what = ballot.querySelector('label[for="' + field.id + '"]').textContent;
       [['−', -1, ballot.dataset.less], ['+', 1, ballot.dataset.more]].forEach(function (step) {
         var button = document.createElement('button');

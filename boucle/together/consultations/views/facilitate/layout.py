@@ -38,7 +38,7 @@ class Tab:
 TABS: tuple[tuple[str, Any, frozenset[Method]], ...] = (
     ("facilitate", gettext_lazy("Progress"), frozenset(Method)),
     ("consent_desk", gettext_lazy("Proposal and objections"), frozenset({Method.CONSENT})),
-    ("items", gettext_lazy("What is asked"), frozenset(Method) - {Method.CONSENT}),
+    ("items", gettext_lazy("Questions"), frozenset(Method) - {Method.CONSENT}),
     ("rule", gettext_lazy("Rule"), frozenset(Method)),
     ("panel", gettext_lazy("People"), frozenset(Method)),
     ("rounds", gettext_lazy("Rounds"), frozenset(Method) - {Method.CONSENT}),
