@@ -19,6 +19,8 @@ from boucle.together.consultations.models import Consultation, Group, Item, Part
 from boucle.together.consultations.queries import small_cells
 from boucle.together.consultations.setup.actions import consultation
 from tests.factories import consultations
+from tests.roles import read_main
+from tests.together.consultations.tabs import read_every_tab
 
 pytestmark = pytest.mark.django_db
 
@@ -50,9 +52,7 @@ def ballot(
 
 
 def content(row: Consultation, name: str) -> str:
-    answer = Client().get(reverse(f"consultations:{name}", args=[row.contribution.reference]))
-    assert answer.status_code == 200
-    text = b"".join(answer).decode() if answer.streaming else answer.content.decode()
+    text = read_every_tab(reverse(f"consultations:{name}", args=[row.contribution.reference]))
     return text.replace("\u00a0", " ")
 
 
@@ -62,6 +62,21 @@ def dotted() -> Consultation:
     for dots in ({one: 2}, {one: 2}, {one: 1, two: 1}, {two: 1, three: 1}, {two: 1}, {three: 2}):
         ballot(row, dots)
     return row
+
+
+def test_a_long_ranking_is_cut_and_leads_to_the_whole_of_it() -> None:
+    row, items = opened(DOTS, [None] * 14)
+    for _ in range(3):
+        ballot(row, {items[13]: 2})
+    consultations.close(row)
+    url = reverse("consultations:results", args=[row.contribution.reference])
+
+    first = read_main(Client().get(url))
+    whole = read_main(Client().get(url + first.get("link", "Voir tout le classement")["href"]))
+
+    shown = first.get("region", "ligne par ligne").names("listitem")
+    assert len(shown) == 12 and shown[0].startswith("14. Idée 14")
+    assert len(whole.get("region", "ligne par ligne").all("listitem")) == 14
 
 
 def test_the_most_voted_win_and_a_tie_is_broken_by_voter_count_and_reported() -> None:

@@ -15,6 +15,8 @@ from boucle.together.consultations.enums import ItemType, Side
 from boucle.together.consultations.models import Answer, Code, Coding, Consultation, Item, Quote
 from tests import scenes
 from tests.factories import consultations, delphi
+from tests.roles import read_main
+from tests.together.consultations.tabs import read_every_tab
 
 pytestmark = pytest.mark.django_db
 SEVENTY = {"scale": [1, 9], "seventy_fifteen": {}, "minimum_answers": 5}
@@ -27,9 +29,11 @@ def row() -> Consultation:
 
 
 def page(client: Client, row: Consultation, *, status: int = 200) -> str:
-    response = client.get(reverse("consultations:results", args=[row.contribution.reference]))
-    assert response.status_code == status
-    return response.content.decode()
+    url = reverse("consultations:results", args=[row.contribution.reference])
+    if status == 200:
+        return read_every_tab(url, client)
+    assert client.get(url).status_code == status
+    return ""
 
 
 def item_page(client: Client, item: Item, *, status: int = 200) -> str:
@@ -53,6 +57,18 @@ def test_the_page_shows_every_verdict_with_its_figures(client: Client) -> None:
     assert row.rule_hash in shown
     assert "boucle recompute delphi" in shown
     assert "style=" not in shown
+
+
+@pytest.mark.parametrize("query", ["", "?part=unknown", "?part=decision"])
+def test_the_page_opens_with_its_chart_and_offers_only_tabs_with_content(client: Client, query: str) -> None:
+    row, items = delphi.two_rounds()
+
+    main = read_main(client.get(reverse("consultations:results", args=[row.contribution.reference]) + query))
+
+    assert main.get("link", "Résultats")["aria-current"] == "page"
+    assert main.all("link", "Méthode et participation") and not main.all("link", "Décision")
+    assert len(main.get("region", "Verdicts").all("listitem")) == len(items)
+    assert row.rule_hash not in main.text
 
 
 def test_results_stay_hidden_until_the_close(client: Client) -> None:
@@ -235,7 +251,7 @@ def test_many_people_take_as_many_queries_as_few(client: Client, django_assert_m
     row, _items = delphi.two_rounds([STEADY * 3], [STEADY * 3])
 
     with django_assert_max_num_queries(40):
-        page(client, row)
+        assert client.get(reverse("consultations:results", args=[row.contribution.reference])).status_code == 200
 
 
 def test_the_table_reads_in_english_too(client: Client) -> None:
@@ -245,4 +261,4 @@ def test_the_table_reads_in_english_too(client: Client) -> None:
         reverse("consultations:results", args=[row.contribution.reference]), headers={"accept-language": "en"}
     )
 
-    assert "Group decision and level of certainty" in response.content.decode()
+    assert "Method and turnout" in response.content.decode()

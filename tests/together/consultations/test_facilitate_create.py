@@ -15,6 +15,7 @@ from boucle.together.consultations.setup.actions import consultation
 from tests import scenes
 from tests.factories import accounts, contributions
 from tests.factories import consultations as consultations_factories
+from tests.roles import read_page
 from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
@@ -137,7 +138,9 @@ def test_the_list_has_what_is_prepared_and_what_runs(
 def test_the_work_navigation_leads_coordinators_there(place: Territory) -> None:
     url = reverse("consultations:prepared", args=[place.slug])
     page = client_for(accounts.coordinator(place)).get(url)
-    assert f'<a href="{url}" aria-current="page">Consultations</a>' in page.content.decode()
+    assert (url, "page") in [
+        (link["href"], link["aria-current"]) for link in read_page(page).all("link", "Consultations")
+    ]
 
 
 def test_its_texts_can_be_edited_until_the_first_round() -> None:

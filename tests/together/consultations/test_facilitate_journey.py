@@ -56,7 +56,7 @@ def create(page: Page, place: Territory) -> Consultation:
     expect(page.get_by_label("La question, telle qu’on la lira")).to_have_value("Que faire avant une coupure ?")
     page.get_by_label("Objectif de la question").fill("Le conseil décide en mars.")
     page.get_by_role("button", name="Créer la consultation").click()
-    expect(page.get_by_role("heading", name="Rédiger les questions")).to_be_visible()
+    expect(page.get_by_role("region", name="À faire maintenant")).to_contain_text("Rédiger les questions")
     return Consultation.objects.get()
 
 
@@ -65,7 +65,8 @@ def write(page: Page) -> None:
     for text in (FIRST, SECOND):
         page.locator("#id_text").fill(text)
         page.get_by_role("button", name="Ajouter", exact=True).click()
-        expect(page.get_by_role("region", name="Ce qui est demandé")).to_contain_text(text)
+        expect(page.get_by_role("table", name="Questions")).to_contain_text(text)
+    page.get_by_label(f"Autres actions : {SECOND}").click()
     page.get_by_role("button", name=f"Monter : {SECOND}").click()
     expect(page.locator("tbody tr").first).to_contain_text(SECOND)
 
@@ -79,7 +80,7 @@ def invite(page: Page) -> None:
     page.get_by_label("Collez la liste").fill("nom;courriel;groupe\nBob;bob@exemple.fr;Soins\nCléo;;Soins\n")
     page.get_by_role("button", name="Prévisualiser l’import").click()
     page.get_by_role("button", name="Inviter la liste").click()
-    expect(page.get_by_role("region", name="Ligne par ligne")).to_contain_text("Cléo")
+    expect(page.get_by_role("table", name="Ligne par ligne")).to_contain_text("Cléo")
     page.get_by_role("link", name="Voir les lettres").click()
     page.get_by_role("button", name="Générer les lettres").click()
     expect(page.locator(".paper .code")).to_have_count(1)

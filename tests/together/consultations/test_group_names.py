@@ -20,6 +20,7 @@ from boucle.together.consultations.opinions import group_names, maps
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.together.consultations import conversations
+from tests.together.consultations.tabs import read_every_tab
 from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
@@ -61,7 +62,7 @@ def names(row: Consultation) -> dict[int, str]:
 
 
 def shown(row: Consultation, route: str = "results") -> str:
-    return Client().get(consultation_url(row, route)).content.decode()
+    return read_every_tab(consultation_url(row, route))
 
 
 def test_a_name_given_on_the_page_is_on_the_map_its_table_and_its_file() -> None:

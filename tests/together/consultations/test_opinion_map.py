@@ -20,6 +20,7 @@ from boucle.together.consultations.opinions import queries as opinions_queries
 from boucle.together.consultations.setup.actions import consultation
 from tests.factories import accounts, consultations
 from tests.together.consultations import conversations
+from tests.together.consultations.tabs import read_every_tab
 
 pytestmark = pytest.mark.django_db
 
@@ -31,9 +32,7 @@ def clear_map_cache() -> None:
 
 def content(row: Consultation, name: str, client: Client | None = None) -> str:
     address = reverse(f"consultations:{name}", args=[row.contribution.reference])
-    answer = (client or Client()).get(address)
-    assert answer.status_code == 200
-    return b"".join(answer).decode() if answer.streaming else answer.content.decode()
+    return read_every_tab(address, client)
 
 
 def test_two_camps_are_two_groups_and_what_joins_them_is_found() -> None:

@@ -25,6 +25,7 @@ from boucle.together.consultations.rounds.actions import rounds
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
+from tests.roles import read_main
 from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
@@ -50,6 +51,18 @@ def test_one_person_is_invited_once_and_the_email_is_sent_with_the_round() -> No
     assert [codes.normalize_code(code_in(email)) != "" for email in emails] == [True, True, True]
     emails.update(trouble="post")
     assert client.get(consultation_url(row, "panel")).text.count("message not sent") == 3
+
+
+def test_a_long_panel_is_paged_and_only_the_contacts_shown_are_logged() -> None:
+    row = consultations_factories.consultation(access=Access.PANEL)
+    panel_of(row, 22)
+    client = client_for(consultations_factories.facilitator(row))
+
+    invited = read_main(client.get(consultation_url(row, "panel"))).get("region", "Everybody invited")
+
+    assert len(invited.all("row")) == ContactReading.objects.count() == 20
+    following = read_main(client.get(invited.get("link", "Next")["href"]))
+    assert len(following.get("region", "Everybody invited").all("row")) == 2
 
 
 def code_in(email: OutgoingEmail) -> str:

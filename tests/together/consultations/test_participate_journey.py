@@ -254,7 +254,7 @@ def test_each_form_is_accessible_on_a_phone_empty_and_refused(page: Page) -> Non
         looked_at(page, f"/take-part/{code}/{item.number}/")
         page.get_by_role("button", name="Enregistrer et continuer").click()
         if item.type != ItemType.RANKING:
-            expect(page.locator(".why")).to_be_visible()
+            expect(page.locator("[id$=_error]")).to_be_visible()
             axe.assert_accessible(page, dark=False)
 
 

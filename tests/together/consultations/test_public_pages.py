@@ -294,7 +294,7 @@ def read_all(page: Page, look: Look) -> None:
     page.goto(reverse("consultations:list", args=[place.slug]))
     look(page)
     page.get_by_role("link", name=row.contribution.title).click()
-    expect(page.get_by_role("heading", name="Par quelle règle")).to_be_visible()
+    expect(page.get_by_role("heading", name="Règle de décision")).to_be_visible()
     expect(page.get_by_role("button", name="Participer maintenant")).to_be_visible()
     look(page)
     page.get_by_role("link", name="J’ai déjà un code").click()

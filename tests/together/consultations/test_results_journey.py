@@ -51,6 +51,7 @@ def read_map(page: Page, row: Consultation, code: str) -> None:
     expect(page.get_by_text("Vous avez voté")).to_have_count(0)
     page.goto(f"/take-part/{code}/map/")
     expect(page.get_by_text("Vous avez voté sur 8 phrases")).to_be_visible()
+    page.get_by_role("link", name="Méthode et participation").click()
     with page.expect_download() as given:
         page.get_by_role("link", name="Derniers votes, CSV").click()
     assert given.value.suggested_filename == f"{row.contribution.reference}-votes.csv"
@@ -60,6 +61,7 @@ def read_dots(page: Page, row: Consultation) -> None:
     page.goto(f"/c/{row.contribution.reference}/results/")
     expect(page.get_by_text("Retenue : n° 1, avec 4 points de 3 personnes.").first).to_be_visible()
     expect(page.get_by_text("Non retenue : personne n’a voté pour elle.")).to_be_visible()
+    page.get_by_role("link", name="Méthode et participation").click()
     page.get_by_role("link", name="La liste des reçus : ma feuille est-elle dans le compte ?").click()
     receipt = page.locator("ol code").first.inner_text()
     page.get_by_label("Mon reçu").fill(receipt)
@@ -104,6 +106,7 @@ def test_a_vote_is_accessible_and_shows_its_verdict(page: Page) -> None:
     page.goto(f"/c/{row.contribution.reference}/results/")
     expect(page.get_by_text("Adopté", exact=True)).to_be_visible()
     axe.assert_accessible(page)
+    page.get_by_text("Rapport et données").click()
     page.get_by_role("link", name="Rapport", exact=True).click()
     expect(page.get_by_role("heading", name="Grille de méthode")).to_be_visible()
     axe.assert_accessible(page)

@@ -17,6 +17,7 @@ from boucle.together.consultations.enums import Access, ItemType
 from boucle.together.consultations.models import Code, Coding
 from tests import scenes
 from tests.factories import accounts, consultations
+from tests.together.consultations.tabs import read_every_tab
 from tests.together.consultations.test_anonymity import panel
 from tests.together.consultations.test_facilitate import client_for, consultation_url
 
@@ -118,7 +119,7 @@ def test_only_chosen_and_allowed_quotes_reach_results_report_and_panel(row, desk
     messages_jobs.send_all_due()
     consultations.close(row)
     assert len(mail.outbox) == 8
-    pages = [client_for().get(consultation_url(row, name)).text for name in ("results", "report", "report_json")]
+    pages = [read_every_tab(consultation_url(row, name)) for name in ("results", "report", "report_json")]
     for text in (*pages, mail.outbox[0].body):
         assert "Le suivi manque." in text and f"Citation {allowed.pk}" in text
         assert f"Citation {refused.pk}" not in text and "🙁" not in text
@@ -145,7 +146,9 @@ def test_the_synthesis_and_a_proposal_share_their_quotes(row, desk):
 def test_no_turnout_table_shows_that_a_whole_group_answered(row, desk):
     consultations.close(row)
     for name in ("panel", "consultation", "results"):
-        assert re.search(r"Pompiers.*?3\s(ou\splus|or more)", desk.get(consultation_url(row, name)).text, re.S), name
+        assert re.search(
+            r"Pompiers.*?3\s(ou\splus|or more)", read_every_tab(consultation_url(row, name), desk), re.S
+        ), name
     assert desk.get(consultation_url(row, "results")).context["people"].total.came != 8
 
 

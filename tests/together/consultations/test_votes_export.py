@@ -20,6 +20,7 @@ from boucle.together.consultations.opinions.queries import VoteLog
 from boucle.together.consultations.opinions.views import results
 from tests.factories import contributions
 from tests.together.consultations import conversations
+from tests.together.consultations.tabs import read_every_tab
 
 pytestmark = pytest.mark.django_db
 Row = dict[str, str]
@@ -91,7 +92,7 @@ def test_an_exercise_gives_no_file() -> None:
     conversations.two_camps(row, items)
     reference = row.contribution.reference
     assert Client().get(reverse("consultations:votes_csv", args=[reference])).status_code == 403
-    page = Client().get(reverse("consultations:results", args=[reference])).content.decode()
+    page = read_every_tab(reverse("consultations:results", args=[reference]))
     assert 'votes.csv"' not in page and "ses données ne sont jamais exportées" in page
 
 

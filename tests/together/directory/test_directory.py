@@ -22,6 +22,7 @@ from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, actors, contributions, search, territories
+from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
 
@@ -70,7 +71,7 @@ def read(path: str, status: int = 200, client: Client | None = None) -> str:
 
 def names(place: Territory, query: str = "") -> list[str]:
     html = read(f"/t/{place.slug}/actors/{query}")
-    return re.findall(r'<h2 class="as-h3"><a href="/a/[^"]+">([^<]+)</a></h2>', html)
+    return [link.name for link in read_main(html).all("link") if link["href"].startswith("/a/")]
 
 
 def test_anybody_presents_themselves_without_an_account(place: Territory) -> None:

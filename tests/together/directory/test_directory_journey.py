@@ -22,7 +22,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 def present(page: Page, place: Territory) -> None:
     """Somebody who seeks water, under the name that they chose."""
     page.goto(f"/t/{place.slug}/consultations/")
-    page.get_by_role("link", name="L’annuaire").click()
+    page.get_by_role("main").get_by_role("link", name="Qui fait quoi").click()
     page.get_by_role("link", name="Se présenter").first.click()
     page.get_by_label("vous-même").check()
     page.get_by_label("Nom affiché").fill("Léa Pré")

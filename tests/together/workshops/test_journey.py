@@ -55,7 +55,7 @@ def test_cards_appear_on_every_screen_without_reloading(browser: Browser, live_s
         join(tilleul, made.code, "Tilleul")
         heron.get_by_label("Une idée par carte").fill("Qui prévient les sourds ?")
         heron.get_by_role("button", name="Ajouter au tableau").click()
-        expect(dashboard.locator(".decide")).to_contain_text("1 carte au tableau")
+        expect(dashboard.get_by_role("status").filter(has_text="dans la salle")).to_contain_text("1 carte au tableau")
         for window in (heron, gingko, dashboard):
             expect(window.locator(".board")).to_contain_text("Qui prévient les sourds ?")
         expect(heron.get_by_label("Une idée par carte")).to_have_value("")
@@ -144,7 +144,7 @@ def test_the_cnfpt_process_leads_from_a_vote_to_a_table_and_back(browser: Browse
         phone.get_by_label("Synthèse pour la plénière").fill("Oser tester")
         phone.get_by_role("button", name="Enregistrer la synthèse").click()
         desk.get_by_role("button", name="Passer à l’étape 6").click()
-        expect(desk.locator(".table").first).to_contain_text(re.compile("Oser tester.*Le droit à l’erreur", re.S))
+        expect(desk.locator(".work-table").first).to_contain_text(re.compile("Oser tester.*Le droit à l’erreur", re.S))
 
 
 def test_the_liege_process_compares_four_models_at_one_of_three_tables(

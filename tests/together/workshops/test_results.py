@@ -19,6 +19,7 @@ from boucle.together.workshops.cards.actions import cards, marks
 from boucle.together.workshops.enums import ConsentAnswer
 from boucle.together.workshops.models import Card
 from boucle.together.workshops.steps.actions import editing
+from boucle.together.workshops.steps.tallies import Count, Tally
 from tests.factories import workshops
 from tests.together.workshops.clients import join, press, read, read_pdf, send
 
@@ -125,3 +126,8 @@ def test_the_upgrade_keeps_the_order_of_steps_and_closes_past_votes() -> None:
         (3, False),
         (4, False),
     ]
+
+
+@pytest.mark.parametrize(("dots", "expected"), [([], 0), ([2, 7, 0], 7)])
+def test_the_bars_of_a_vote_are_scaled_to_the_card_with_most_dots(dots: list[int], expected: int) -> None:
+    assert Count([Tally(Card(), [], dots=number) for number in dots]).max_dots == expected

@@ -28,11 +28,12 @@ class ResultTabs:
 
 
 @register.simple_tag(takes_context=True)
-def get_result_tabs(context: Context, **contents: Any) -> ResultTabs:
+def get_result_tabs(context: Context, first_label: str = "", **contents: Any) -> ResultTabs:
     """Offer the chart, then each part whose keyword is truthy. An unknown or empty part shows the chart."""
     request = context["request"]
     offered = [name for name in PARTS if not name or contents.get(name)]
     asked = request.GET.get("part", "")
     part = asked if asked in offered else ""
-    links = [Tab(PARTS[name], request.path + (f"?part={name}" if name else ""), name == part) for name in offered]
+    labels = {**PARTS, "": first_label or PARTS[""]}
+    links = [Tab(labels[name], request.path + (f"?part={name}" if name else ""), name == part) for name in offered]
     return ResultTabs(part, links)
