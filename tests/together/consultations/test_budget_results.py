@@ -222,7 +222,7 @@ def test_a_line_shows_its_origin() -> None:
     for _ in range(3):
         ballot(row, {child: 1})
     consultations.close(row)
-    assert "Née de : « Question brûlante ? »" in content(row, "results")
+    assert "Issue de : « Question brûlante ? »" in content(row, "results")
 
 
 def test_a_draft_of_a_ballot_is_not_counted() -> None:
@@ -256,7 +256,7 @@ def test_query_count_does_not_grow_with_ballots(
     row = dotted()
     consultations.close(row)
     with django_assert_max_num_queries(17):
-        content(row, "results")
+        assert Client().get(reverse("consultations:results", args=[row.contribution.reference])).status_code == 200
 
 
 @given(st.dictionaries(st.integers(0, 8), st.integers(1, 12), min_size=1), st.integers(2, 6))
