@@ -14,6 +14,7 @@ from boucle.foundation.messages import jobs
 
 LINK = re.compile(r"https?://\S+")
 MAX_CLICKS = 12
+ACTION_HEADINGS = {"entrer", "envoyer", "faire"}
 Fields = dict[str, list[str]]
 
 
@@ -28,7 +29,7 @@ class Form:
 
 
 class Page(HTMLParser):
-    """What the page asks: the forms of its `decide` part or its ballot, and links that look like buttons."""
+    """What the page asks: its answer form, the forms of its action section, and links that look like buttons."""
 
     def __init__(self, text: str) -> None:
         super().__init__()
@@ -41,12 +42,13 @@ class Page(HTMLParser):
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         given = {name: value or "" for name, value in attrs}
         marks = given.get("class", "").split()
-        if tag in ("section", "form") and (self.depth or not {"decide", "ballot"}.isdisjoint(marks)):
+        is_action = "data-keep" in given or given.get("aria-labelledby") in ACTION_HEADINGS
+        if tag in ("section", "form") and (self.depth or is_action):
             self.depth += 1
         if tag == "form" and self.depth:
             self.form = Form(given.get("action", ""))
             self.forms.append(self.form)
-        if tag == "a" and "button" in marks and ("quiet" not in marks or self.depth):
+        if tag == "a" and "button" in marks and ("button--quiet" not in marks or self.depth):
             self.links.append(given["href"])
         if self.form is not None:
             self.read(tag, given)

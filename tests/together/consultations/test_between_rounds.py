@@ -18,6 +18,8 @@ from boucle.together.consultations.vote import charts
 from boucle.together.consultations.vote import results as vote_results
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
+from tests.roles import read_main
+from tests.together.consultations.tabs import read_every_tab
 from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("in_english")]
@@ -37,7 +39,7 @@ def test_the_facilitator_alone_reads_results_between_rounds() -> None:
     row = marked(consultations_factories.consultation(), 7, 8, 8, 9, 7)
     client = client_for(consultations_factories.facilitator(row))
     page = client.get(consultation_url(row, "results"))
-    assert "Group decision and level of certainty" in page.content.decode()
+    assert read_main(page).get("region", "Verdicts by proposal").all("listitem")
     assert "Facilitators only until the close" in page.content.decode()
     assert "no-store" in page["Cache-Control"]
     assert client.get(consultation_url(row, "answers_csv")).status_code == 200
@@ -55,9 +57,8 @@ def test_results_between_rounds_are_not_labelled_as_still_changing(method: Metho
     )
     page = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "results")).content.decode()
     assert "Facilitators only until the close" in page and "voting is still open" not in page
-    assert (
-        "Facilitators see those of a finished round"
-        in client_for().get(consultation_url(row, "results")).content.decode()
+    assert "Facilitators see those of a finished round" in read_every_tab(
+        consultation_url(row, "results"), client_for()
     )
 
 
@@ -115,7 +116,7 @@ def test_the_rule_stops_after_its_rounds() -> None:
         rounds.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=row.items.all())
     assert next_step.get_next_step(row, list(row.rounds.all())).route == "close"
     consultations_factories.close(row)
-    assert "There is 1 round at most." in client_for().get(consultation_url(row, "results")).content.decode()
+    assert "There is 1 round at most." in read_every_tab(consultation_url(row, "results"), client_for())
 
 
 def test_the_rule_stops_once_every_result_is_steady() -> None:
@@ -147,7 +148,7 @@ def test_an_empty_last_round_hides_nothing_of_the_one_before(method: Method, kin
     consultations_factories.close(row)
     item.refresh_from_db()
     assert item.verdict == settled
-    page = client_for().get(consultation_url(row, "results")).content.decode()
+    page = read_every_tab(consultation_url(row, "results"), client_for())
     assert "5 people voted" in page if method == Method.VOTE else item.text in page
     assert "Nobody voted" not in page
     if method == Method.DELPHI:
@@ -185,9 +186,7 @@ def test_lines_tied_for_the_last_place_are_reported_as_tied() -> None:
     assert [line.item.text for line in found.winners] == ["Lampes"]
     assert [line.item.text for line in found.tied] == ["Radios", "Bancs"]
     assert "“Radios” and “Bancs” are tied, and there is room for 1 of them" in presentation.format_summary(found)
-    assert (
-        client_for().get(consultation_url(row, "results")).content.decode().count("the decision will settle it.") == 2
-    )
+    assert read_every_tab(consultation_url(row, "results"), client_for()).count("the decision will settle it.") == 2
 
 
 def test_a_consent_of_a_few_among_many_is_none() -> None:

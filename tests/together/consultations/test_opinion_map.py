@@ -206,7 +206,7 @@ def test_query_count_does_not_grow_with_votes(
     conversations.two_camps(row, items)
     maps.refresh_map(row)
     with django_assert_max_num_queries(16):
-        content(row, "results")
+        assert Client().get(reverse("consultations:results", args=[row.contribution.reference])).status_code == 200
 
 
 def test_families_of_participants_are_compared_with_the_population() -> None:

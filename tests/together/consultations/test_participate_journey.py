@@ -93,7 +93,7 @@ def vote_on_all(page: Page) -> None:
     page.get_by_role("button", name="Je passe").click()
     expect(page.get_by_text("Vous avez voté sur tout")).to_be_visible()
     assert sorted(Vote.objects.values_list("value", flat=True)) == [-1, 0, 1]
-    page.get_by_role("link", name="Mes votes, pour en changer un").click()
+    page.get_by_role("link", name="Modifier mes votes").click()
     page.get_by_role("button", name=re.compile("Je passe$")).first.click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Mes votes")
 
