@@ -112,7 +112,7 @@ def test_a_three_round_delphi_is_completed_from_its_emails(asked_group: Group) -
         group.everybody(*({"value": str(mark)} for mark in (1, 9, 2, 8, 1, 9)))
         seen = group.people[0].seen
         assert "Née de 6 réponses libres d’un tour précédent" in seen and "Une lampe, dit quelqu’un." in seen
-        assert "Votre saisie" in seen or "Une lampe dans l’escalier." in seen
+        assert "Vos réponses précédentes" in seen or "Une lampe dans l’escalier." in seen
         assert group.sent() == 6
         consultations_factories.close_round(group.row.rounds.get(number=2))
     with days(14):

@@ -78,7 +78,7 @@ def test_one_browser_joins_an_open_vote_once(page: Page) -> None:
     page.set_viewport_size(PHONE)
     for visit in range(2):
         page.goto(f"/c/{row.contribution.reference}/")
-        press_on_first_screen(page.get_by_role("button", name="Participer", exact=True))
+        press_on_first_screen(page.get_by_role("button", name="Participer maintenant"))
         if visit == 0:
             press_on_first_screen(page.get_by_role("link", name="Commencer"))
             page.get_by_role("radio").first.check()

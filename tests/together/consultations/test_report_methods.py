@@ -214,7 +214,7 @@ def test_the_report_of_dots_gives_the_reason_of_each_line_and_other_rules() -> N
     check_whole(row, found)
     winners = [["1. Idée 1", "4 points de 3 personnes", "Retenue : n° 1, avec 4 points de 3 personnes."]]
     assert rows(found, "Ce qui est retenu") == winners
-    assert rows(found, "Le compte, et pourquoi")[2] == [
+    assert rows(found, "Classement et motifs")[2] == [
         "3. Idée 3",
         "0 personne",
         "Non retenue : personne n’a voté pour elle.",
