@@ -17,7 +17,7 @@ from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
 RECENT_PERIOD = timedelta(hours=1)
-MAX_ENTRIES = 12
+MAX_ENTRIES = 6
 
 
 @dataclass(frozen=True)
@@ -57,7 +57,7 @@ def list_changes(room: Room) -> list[Change]:
             f"{reverse('watch:report_tasks', args=[room.pk])}?{done}",
         ),
     ]
-    return sorted(changes, key=lambda change: change.count == 0)
+    return [change for change in changes if change.count]
 
 
 def list_latest_entries(room: Room) -> QuerySet[LogEntry]:

@@ -128,7 +128,7 @@ def list_unlocated(room: Room) -> list[UnlocatedItem]:
     ]
     for shelter in room.shelters.filter(closed_at=None, lat=None):
         items.append(UnlocatedItem(_("shelter"), shelter.name, reverse("watch:shelters", args=[room.pk])))
-    signals = room.signals.filter(queue.OPEN, lat=None).order_by(*queue.ORDER)
+    signals = room.signals.filter(queue.OPEN, lat=None).order_by(*queue.build_order())
     for signal in signals[:MAX_UNLOCATED]:
         items.append(UnlocatedItem(_("Signal"), signal.title, reverse("watch:signal", args=[room.pk, signal.pk])))
     tasks = _select_tasks(room).filter(point_lat=None)
@@ -146,7 +146,7 @@ def _list_signal_places(room: Room) -> list[Place]:
     # A confirmed road closure stays on the map while its notice is public, even after its signal has ended.
     waiting = room.signals.filter(Q(ended_at=None) | (closed & is_published), merged_into=None, lat__isnull=False)
     shown = waiting.exclude(Q(rung=VerificationLevel.DENIED) | Q(reading=MessageCategory.NOISE, is_sorted=True))
-    shown = shown.order_by(Case(When(closed, then=0), default=1), *queue.ORDER)
+    shown = shown.order_by(Case(When(closed, then=0), default=1), *queue.build_order())
     places = []
     for signal in shown[:MAX_SIGNALS]:
         assert signal.lat is not None and signal.lon is not None

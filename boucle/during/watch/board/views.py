@@ -12,17 +12,17 @@ from boucle.during.watch import queries
 from boucle.during.watch.board import key_figures, overview, places
 from boucle.during.watch.log.handover import queries as handover_queries
 from boucle.during.watch.open_items.queries import count_emergencies, list_open_items
+from boucle.during.watch.open_items.ranking import rank_items
 from boucle.during.watch.open_items.scope import ScopedCount
 from boucle.during.watch.open_items.views import build_real_crisis_warning
 from boucle.during.watch.queries import is_exercise
-from boucle.during.watch.signals.forms import CallForm
 from boucle.during.watch.sources import coverage
 from boucle.during.watch.sources import queries as sources_queries
 from boucle.during.watch.sources.gauges import queries as gauges_queries
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import clock, fragment_cache, ids
 
-MAX_EMERGENCIES_ON_TOP = 2  # as many as fit on a phone without scrolling
+MAX_ITEMS = 6
 
 
 @require_safe
@@ -38,11 +38,8 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
         if is_exercise(room):  # the warning depends on the reader's rights, so it cannot be in the cached HTML
             html = render_to_string("watch/open_items/real_crisis.html", build_real_crisis_warning(ctx.user)) + html
         return HttpResponse(html)
-    call_form = CallForm()
-    del call_form.fields["text"].widget.attrs["autofocus"]
     shortcuts = {
         "entry_key": ids.uuid7(),
-        "call_form": call_form,
         "first_steps": key_figures.get_first_steps(room),
         "seat_places": [each for each in handover_queries.list_role_seats(room) if each.seats != [ctx.seat]],
     }
@@ -60,9 +57,6 @@ def _build_context(ctx: RoomContext) -> dict[str, Any]:
     territory = room.situation.territory
     shown = places.list_places(room, queries.list_unmet_needs(room, ctx.user))
     groups = list_open_items(situation=room.situation)
-    emergencies = [item for group in groups if group.kind != "task" for item in group.items if item.is_urgent]
-    # Only a few emergencies are shown at the top, so those of other crises come last.
-    emergencies.sort(key=lambda item: item.situation_id not in (room.pk, None))
     return {
         "room": room,
         "warnings": sources_queries.list_alerts_in_force(territory),
@@ -74,7 +68,7 @@ def _build_context(ctx: RoomContext) -> dict[str, Any]:
         "groups": groups,
         "open_count": sum((group.scoped for group in groups), ScopedCount()),
         "urgent_count": count_emergencies(groups),
-        "emergencies": emergencies[:MAX_EMERGENCIES_ON_TOP],
+        "rows": rank_items(groups)[:MAX_ITEMS],
         "alerts": overview.list_alerts_in_force(room),
         "is_exercise": queries.is_exercise(room),
         "lines": list(overview.list_latest_entries(room)),

@@ -43,7 +43,7 @@ def _build_signal_source() -> ItemSource:
     return ItemSource(
         kind="signal",
         label=_("Signals"),
-        rows=rows.order_by(*queue.ORDER),
+        rows=rows.order_by(*queue.build_order()),
         build=_build_signal_item,
         territory_field="room__situation__territory",
         situation_field="room__situation",

@@ -1,6 +1,6 @@
 """Query the triage queue of signals (groups of messages about one event).
 
-Emergencies come first, then unread signals, then the rest. Dismissed signals come last.
+Signals follow the severities of `open_items.ranking`: emergencies, overdue signals, then the rest.
 """
 
 from collections.abc import Mapping
@@ -18,27 +18,19 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.queries import match_within
 
 MAX_SHOWN = 50  # messages on the page of a signal
 UNREAD_ORDER = ("-is_urgent", "-id")
 
-PAGE_SIZE = 50
+PAGE_SIZE = 25
+MAX_BESIDE = 10  # signals listed beside the open one
 MAX_UNREAD_IN_ROW = 4
 DISMISSED = Q(reading=MessageCategory.NOISE, is_sorted=True) | Q(rung=VerificationLevel.DENIED)
 OPEN = Q(ended_at=None, merged_into=None) & ~DISMISSED
 UNREAD = Q(unread_since__isnull=False)
 URGENT = Q(urgency=Urgency.HIGH)
-RANK = Case(
-    When(DISMISSED, then=6),
-    When(URGENT & UNREAD, then=0),
-    When(URGENT, then=1),
-    When(UNREAD & Q(is_borderline=True), then=2),
-    When(UNREAD, then=3),
-    When(reading=MessageCategory.NOISE, then=5),
-    default=4,
-)
-ORDER = (RANK, "-urgency", "-voices", "first_at", "id")
 CLAIM_LABELS = {"nobody": _("nobody"), "me": _("me"), "somebody": _("somebody")}
 
 
@@ -93,6 +85,27 @@ class QueuePage:
         return (self.page - 1) * PAGE_SIZE + 1
 
 
+def build_order() -> tuple[Any, ...]:
+    """Return the arguments of `order_by` that put the gravest signal first, and dismissed ones last."""
+    has_task = Exists(Task.objects.open().filter(signals=OuterRef("pk"), is_refused=False))
+    is_late = Q(attention_at__lte=clock.now()) & (UNREAD | (Q(reading=MessageCategory.REQUEST) & ~has_task))
+    rank = Case(
+        When(DISMISSED, then=7),
+        When(URGENT & UNREAD, then=0),
+        When(URGENT, then=1),
+        When(UNREAD & Q(is_borderline=True), then=2),
+        When(is_late, then=3),
+        When(UNREAD, then=4),
+        When(reading=MessageCategory.NOISE, then=6),
+        default=5,
+    )
+    return rank, "-urgency", "-voices", "first_at", "id"
+
+
+def list_first_signals(room: Room) -> list[Signal]:
+    return list(room.signals.filter(OPEN).order_by(*build_order())[:MAX_BESIDE])
+
+
 def parse_filters(query: Mapping[str, str]) -> Filters:
     chosen = {name: query.get(name, "") for name, values in ALLOWED_VALUES.items() if query.get(name) in values}
     return Filters(**chosen, words=query.get("q", "").strip()[:100], is_over=query.get("over") == "1")
@@ -107,7 +120,9 @@ def load_queue_page(room: Room, user: User, filters: Filters, page: int = 1) -> 
     page = min(max(page, 1), pages)
     start = (page - 1) * PAGE_SIZE
     rows = list(
-        shown.order_by(*ORDER).prefetch_related(prefetch_unread(MAX_UNREAD_IN_ROW + 1))[start : start + PAGE_SIZE]
+        shown.order_by(*build_order()).prefetch_related(prefetch_unread(MAX_UNREAD_IN_ROW + 1))[
+            start : start + PAGE_SIZE
+        ]
     )
     unclaimed = shown.filter(match_unclaimed()).count()
     return QueuePage(rows, counts, count, unclaimed, page, pages)

@@ -4,7 +4,7 @@ from typing import Any
 
 from django import template
 
-from boucle.during.watch.open_items import views
+from boucle.during.watch.open_items import ranking, views
 from boucle.during.watch.open_items.queries import ItemGroup
 from boucle.foundation.accounts.models import User
 
@@ -17,8 +17,8 @@ def load_open_items(user: User) -> dict[str, Any]:
 
 
 @register.filter
-def has_emergencies(groups: list[ItemGroup]) -> bool:
-    return any(group.urgent_rows for group in groups)
+def rank_items(groups: list[ItemGroup]) -> list[ranking.RankedItem]:
+    return ranking.rank_items(groups)
 
 
 @register.inclusion_tag("watch/open_items/real_crisis.html")

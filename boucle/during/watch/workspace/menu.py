@@ -1,7 +1,7 @@
 """The menu of a crisis workspace. It replaces the staff menu on every page that belongs to a situation."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from django.http import HttpRequest
@@ -43,6 +43,7 @@ class Section:
     label: Any  # lazy
     icon: str
     pages: Sequence[Page]
+    short_label: Any = ""  # lazy
 
 
 SECTIONS = (
@@ -51,7 +52,6 @@ SECTIONS = (
         "layout-dashboard",
         (
             Page(_("Overview"), "watch:board", (f"{WATCH}.board.views", f"{WATCH}.open_items")),
-            Page(_("Operational map"), "watch:map", (f"{WATCH}.zones",)),
             Page(_("Handover"), "watch:handover", (f"{WATCH}.log.handover",)),
             Page(
                 _("End of the crisis"),
@@ -62,11 +62,7 @@ SECTIONS = (
             ),
             Page(_("Debrief"), "watch:debrief", ("boucle.after.lessons.debrief",)),
         ),
-    ),
-    Section(
-        _("Log"),
-        "scroll-text",
-        (Page(_("Log"), "watch:log", (f"{WATCH}.log",)),),
+        short_label=pgettext_lazy("tab bar", "Overview"),
     ),
     Section(
         _("Signals"),
@@ -84,7 +80,7 @@ SECTIONS = (
         "list-checks",
         (
             Page(
-                _("Tasks and roll call"),
+                _("Tasks"),
                 "watch:tasks",
                 (
                     f"{WATCH}.workspace.views.tasks",
@@ -97,6 +93,7 @@ SECTIONS = (
             Page(_("Field staff"), "watch:field_staff", (f"{WATCH}.workspace.views.field_staff.field_staff_list",)),
         ),
     ),
+    Section(_("Map"), "map", (Page(_("Map"), "watch:map", (f"{WATCH}.zones",)),)),
     Section(
         pgettext_lazy("workspace", "People"),
         "users",
@@ -145,6 +142,7 @@ SECTIONS = (
             ),
         ),
     ),
+    Section(_("Log"), "scroll-text", (Page(_("Log"), "watch:log", (f"{WATCH}.log",)),)),
 )
 
 
@@ -178,7 +176,9 @@ def build_workspace(request: HttpRequest) -> Workspace | None:
         if links:
             is_current, count = any(link.is_current for link in links), sum(link.count for link in links)
             children = [link for link in links if link.label != section.label] if links[1:] else []
-            menu.append(NavLink(section.label, links[0].url, is_current, count, children, section.icon))
+            link = NavLink(section.label, links[0].url, is_current, count, children, section.icon, section.short_label)
+            is_urgent = section.pages[0].route == "watch:signals" and counts["emergencies"] > 0
+            menu.append(replace(link, is_urgent=is_urgent))
     return Workspace(situation, menu)
 
 
@@ -213,6 +213,7 @@ def _count_waiting(situation: Situation) -> dict[str, int]:
     return count_together(
         {
             "watch:signals": signals,
+            "emergencies": signals.filter(queue.URGENT),
             "watch:tasks": Task.objects.open().filter(situation=situation),
             "watch:resources": resources_queries.select_idle_commitments(situation.pk),
             "exchange:board": needs,

@@ -28,7 +28,7 @@ MAX_NAMED_STREETS = 3  # in the title of a drawing that staff did not name
 class ZoneForm(KeyedForm):
     kind = forms.TypedChoiceField(
         coerce=ZoneKind,
-        label=gettext_lazy("What to show"),
+        label=gettext_lazy("What to record"),
         choices=[(kind.value, capfirst(kind.label)) for kind in ZoneKind if kind != ZoneKind.OUTAGE],
         initial=ZoneKind.ROAD.value,
         widget=forms.RadioSelect,

@@ -16,17 +16,12 @@ from boucle.foundation.tasks.models import Step, Task
 
 register = template.Library()
 
-STATUS_CLASSES = {
-    TaskStatus.TO_DO: "closed",
-    TaskStatus.UNDER_WAY: "held",
-    TaskStatus.DONE: "published",
-    TaskStatus.DROPPED: "archived",
-}
+STATUS_TONES = {TaskStatus.UNDER_WAY: "info", TaskStatus.DONE: "success"}
 
 
 @dataclass(frozen=True)
 class Badge:
-    css: str  # also sets the shape
+    tone: str
     label: str
     delay: timedelta | None = None  # shown after the label
 
@@ -35,9 +30,9 @@ class Badge:
 def status_badge(task: Task, now: datetime | None = None) -> Badge:
     as_of = now or clock.now()
     if task.is_refused:
-        return Badge("rejected", _("could not be done, to be reassigned"))
+        return Badge("danger", _("could not be done, to be reassigned"))
     if engine.is_late(task, as_of) and task.due_at is not None:
-        return Badge("stale", _("late by"), as_of - task.due_at)
+        return Badge("warning", _("late by"), as_of - task.due_at)
     labels = {
         TaskStatus.TO_DO: pgettext("task", "to do"),
         TaskStatus.UNDER_WAY: pgettext("task", "under way"),
@@ -46,7 +41,7 @@ def status_badge(task: Task, now: datetime | None = None) -> Badge:
         else pgettext("task", "done"),
         TaskStatus.DROPPED: pgettext("task", "dropped"),
     }
-    return Badge(STATUS_CLASSES[TaskStatus(task.standing)], labels[TaskStatus(task.standing)])
+    return Badge(STATUS_TONES.get(TaskStatus(task.standing), ""), labels[TaskStatus(task.standing)])
 
 
 @register.simple_tag

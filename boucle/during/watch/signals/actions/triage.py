@@ -1,12 +1,14 @@
 """Triage signals (groups of messages about one event): classify, assign tasks, end and reopen."""
 
 from collections.abc import Mapping
+from datetime import time, timedelta
 
 from django.db import transaction
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.classification import classifier
-from boucle.during.watch.enums import MessageCategory, Topic, Urgency
+from boucle.during.watch.enums import Direction, MessageCategory, Topic, Urgency
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import Household, Signal
@@ -27,6 +29,8 @@ CHOICE_FIELDS = {
     "urgency": [str(value) for value in Urgency.values],
 }
 TEXT_FIELD_LIMITS = {"title": 160, "place": 200}
+EMERGENCY_SERVICES = "112"  # the recipient of the log entry that passes a signal on
+MAX_CALL_AGE = timedelta(hours=12)
 
 
 @transaction.atomic
@@ -116,6 +120,27 @@ def assign_task(*, signal: Signal, user: User, role: str = "", title: str, to: s
     entries.create_entry(
         room=locked.room, draft=EntryDraft(text, recipient=task.role, signal=locked), user=user, role=role
     )
+
+
+@transaction.atomic
+def pass_to_emergency_services(*, signal: Signal, user: User, role: str = "", at: time | None = None) -> None:
+    """Log that the emergency services were told of a signal, at the latest local time `at`, or now.
+
+    The signal stays open until somebody knows the outcome.
+    """
+    locked, now = lock_signal(signal, user), clock.now()
+    passed_at = now if at is None else timezone.localtime(now).replace(hour=at.hour, minute=at.minute, second=0)
+    if passed_at > now + timedelta(minutes=1):
+        passed_at -= timedelta(days=1)
+    if passed_at < now - MAX_CALL_AGE:
+        raise NotAllowedError(_("Enter a time within the last twelve hours."))
+    text = _("Signal %(number)d passed to the emergency services.") % {"number": locked.pk}
+    draft = EntryDraft(
+        text, direction=Direction.OUT, recipient=EMERGENCY_SERVICES, happened_at=min(passed_at, now), signal=locked
+    )
+    entries.create_entry(room=locked.room, draft=draft, user=user, role=role)
+    attention.mark_read(locked)
+    live_actions.broadcast(locked.room.channel, what="signal", id=locked.pk, count=0)
 
 
 @transaction.atomic

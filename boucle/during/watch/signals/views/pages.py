@@ -31,6 +31,9 @@ def signal_list(request: HttpRequest, number: int) -> HttpResponseBase:
     context = _build_queue_context(request, ctx)
     if "part" in request.GET:
         return render(request, "watch/signals/waiting.html", {"room": ctx.room, **context})
+    if rows := context["queue"].rows:  # a wide screen opens the gravest signal beside the list
+        rows[0].room = ctx.room
+        context |= _build_signal_context(ctx, rows[0], queue.list_message_rows(rows[0]))
     return render_room(request, ctx, "watch/signals/queue.html", context)
 
 
@@ -56,6 +59,8 @@ def _build_queue_context(request: HttpRequest, ctx: RoomContext) -> dict[str, An
         "category_labels": SHORT_CATEGORY_LABELS.items(),
         "choices": _build_filter_fields(filters),
         "now": clock.now(),
+        "previous": f"?{filters.to_query_string(page=page.page - 1)}" if page.page > 1 else "",
+        "following": f"?{filters.to_query_string(page=page.page + 1)}" if page.page < page.pages else "",
     }
 
 
@@ -98,25 +103,34 @@ def signal_detail(request: HttpRequest, number: int, signal: int) -> HttpRespons
         lifecycle_actions.log_contact_access(
             contacts=[each for row in message_rows for each in row.contacts], reader=ctx.user
         )
-    context = {
+    context = _build_signal_context(ctx, found, message_rows) | {
+        "last_message": last_message,
+        "shows_contacts": "who" in request.GET,
+        "similar_signals": suggestions.list_similar_signals(found),
+        "first_signals": queue.list_first_signals(ctx.room),
+    }
+    return render_room(request, ctx, "watch/signals/signal.html", context)
+
+
+def _build_signal_context(ctx: RoomContext, found: Signal, message_rows: list[queue.MessageRow]) -> dict[str, Any]:
+    lines = list(found.entries.select_related("strike").order_by("-number")[:10])
+    passed = (line for line in lines if line.recipient == triage.EMERGENCY_SERVICES and not hasattr(line, "strike"))
+    return {
         "signal": found,
+        "passed": next(passed, None),
         "message_rows": message_rows,
         "reply_keys": _build_reply_keys(ctx, message_rows),
         "max_reply_length": sms.MAX_REPLY_LENGTH,
-        "last_message": last_message,
         "more": found.messages_count - len(message_rows),
-        "shows_contacts": "who" in request.GET,
         "has_contacts": any(row.contacts for row in message_rows),
-        "lines": list(found.entries.order_by("-number")[:10]),
+        "lines": lines,
         "point": triage.format_coordinates(found),
         "tasks": list(found.tasks.all()),
         "can_assign": accounts_rules.can_coordinate(ctx.user, ctx.room.situation.territory_id),
-        "similar_signals": suggestions.list_similar_signals(found),
         "category_labels": SHORT_CATEGORY_LABELS.items(),
         "topics": Topic.choices,
         "urgencies": list(Urgency.choices)[::-1],
     }
-    return render_room(request, ctx, "watch/signals/signal.html", context)
 
 
 @require_safe

@@ -100,11 +100,17 @@ def _assign_posted_task(request: HttpRequest, ctx: RoomContext, signal: Signal) 
         messages.warning(request, _("This task has no place. Add one to the signal: the team will be sent it."))
 
 
+def _pass_to_emergency_services(request: HttpRequest, ctx: RoomContext, signal: Signal) -> None:
+    at = forms.TimeField(required=False).clean(request.POST.get("at"))
+    triage.pass_to_emergency_services(signal=signal, user=ctx.user, role=ctx.role, at=at)
+
+
 HANDLERS: dict[str, Callable[[HttpRequest, RoomContext, Signal], Signal | None]] = {
     "end": lambda request, ctx, signal: triage.end_signal(
         signal=signal, user=ctx.user, role=ctx.role, outcome=request.POST.get("outcome", "")
     ),
     "reopen": lambda request, ctx, signal: triage.reopen_signal(signal=signal, user=ctx.user),
+    "pass": _pass_to_emergency_services,
     "task": _assign_posted_task,
     "join": _merge_with_posted_signal,
     "take_out": lambda request, ctx, signal: membership.split_message(

@@ -3,7 +3,7 @@
 (() => {
   const board = document.querySelector("#board");
   const PAUSE = 1000; // milliseconds between reloads while events keep coming
-  const MOST = 12, LONGEST = 160;
+  const MOST = 6, LONGEST = 160;
   let heard = []; // lines that the next answer may not have yet
   let timer = 0;
 
@@ -29,16 +29,18 @@
   });
 
   function showLine(line) {
-    const list = board.querySelector("#latest");
+    const list = document.querySelector("#latest");
     if (line.number <= Number(list.dataset.last)) return;
     list.dataset.last = line.number;
     const item = document.createElement("li");
-    const hour = document.createElement("strong");
+    const hour = document.createElement("time");
     const clock = new Date(line.happened_at).toLocaleTimeString("en-GB", { timeZone: board.dataset.zone, timeStyle: "short" });
     hour.textContent = document.documentElement.lang.startsWith("fr") ? clock.replace(/^0?(\d+):/, "$1\u00a0h\u00a0") : clock;
     const text = line.text.length > LONGEST ? `${line.text.slice(0, LONGEST - 1)}…` : line.text;
-    item.append(hour, ` ${text}${line.role ? ` (${line.role})` : ""}`);
-    if (line.priority) item.className = "urgent";
+    const words = document.createElement("div");
+    if (line.priority) words.append(Object.assign(document.createElement("span"), { className: "badge is-warning", textContent: list.dataset.urgent }));
+    words.append(` ${text}${line.role ? ` (${line.role})` : ""}`);
+    item.append(hour, words);
     list.querySelector(".none")?.remove();
     list.prepend(item);
     while (list.children.length > MOST) list.lastElementChild.remove();
