@@ -22,7 +22,7 @@ from boucle.during.watch.sources.gauges import queries as gauges_queries
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import clock, fragment_cache, ids
 
-MAX_ITEMS = 6
+MAX_ITEMS = 5
 
 
 @require_safe

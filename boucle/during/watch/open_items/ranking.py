@@ -11,6 +11,7 @@ from boucle.foundation.core.open_items import OpenItem, if_past
 
 ICONS = {"signal": "inbox", "task": "list-checks", "log_entry": "scroll-text", "alert": "megaphone", "shelter": "house"}
 ICONS |= {"need": "hand-helping", "welfare_call": "phone", "alert_calls": "phone", "commitment": "truck"}
+REPORTED_KINDS = {"signal", "need", "welfare_call", "shelter_need"}
 
 
 class Severity(IntEnum):
@@ -62,7 +63,7 @@ def rank_items(groups: Iterable[ItemGroup]) -> list[RankedItem]:
 
 
 def _build_sort_key(row: RankedItem) -> tuple[Severity, bool, bool, bool, float]:
-    # A task comes after the reports of the same severity, since somebody was already asked to act.
+    # At the same severity, what somebody reported or asked for comes before the crisis team's own work.
     deadline = row.late_since or row.item.due_at
     when = deadline.timestamp() if deadline else float("inf")
-    return row.severity, row.is_elsewhere, row.late_since is None, row.group.kind == "task", when
+    return row.severity, row.is_elsewhere, row.late_since is None, row.group.kind not in REPORTED_KINDS, when

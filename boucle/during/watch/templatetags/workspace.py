@@ -7,11 +7,10 @@ from django import template
 from django.forms import BaseForm
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.activation.board import Lane
 from boucle.during.exchange.models import Callee, Campaign
 from boucle.during.watch import actions
 from boucle.during.watch.alerts import approvers
-from boucle.during.watch.models import FieldMember, Household, PublicAlert, Room, Seat
+from boucle.during.watch.models import FieldMember, Household, PublicAlert, Room
 from boucle.during.watch.shelters import vulnerable
 from boucle.during.watch.workspace import queries
 from boucle.during.watch.workspace.forms import TaskForm
@@ -20,7 +19,6 @@ from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import phones
 from boucle.foundation.core.shortcuts import build_shared_url
-from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
@@ -107,17 +105,3 @@ def last_override_reason(room: Room, user: User) -> str:
 @register.simple_tag
 def find_refused(tasks: Iterable[Task]) -> Task | None:
     return next((task for task in tasks if task.is_open and task.is_refused), None)
-
-
-@register.simple_tag
-def order_lanes(lanes: Iterable[Lane], situation: Situation, user: User) -> list[Lane]:
-    """Order a task board's roles: those with a rescue to carry out, the user's own, then those that are late."""
-    seats = Seat.objects.filter(room=situation.pk, user=user, until=None)
-    own = {fold(role) for role in seats.values_list("role", flat=True)}
-
-    def build_key(lane: Lane) -> tuple[bool, ...]:
-        waiting = [line.task for line in lane.lines if line.task.is_open]
-        is_own = fold(lane.role) in own or any(task.owner_id == user.pk for task in waiting)
-        return not waiting, not any(task.is_rescue for task in waiting), not is_own, not lane.tally.late_open
-
-    return sorted(lanes, key=build_key)

@@ -24,6 +24,7 @@ from boucle.during.watch.views import RoomContext, get_room_context, render_room
 from boucle.foundation.core import downloads, page_cache
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.actions import contact
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.messages.enums import DeliveryState
 
@@ -63,11 +64,12 @@ def report_list(request: HttpRequest, number: int) -> HttpResponseBase:
 def create_report(request: HttpRequest, number: int) -> HttpResponseBase:
     """Start a draft situation report, or open the existing one."""
     ctx = get_room_context(request, number)
-    created: list[SituationReport] = []
-    form_actions.run_with_message(
-        request, "", lambda: created.append(drafts.get_or_create_draft(room=ctx.room, user=ctx.user))
-    )
-    return redirect("watch:write_report", number, created[0].uid) if created else redirect("watch:reports", number)
+    try:
+        draft = drafts.get_or_create_draft(room=ctx.room, user=ctx.user)
+    except NotAllowedError as error:
+        messages.error(request, str(error))
+        return redirect("watch:reports", number)
+    return redirect("watch:write_report", number, draft.uid)
 
 
 @require_safe
