@@ -79,7 +79,7 @@ def play_evening(evening: Evening) -> None:
     deny_rumour(evening)
     sign_report(evening, "Le barrage est intact : la rumeur est démentie.")
     expect(evening.mayor.locator("h1")).to_contain_text("2")
-    follow(evening.mayor, "Vue d’ensemble")
+    follow(evening.mayor, "Synthèse")
     expect(evening.mayor.locator(".spot-road, .spot-task")).to_have_count(2)
     evening.look(evening.mayor)
     follow(evening.mayor, "Débriefing")
@@ -94,7 +94,10 @@ def play_evening(evening: Evening) -> None:
 
 def follow(page: Page, *links: str) -> None:
     for words in links:
-        page.locator("main, .staff-menu").get_by_role("link", name=words).first.click()
+        link = page.get_by_role("link", name=words)
+        if not link.count():  # on a phone, the rest of the menu is under the tab bar's last link
+            page.get_by_role("link", name="Plus", exact=True).click()
+        link.first.click()
         page.wait_for_load_state()
 
 
@@ -114,6 +117,7 @@ def take_call(evening: Evening) -> None:
     follow(mayor, "Signalements")
     evening.look(mayor)
     follow(mayor, "coincé dans sa cave")
+    follow(mayor, "Envoyer une équipe")
     press(mayor, "Confier cette action", title="Sortir le voisin de sa cave", to="Pompiers")
     evening.look(mayor)
 
@@ -137,9 +141,10 @@ def send_alert(evening: Evening) -> None:
     writer.locator("[name=ready]").first.check()
     evening.look(writer)
     press(writer, "Prévisualiser", headline="La Vesdre déborde, évitez la N61")
-    follow(mayor, "Vue d’ensemble", "La Vesdre déborde")
+    follow(mayor, "Communication", "La Vesdre déborde")
     press(mayor, "Valider et publier")
     evening.look(mayor)
+    mayor.get_by_label("Autres actions").click()
     with mayor.expect_download() as download:
         follow(mayor, "CAP 1.2")
     alert = etree.parse(download.value.path())
@@ -153,7 +158,7 @@ def sign_report(evening: Evening, sentence: str) -> None:
     press(writer, "Commencer le")
     evening.look(writer)
     press(writer, "Soumettre à la signature", changed=sentence)
-    follow(mayor, "Vue d’ensemble", "Point de situation ")
+    follow(mayor, "Synthèse", "Tout voir", "Point de situation ")
     press(mayor, "Signer le point")
     expect(mayor.locator("main")).to_contain_text(sentence)
     evening.look(mayor)
@@ -161,7 +166,7 @@ def sign_report(evening: Evening, sentence: str) -> None:
 
 def write_without_network(evening: Evening) -> None:
     phone, checker, mayor = evening.phone, evening.checker, evening.mayor
-    follow(mayor, "Vue d’ensemble")
+    follow(mayor, "Synthèse")
     for page in (phone, checker):
         follow(page, "Main courante")
     evening.reach_minute(8)

@@ -11,7 +11,6 @@ from datetime import timedelta
 
 import pytest
 from django.test import Client, override_settings
-from lxml import html
 
 from boucle.commons.moderation.actions import close
 from boucle.during.exchange import actions as exchange_actions
@@ -31,6 +30,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import jobs as messages_jobs
 from tests import scenes
 from tests.factories import contributions, exchange, watch
+from tests.roles import read_main
 
 STEPS = 50
 SEEDS = range(40 if os.environ.get("ALL") else 1)
@@ -163,10 +163,10 @@ class Night:
 
     def list_violations(self):
         with clock.freeze(self.now):
-            page = html.fromstring(self.client.get("/open-items/").text)
+            page = read_main(self.client.get("/open-items/"))
         shown = {}
-        for row in page.xpath("//*[@class='open-items']//ol/li"):  # a need and its callback share a URL
-            shown.setdefault(row.xpath("a/@href")[0], row.text_content())
+        for row in page.all("listitem"):  # a need and its callback share a URL
+            shown.setdefault(row.all("link")[0]["href"], row.text)
         expected = [
             (f"/room/{message.room_id}/signals/{message.signal_id}/", self.messages[message.pk])
             for message in Message.objects.filter(pk__in=self.messages)

@@ -160,7 +160,7 @@ def test_an_exercise_report_goes_to_participants_and_is_marked_everywhere() -> N
     (sent,) = send_emails()
     assert sent.to == ["mairie@boucle.example"] and sent.subject.startswith("[Exercice]")
     assert "CECI EST UN EXERCICE" in str(sent.body)
-    assert 'class="work exercise"' in Client().get(find_links(sent)[0]).content.decode()
+    assert "<title>[Exercice]" in Client().get(find_links(sent)[0]).content.decode()
     assert orjson.loads(edxl.export_json(report))["distributionStatus"] == "Exercise"
     assert b"<de:distributionStatus>Exercise</de:distributionStatus>" in edxl.export_xml(report)
     assert pdf.export_pdf(report).startswith(b"%PDF")

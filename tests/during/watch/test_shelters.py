@@ -34,6 +34,7 @@ from tests import scenes
 from tests.during.watch.test_alerts import send, write
 from tests.factories import accounts, contributions, plan_entries, plans, situations, territories, watch
 from tests.factories.lesson_pages import client_for
+from tests.roles import read_main
 
 
 @scenes.scene
@@ -73,7 +74,7 @@ def test_a_private_refuge_opens_once_and_is_public_without_its_keyholder(crew, m
     keyholder = lifecycle_actions.ContactDetails(name="Gardien", phone="06 39 98 11 22")
     refuge = add_entry(crew, Content.REFUGES, keyholder, name="Salle Brel", is_open=False, lat=45.73, lon=4.91)
     territory, room = crew.room.situation.territory, f"/room/{crew.room.pk}/"
-    assert "publier son adresse" in mayor.get(room).text
+    assert "rend son adresse publique" in mayor.get(room).text
     assert client_for(crew.phone).post(f"{room}shelters/", {"refuge": refuge.pk}).status_code == 403
     for each in (crew.room, crew.room, another_room(crew)):
         page = mayor.post(f"/room/{each.pk}/shelters/", {"refuge": refuge.pk}, follow=True)
@@ -117,7 +118,7 @@ def test_a_full_shelter_refuses_nobody_and_its_fiche_follows(crew, mayor):
     assert territory.revision > revision and list_public_shelters(territory)[0].free_places == 1
     assert "Ne refusez personne" in arrive(mayor, url, "Diallo", form_key=key).text
     assert occupancies() == [6] and "complet" in Shelter.objects.get().fiche.title
-    assert "6 / 4" in mayor.get(f"/room/{crew.room.pk}/").text
+    assert read_main(mayor.get(f"/room/{crew.room.pk}/")).get("link", "6 / 4")
     mayor.post(url, {"do": "leave", "household": Household.objects.first().pk})
     assert "ouvert" in Shelter.objects.get().fiche.title
     assert not crew.room.entries.filter(text__regex="Martin|Diallo").exists()

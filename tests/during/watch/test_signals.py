@@ -18,6 +18,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
 from tests.factories import watch
 from tests.factories.watch import Crew
+from tests.roles import read_main
 
 
 @scenes.scene
@@ -104,7 +105,7 @@ def test_the_queue_sorts_by_urgency_then_sources_then_age_and_hides_nothing(crew
     client.force_login(crew.phone)
     page = read(client, f"/room/{crew.room.pk}/signals/")
     places = [page.index(said[number]) for number in (1, 3, 2, 0)]
-    assert places == sorted(places) and "Tout (4)" in " ".join(page.split())
+    assert places == sorted(places) and "Tout 4" in read_main(page).get("region", "Type").names("link")
     narrow = read(client, f"/room/{crew.room.pk}/signals/?reading=damage&urgency=2&held=nobody")
     assert (
         said[1] in narrow

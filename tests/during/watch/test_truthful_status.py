@@ -40,7 +40,8 @@ def test_help_is_announced_only_while_somebody_has_started(crew, client):
     agent = create_sender_contact(crew.room, name="Yann")
     tasks_actions.assign_to_contact(tasks=[task], contact=agent)
     page = client.get(tasks_queries.build_contact_path(agent)).text
-    assert page.index(crew.room.situation.name, page.index("<main")) < page.index("Y aller") and "<header" not in page
+    assert page.index(crew.room.situation.name, page.index("<main")) < page.index("Y aller")
+    assert "<header" not in page.partition("<main")[0]
     tasks_actions.update_status_as_contact(task=task, contact=agent, target=TaskStatus.UNDER_WAY)
     assert "a commencé" in describe_response(signal)
     tasks_actions.assign_task(task=task, by=crew.mayor, to=crew.mayor)

@@ -20,6 +20,7 @@ from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
 from tests.factories import accounts, contributions, plan_active, plans, watch
+from tests.roles import read_main, read_page
 
 
 @scenes.scene
@@ -55,7 +56,7 @@ def test_a_crisis_starts_without_a_plan_and_calls_the_members(crew):
     called = OutgoingEmail.objects.filter(template="plan_activated").values_list("user", flat=True)
     assert set(called) == {crew.phone.pk, crew.checker.pk, crew.press.pk}
     client = client_for(crew.phone)
-    assert "1 / 4" in client.get(page.url).text
+    assert read_main(client.get(page.url)).get("link", "1 / 4")
     for url in (f"/room/{situation.pk}/tasks/", f"/activations/{situation.activation.pk}/board/"):
         assert client.get(url).context["roll_call"].silent == 3
 
@@ -106,7 +107,7 @@ def test_only_a_coordinator_starts_a_crisis(crew):
 def test_every_page_of_the_menu_opens_inside_the_workspace(crew):
     client = client_for(crew.mayor)
     menu = client.get(f"/room/{crew.room.pk}/").context["workspace"].menu
-    assert len(menu) <= 7
+    assert len(menu) <= 8
     for link in (link for section in menu for link in section.children or [section]):
         shown = client.get(link.url).context["workspace"].menu
         assert [each.url for section in shown for each in section.children or [section] if each.is_current] == [
@@ -117,7 +118,7 @@ def test_every_page_of_the_menu_opens_inside_the_workspace(crew):
 def test_the_menu_counts_unread_signals_and_hides_what_a_member_cannot_do(crew):
     watch.signal(crew.room, "La cave est inondée")
     page = client_for(crew.phone).get(f"/room/{crew.room.pk}/log/")
-    assert re.search(r"Signalements\s*<b>1</b>", page.text)
+    assert "Signalements 1" in read_page(page).get("region", "Menu principal").names("link")
     assert "/close/" not in client_for(crew.phone).get(f"/room/{crew.room.pk}/").text
 
 
