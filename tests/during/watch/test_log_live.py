@@ -41,7 +41,7 @@ def test_entries_written_by_keyboard_alone_appear_on_another_open_page(
         desk.keyboard.press("Enter")
         line = telephone.locator("#ligne-1")
         expect(line).to_contain_text("Le pont est coupé <b>")
-        expect(line.locator(".mark.stale")).to_have_text("urgent")
+        expect(line.get_by_text("urgent", exact=True)).to_be_visible()
         decide(desk)
         expect(telephone.locator("#ligne-2")).to_contain_text("décidé par Maire")
         telephone.locator("#ligne-2 a[data-settles]").click()
@@ -74,7 +74,7 @@ def test_an_open_wall_catches_up_after_each_event(page: Page, live_server: LiveS
     page.goto(f"/room/{crew.room.pk}/")
     for text in ("Rappeler la préfecture", "Rappeler l’école"):
         entries.create_entry(room=crew.room, draft=entries.EntryDraft(text, kind=EntryKind.PROMISE))
-        page.locator("[aria-labelledby=oublis]").get_by_text(text).wait_for()
+        page.get_by_role("region", name="À traiter").get_by_text(text).wait_for()
 
 
 def test_unsent_input_survives_a_page_refresh(page: Page, live_server: LiveServer, crew: Crew) -> None:

@@ -41,6 +41,6 @@ def test_an_area_is_drawn_on_the_map(page, client, live_server):
     page.get_by_role("button", name="Retirer le dernier sommet").click()
     page.locator("[name=event]").select_option("flood")
     page.locator("[name=ready]").first.check()
-    page.locator("form.alert-form > .actions button").click()
+    page.get_by_role("button", name="Prévisualiser").click()
     page.get_by_role("heading", name="Destinataires").wait_for()
     assert len(set(PublicAlert.objects.get().polygon.split())) == 3
