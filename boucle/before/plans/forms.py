@@ -78,6 +78,3 @@ class PlanForm(forms.Form):
         required=False,
     )
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
-
-    def get_plan_fields(self) -> dict[str, Any]:
-        return {name: self.cleaned_data[name] for name in ("name", "introduction", "shared_with")}

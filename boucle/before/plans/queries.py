@@ -34,6 +34,13 @@ def list_territory_plans(place: Territory) -> QuerySet[Plan]:
     return _list_plans().filter(Q(territory=place) | Q(shared_with=place)).distinct().order_by("name", "id")
 
 
+def list_inner_public_plans(place: Territory) -> QuerySet[Plan]:
+    """Return the public plans of the territories inside `place`, except those shared with it."""
+    inside = Within.objects.filter(outside=place).exclude(inside=place).values("inside")
+    plans = Plan.objects.select_related("territory").filter(territory__in=inside, opened_at__isnull=False)
+    return plans.exclude(shared_with=place).order_by("territory__name", "name", "id")
+
+
 def list_sections() -> KindQuerySet[Section]:
     return Section.objects.select_related("contribution__territory", "plan__territory", "parent", "keeper")
 

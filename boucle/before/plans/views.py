@@ -1,6 +1,5 @@
 """Lookups, permission checks and rendering shared by the plan views."""
 
-from dataclasses import dataclass
 from typing import Any
 
 from django.contrib import messages
@@ -80,14 +79,6 @@ def list_tabs(request: HttpRequest, plan: Plan, is_staff: bool | None = None) ->
     return layout.build_tabs(request, links, default=links[0][1])
 
 
-@dataclass(frozen=True)
-class FormPage:
-    title: Any
-    lede: Any
-    button: Any
-    back: str
-
-
 def get_coordinated_territory(request: HttpRequest, slug: str) -> Territory:
     place = or_404(territories_queries.find_by_slug(slug))
     accounts_rules.check_coordinate(request.user, place.pk)
@@ -120,15 +111,14 @@ def _get_section_and_user(request: HttpRequest, reference: str) -> tuple[Section
     return section, current_user.get_member(request)
 
 
-def render_form(
-    request: HttpRequest, form: Any, labels: FormPage, context: dict[str, Any], template: str = "form"
+def render_section_form(
+    request: HttpRequest, form: Any, section: Section, template: str, **context: Any
 ) -> HttpResponse:
-    status = form_actions.get_form_status(form)
-    if "plan" in context:
-        hide_discipline_outside_belgium(form, context["plan"])
-    return render_plan_page(
-        request, f"plans/work/{template}.html", {"form": form, "form_page": labels, **context}, status=status
-    )
+    """Render a form that revises a section. `form_page` does not suit it, because a conflict changes the page."""
+    hide_discipline_outside_belgium(form, section.plan)
+    context = {"form": form, "plan": section.plan, "section": section, "guards_enter": True, **context}
+    context.setdefault("cancel_url", queries.build_section_url(section.contribution.reference))
+    return layout.render_page(request, template, context, status=form_actions.get_form_status(form))
 
 
 def hide_discipline_outside_belgium(form: Any, plan: Plan) -> None:

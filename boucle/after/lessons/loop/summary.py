@@ -17,7 +17,7 @@ STATION_COUNT = 6
 
 @dataclass(frozen=True)
 class Bottleneck:
-    style: str
+    tone: str
     label: str
     meaning: str
     show: str = ""  # `?show=` filter of the register
@@ -148,23 +148,23 @@ def list_bottlenecks(counts: LoopStats) -> list[Bottleneck]:
     bottlenecks = []
     if n := counts.stage(Stage.DECIDED):
         label = ngettext("%(n)s decision without an action", "%(n)s decisions without an action", n)
-        bottlenecks.append(Bottleneck("stuck", label % {"n": n}, _("It needs an owner and a deadline.")))
+        bottlenecks.append(Bottleneck("warning", label % {"n": n}, _("It needs an owner and a deadline.")))
     if n := counts.late:
         label = ngettext("%(n)s overdue action", "%(n)s overdue actions", n)
         bottlenecks.append(
-            Bottleneck("stale", label % {"n": n}, _("The deadline has passed: the owner gets a reminder."))
+            Bottleneck("warning", label % {"n": n}, _("The deadline has passed: the owner gets a reminder."))
         )
     if n := counts.stage(Stage.DONE):
         label = ngettext("%(n)s change to check", "%(n)s changes to check", n)
         bottlenecks.append(
-            Bottleneck("stale", label % {"n": n}, _("Through an exercise, a repeat test or an indicator."))
+            Bottleneck("warning", label % {"n": n}, _("Through an exercise, a repeat test or an indicator."))
         )
     if n := counts.undecided:
         label = ngettext("%(n)s lesson without a decision", "%(n)s lessons without a decision", n)
-        bottlenecks.append(Bottleneck("proposed", label % {"n": n}, _("Awaiting a decision.")))
+        bottlenecks.append(Bottleneck("info", label % {"n": n}, _("Awaiting a decision.")))
     if n := counts.stage(Stage.REFUSED):
         label = ngettext("%(n)s rejected, with a reason", "%(n)s rejected, with reasons", n)
-        bottlenecks.append(Bottleneck("rejected", label % {"n": n}, _("Read the reasons"), "refused"))
+        bottlenecks.append(Bottleneck("", label % {"n": n}, _("Read the reasons"), "refused"))
     return bottlenecks
 
 
@@ -176,13 +176,11 @@ def list_health_indicators(counts: LoopStats) -> list[HealthIndicator]:
     percent, of = "%", _("out of %(n)s")
     total: Any = number_format(round(counts.total_delay)) if counts.total_delay is not None else "–"
     return [
-        HealthIndicator(_format_percentage(counts.owned, counts.tasks), percent, _("of actions have a named owner")),
-        HealthIndicator(total, "", _("days from observation to verification, median")),
+        HealthIndicator(_format_percentage(counts.owned, counts.tasks), percent, _("Actions with an owner")),
+        HealthIndicator(total, "", _("Median days to verification")),
+        HealthIndicator(str(counts.recurring), of % {"n": counts.lessons}, _("Recurring lessons")),
+        HealthIndicator(str(counts.touched), of % {"n": counts.sections}, _("Plan sections affected")),
         HealthIndicator(
-            str(counts.recurring), of % {"n": counts.lessons}, _("already seen elsewhere or earlier: a recurrence")
-        ),
-        HealthIndicator(str(counts.touched), of % {"n": counts.sections}, _("plan sections affected")),
-        HealthIndicator(
-            _format_percentage(counts.residents, counts.witnesses), percent, _("of witnesses are residents")
+            _format_percentage(counts.residents, counts.witnesses), percent, _("Residents among witnesses")
         ),
     ]

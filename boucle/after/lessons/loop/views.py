@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from django.contrib.auth.models import AnonymousUser
 from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponseBase
 from django.views.decorators.http import require_safe
@@ -11,13 +10,12 @@ from boucle.after.lessons import rules
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.loop import queries, summary
 from boucle.after.lessons.queries import lookups
-from boucle.after.lessons.register import views
 from boucle.after.lessons.views import base
 from boucle.foundation.core import page_cache
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
-PAGE_SIZE = 50
+PAGE_SIZE = 10
 
 
 @require_safe
@@ -37,14 +35,9 @@ def _build_loop_context(request: HttpRequest, place: Territory) -> dict[str, Any
         "figure": summary.build_loop_chart(counts) if counts.lessons or counts.witnesses else None,
         "bottlenecks": summary.list_bottlenecks(counts),
         "health": summary.list_health_indicators(counts),
-        **_build_example_context(place),
+        "example": lookups.list_public_lessons(place).filter(stage=Stage.VERIFIED).first(),
         "can_manage": rules.can_manage(place.pk, request.user),
     }
-
-
-def _build_example_context(place: Territory) -> dict[str, Any]:
-    lesson = lookups.list_public_lessons(place).filter(stage=Stage.VERIFIED).select_related("review__territory").first()
-    return {"example": lesson, **views.build_lesson_context(lesson, AnonymousUser())} if lesson is not None else {}
 
 
 @require_safe

@@ -22,7 +22,7 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.core import clock, page_cache
 from boucle.foundation.situations.views import layout
 
-PAGE_SIZE = 50
+PAGE_SIZE = 20
 STAGE_FILTERS = {
     "open": (Stage.OBSERVED, Stage.ANALYSED, Stage.DECIDED, Stage.UNDER_WAY, Stage.DONE),
     "closed": (Stage.VERIFIED,),

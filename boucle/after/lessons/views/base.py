@@ -1,7 +1,6 @@
 """Lookups, decorators and rendering shared by the lesson views."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
@@ -11,22 +10,11 @@ from boucle.after.lessons.models import Lesson
 from boucle.after.lessons.queries import lookups
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 View = Callable[..., HttpResponseBase]
-
-
-@dataclass(frozen=True)
-class FormPage:
-    """The texts around a form. `lede` is the introduction, and `back` is the URL of the "Back" link."""
-
-    title: Any
-    lede: Any
-    button: Any
-    back: str
 
 
 def get_readable_lesson(request: HttpRequest, reference: str) -> Lesson:
@@ -61,12 +49,3 @@ def render_lessons_page(
     request: HttpRequest, template: str, context: dict[str, Any], *, status: int = 200
 ) -> HttpResponse:
     return layout.render_page(request, f"lessons/{template}.html", context, status=status)
-
-
-def render_form(
-    request: HttpRequest, form: Any, form_page: FormPage, context: dict[str, Any], template: str = "form"
-) -> HttpResponse:
-    status = form_actions.get_form_status(form)
-    return render_lessons_page(
-        request, f"work/{template}", {"form": form, "form_page": form_page, **context}, status=status
-    )

@@ -68,7 +68,7 @@ def render_reader_page(
         "routes": {name: f"dominos:{name}{suffix}" for name in READER_ROUTES},
         **extra_context,
     }
-    response = render(request, template, context)
+    response = layout.render_page(request, template, context)
     return set_cache_policy(request, response, inventory, is_whole=is_whole)
 
 

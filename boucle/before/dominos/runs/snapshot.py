@@ -29,7 +29,7 @@ MARK_RADIUS = 14
 
 @dataclass(frozen=True)
 class StateGroup:
-    mark: str  # class in work.css: a shape and a colour
+    tone: str
     title: str
     names: str
 
@@ -51,10 +51,10 @@ def build_snapshot(run: Run, minute: int) -> Snapshot:
     lost, on_reserve = (_sort_by_people(run, np.flatnonzero(flags).tolist()) for flags in (down, reserve_flags))
     count_up = len(run.town.services) - len(lost) - len(on_reserve)
     groups = [
-        StateGroup("stuck", _format_stopped(len(lost)), _format_names(run, lost)),
-        StateGroup("soon", _format_on_reserve(len(on_reserve)), _format_reserve_names(run, on_reserve, minute)),
+        StateGroup("danger", _format_stopped(len(lost)), _format_names(run, lost)),
+        StateGroup("warning", _format_on_reserve(len(on_reserve)), _format_reserve_names(run, on_reserve, minute)),
         StateGroup(
-            "published",
+            "success",
             ngettext("%(count)s running", "%(count)s running", count_up)
             % {"count": formatting.format_number(count_up)},
             "",

@@ -3,9 +3,7 @@
 from typing import Any
 
 from django import forms
-from django.contrib import messages
 from django.http import HttpResponseBase
-from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -38,22 +36,21 @@ class CopyForm(forms.Form):
 def copy_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Copy the public parts of another territory's plan into a new, private plan."""
     place, user = views.get_coordinated_territory(request, slug), request.user
-    form = CopyForm(form_actions.get_post_data(request), sources=queries.list_copyable_plans(place))
-    created: list[Plan] = []
-    if form_actions.run_form_action(
-        form, lambda: created.append(actions.copy_plan(territory=place, user=user, **form.cleaned_data))
-    ):
-        message = _("The plan is copied as private drafts. Reread each one: some of the neighbour’s places may remain.")
-        messages.success(request, message)
-        return redirect("plans:plan", created[0].slug)
-    page = views.FormPage(
+    sources = queries.list_copyable_plans(place)
+    return form_actions.form_page(
+        request,
+        CopyForm,
+        form_options={"sources": sources},
+        template="site/form.html" if sources else "plans/work/nothing_to_copy.html",
         title=_("Copy a neighbour’s plan"),
         lede=_(
             "Its public sections become your private drafts, and credit their source. Its lists of places start"
             " empty, and the places recognised in its text become “[to complete]”."
         ),
-        button=_("Copy the plan"),
-        back=reverse("plans:new", args=[place.slug]),
+        submit_label=_("Copy the plan"),
+        cancel_url=reverse("plans:new", args=[place.slug]),
+        guards_enter=True,
+        save=lambda data: actions.copy_plan(territory=place, user=user, **data),
+        success=_("The plan is copied as private drafts. Reread each one: some of the neighbour’s places may remain."),
+        next_url=lambda plan: reverse("plans:plan", args=[plan.slug]),
     )
-    template = "form" if form.sources else "nothing_to_copy"
-    return views.render_form(request, form, page, {"place": place}, template)

@@ -68,5 +68,8 @@ class ConfirmForm(forms.Form):
                 "unused": [column for column, name in columns.items() if column and not name],
             }
 
+    def clean(self) -> dict[str, Any]:
+        return self.cleaned_data if self.errors else {**self.cleaned_data, "contents": self.get_table_types()}
+
     def get_table_types(self) -> list[str]:
         return [self.cleaned_data[f"table_{index}"] for index in range(len(self.preview.tables))]

@@ -1,5 +1,7 @@
 """Import a document as a new plan: upload it, then preview and confirm."""
 
+from typing import Any
+
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
@@ -23,24 +25,23 @@ MAX_TITLES_SHOWN = 10
 def upload_document(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Upload a docx, odt or PDF document to import as a plan."""
     place, user = views.get_coordinated_territory(request, slug), request.user
-    form = forms.UploadForm(form_actions.get_post_data(request), request.FILES or None)
-    saved: list[Attachment] = []
 
-    def save() -> None:
-        file = form.cleaned_data["file"]
-        content = file.read()
+    def save(data: dict[str, Any]) -> Attachment:
+        content = data["file"].read()
         preview.build_preview(content)  # an unreadable file is not stored
-        saved.append(attachments_actions.add_attachment(plan=None, user=user, name=file.name, content=content))
+        return attachments_actions.add_attachment(plan=None, user=user, name=data["file"].name, content=content)
 
-    if form_actions.run_form_action(form, save):
-        return redirect("plans:import_preview", place.slug, saved[0].pk)
-    page = views.FormPage(
+    return form_actions.form_page(
+        request,
+        forms.UploadForm,
         title=_("Import an existing plan"),
         lede=_("Headings become sections, and tables become lists. You check a preview first. Nothing is published."),
-        button=_("Show the preview"),
-        back=reverse("plans:new", args=[place.slug]),
+        submit_label=_("Show the preview"),
+        cancel_url=reverse("plans:new", args=[place.slug]),
+        guards_enter=True,
+        save=save,
+        next_url=lambda saved: reverse("plans:import_preview", args=[place.slug, saved.pk]),
     )
-    return views.render_form(request, form, page, {"place": place})
 
 
 @member_view("GET", "POST")
@@ -51,27 +52,29 @@ def confirm_import(request: MemberRequest, slug: str, number: int) -> HttpRespon
     if original.plan is not None:
         return redirect("plans:plan", original.plan.slug)
     found = preview.build_preview(bytes(original.content))
-    initial = {"name": found.title or _build_default_name(place)}
-    form = forms.ConfirmForm(form_actions.get_post_data(request), preview=found, initial=initial)
-    results: list[actions.ImportResult] = []
+    fields = found.list_card_fields(place.country)
 
-    def save() -> None:
-        options = {name: form.cleaned_data[name] for name in ("name", "prepares_public_text")}
-        options |= {"original": original, "preview": found, "contents": form.get_table_types()}
-        results.append(actions.import_plan(territory=place, user=user, **options))
+    def save(data: dict[str, Any]) -> actions.ImportResult:
+        options = {name: data[name] for name in ("name", "prepares_public_text", "contents")}
+        result = actions.import_plan(territory=place, user=user, original=original, preview=found, **options)
+        _flash_import_result(request, result)
+        return result
 
-    if form_actions.run_form_action(form, save):
-        _flash_import_result(request, results[0])
-        return redirect("plans:plan", results[0].plan.slug)
-    page = views.FormPage(
+    return form_actions.form_page(
+        request,
+        forms.ConfirmForm,
+        form_options={"preview": found, "initial": {"name": found.title or _build_default_name(place)}},
+        template="plans/work/import_preview.html",
         title=_("Preview of the import"),
         lede=_("The plan will be private, with the original document attached. Check what each table becomes."),
-        button=_("Import the plan"),
-        back=reverse("plans:import_document", args=[place.slug]),
+        submit_label=_("Import the plan"),
+        cancel_url=reverse("plans:import_document", args=[place.slug]),
+        guards_enter=True,
+        preview=found,
+        cards=[(each.title, fields.get(each)) for each in found.cards],
+        save=save,
+        next_url=lambda result: reverse("plans:plan", args=[result.plan.slug]),
     )
-    fields = found.list_card_fields(place.country)
-    context = {"place": place, "preview": found, "cards": [(each.title, fields.get(each)) for each in found.cards]}
-    return views.render_form(request, form, page, context, "import_preview")
 
 
 def _build_default_name(place: Territory) -> str:

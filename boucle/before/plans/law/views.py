@@ -5,7 +5,7 @@ from typing import Any
 from django.conf import settings
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
@@ -24,6 +24,7 @@ from boucle.foundation.core import downloads, page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
 
 ALL_VERDICTS = frozenset(Verdict)
 CALENDAR_CONTENT_TYPE = "text/calendar; charset=utf-8"
@@ -232,4 +233,4 @@ def _render_law_page(
         "parts": views.list_tabs(request, plan),
         **context,
     }
-    return render(request, f"plans/law/{template}.html", context, status=status)
+    return layout.render_page(request, f"plans/law/{template}.html", context, status=status)

@@ -1,6 +1,7 @@
 """Sections of a plan, with their legal points, staff-only text and measures."""
 
 from datetime import date
+from typing import Any
 
 from dateutil.relativedelta import relativedelta
 from django.conf import settings
@@ -15,6 +16,11 @@ from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 from boucle.foundation.situations.enums import Phase
 
 USER = settings.AUTH_USER_MODEL
+PHASE_LABELS: dict[str, Any] = {
+    Phase.BEFORE: _("Before the crisis"),
+    Phase.DURING: _("During the crisis"),
+    Phase.AFTER: _("After the crisis"),
+}
 BLANK_MARKER = "[à compléter"  # marks the blanks that the town must fill in
 
 
@@ -73,6 +79,10 @@ class Section(models.Model):
     @property
     def is_unreviewed_model(self) -> bool:
         return self.is_model and not self.is_approved
+
+    @property
+    def phase_label(self) -> str:
+        return str(PHASE_LABELS.get(self.phase, ""))
 
     @property
     def has_blanks(self) -> bool:

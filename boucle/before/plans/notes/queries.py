@@ -16,12 +16,7 @@ from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.registry import Panel
 
-STYLES = {
-    NoteFate.WAITING: "proposed",
-    NoteFate.ANSWERED: "published",
-    NoteFate.TAKEN: "published",
-    NoteFate.DECLINED: "archived",
-}
+TONES = {NoteFate.WAITING: "info", NoteFate.ANSWERED: "success", NoteFate.TAKEN: "success", NoteFate.DECLINED: ""}
 
 
 @dataclass(frozen=True)
@@ -32,7 +27,7 @@ class NoteDisplay:
     """
 
     note: Note
-    style: str
+    tone: str
     pieces: Sequence[moderation_engine.DiffChunk]
     is_outdated: bool  # the section has changed since the note was written
 
@@ -45,7 +40,7 @@ def list_public_notes(section: Section) -> list[Note]:
     notes = queries.list_notes().published().filter(section=section)
     public_notes = list(notes.order_by("-contribution__published_at", "-contribution"))
     for note in public_notes:
-        note.style = STYLES[NoteFate(note.fate)]  # type: ignore[attr-defined]  # read by the template
+        note.tone = TONES[NoteFate(note.fate)]  # type: ignore[attr-defined]  # read by the template
     return public_notes
 
 
@@ -57,7 +52,7 @@ def list_notes_accepted_into(section: Section) -> list[Note]:
 def build_note_display(note: Note) -> NoteDisplay:
     return NoteDisplay(
         note=note,
-        style=STYLES[NoteFate(note.fate)],
+        tone=TONES[NoteFate(note.fate)],
         pieces=_diff_note(note),
         is_outdated=note.revision != note.section.contribution.number,
     )

@@ -35,8 +35,7 @@ def _list_tags(numbered: NumberedSection) -> Iterator[str]:
     section = numbered.section
     if section.is_unreviewed_model:
         yield _("Model text, not reviewed.").rstrip(".")
-    phase = _("Phase: %(phase)s") % {"phase": section.get_phase_display().lower()} if section.phase else ""
-    shown = (section.get_hazard_display(), phase, section.get_discipline_display())
+    shown = (section.get_hazard_display(), section.phase_label, section.get_discipline_display())
     yield from (capfirst(each) for each in shown if each)
 
 

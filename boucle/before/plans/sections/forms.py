@@ -78,8 +78,9 @@ class SectionForm(VersionedForm):
     )
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
 
-    def get_content(self) -> dict[str, Any]:
-        return {name: self.cleaned_data[name] for name in CONTENT_FIELDS}
+
+def select_content(data: dict[str, Any]) -> dict[str, Any]:
+    return {name: data[name] for name in CONTENT_FIELDS}
 
 
 class AcceptNoteForm(SectionForm):
@@ -115,7 +116,7 @@ class MoveSectionForm(forms.Form):
         assert isinstance(field, forms.ChoiceField)
         field.choices = [("", _("the plan itself")), *((key, node.label) for key, node in self.nodes.items())]
 
-    def get_parent_section(self) -> Section | None:
+    def clean_parent(self) -> Section | None:
         node = self.nodes.get(self.cleaned_data["parent"])
         return node.section if node is not None else None
 

@@ -6,10 +6,9 @@ from typing import Any
 
 from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
-from django.utils.formats import date_format, number_format
-from django.utils.text import capfirst
+from django.utils.formats import date_format
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext, pgettext
+from django.utils.translation import ngettext
 
 from boucle.before.plans import queries
 from boucle.before.plans.enums import Mark
@@ -52,9 +51,9 @@ def format_plan_summary(tree: PlanTree, changed: list[ChangedSection]) -> str:
     number = len(tree.nodes)
     if not number:
         return _("No section yet.")
-    total = ngettext("%(count)s section.", "%(count)s sections.", number) % {"count": _spell_number(number)}
+    total = ngettext("%(count)s section.", "%(count)s sections.", number) % {"count": number}
     last = changed[0] if changed else None
-    parts = [capfirst(total), _format_status_counts(tree), _format_last_change(last)]
+    parts = [total, _format_status_counts(tree), _format_last_change(last)]
     return " ".join(each for each in parts if each)
 
 
@@ -67,20 +66,20 @@ def _format_status_counts(tree: PlanTree) -> str:
         )
         return message % {"count": blanks} if blanks else _("All are up to date.")
     parts = [_format_status_count(mark, counts[mark]) for mark in Mark if counts[mark]]
-    return capfirst(", ".join(parts)) + "."
+    return ", ".join(parts) + "."
 
 
 def _format_status_count(mark: Mark, number: int) -> str:
-    params = {"count": _spell_number(number)}
+    params = {"count": number}
     if mark == Mark.CURRENT:
-        return ngettext("%(count)s is up to date", "%(count)s are up to date", number) % params
+        return _("%(count)s up to date") % params
     if mark == Mark.SOON:
-        return ngettext("%(count)s is to be reviewed soon", "%(count)s are to be reviewed soon", number) % params
+        return _("%(count)s to review soon") % params
     if mark == Mark.LATE:
-        return ngettext("%(count)s is late", "%(count)s are late", number) % params
+        return _("%(count)s late") % params
     if mark == Mark.MODEL:
-        return ngettext("%(count)s is model text to review", "%(count)s are model text to review", number) % params
-    return ngettext("%(count)s is a draft", "%(count)s are drafts", number) % params
+        return ngettext("%(count)s model text to review", "%(count)s model texts to review", number) % params
+    return ngettext("%(count)s draft", "%(count)s drafts", number) % params
 
 
 def _format_last_change(last: ChangedSection | None) -> str:
@@ -88,33 +87,6 @@ def _format_last_change(last: ChangedSection | None) -> str:
         return ""
     day = date_format(last.transition.at, "j F")
     return _("Section %(number)s changed on %(day)s.") % {"number": last.node.number, "day": day}
-
-
-def _spell_number(number: int) -> str:
-    names = [
-        pgettext("number", "none"),
-        pgettext("number of sections", "one"),
-        pgettext("number", "two"),
-        pgettext("number", "three"),
-        pgettext("number", "four"),
-        pgettext("number", "five"),
-        pgettext("number", "six"),
-        pgettext("number", "seven"),
-        pgettext("number", "eight"),
-        pgettext("number", "nine"),
-        pgettext("number", "ten"),
-        pgettext("number", "eleven"),
-        pgettext("number", "twelve"),
-        pgettext("number", "thirteen"),
-        pgettext("number", "fourteen"),
-        pgettext("number", "fifteen"),
-        pgettext("number", "sixteen"),
-        pgettext("number", "seventeen"),
-        pgettext("number", "eighteen"),
-        pgettext("number", "nineteen"),
-        pgettext("number", "twenty"),
-    ]
-    return names[number] if number < len(names) else number_format(number, 0, use_l10n=True, force_grouping=True)
 
 
 def list_recently_changed_sections(plan: Plan, tree: PlanTree) -> list[ChangedSection]:

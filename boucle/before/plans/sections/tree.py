@@ -15,14 +15,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Transition
 
 REVIEW_NOTICE_PERIOD = timedelta(days=30)
-STYLES = {
-    Mark.CURRENT: "published",
-    Mark.SOON: "stale",
-    Mark.LATE: "stuck",
-    Mark.DRAFT: "proposed",
-    Mark.MODEL: "stale",
-    Mark.GONE: "archived",
-}
+TONES = {Mark.CURRENT: "success", Mark.SOON: "warning", Mark.LATE: "warning", Mark.DRAFT: "info", Mark.MODEL: "info"}
 
 
 @dataclass(eq=False)
@@ -38,8 +31,8 @@ class SectionNode:
         return self.section.contribution.title
 
     @property
-    def style(self) -> str:
-        return STYLES[self.mark]
+    def tone(self) -> str:
+        return TONES.get(self.mark, "")
 
     @property
     def label(self) -> str:
@@ -67,6 +60,14 @@ class PlanTree:
     @property
     def to_review(self) -> list[SectionNode]:
         return [node for node in self.nodes if node.needs_review]
+
+    def list_hazard_nodes(self) -> list[SectionNode]:
+        """Return the first section about each hazard."""
+        first: dict[str, SectionNode] = {}
+        for node in self.nodes:
+            if node.section.hazard:
+                first.setdefault(node.section.hazard, node)
+        return list(first.values())
 
     def find_next_to_review(self, section: Section) -> SectionNode | None:
         """Return the first section to review after this one, wrapping round to the start of the plan."""

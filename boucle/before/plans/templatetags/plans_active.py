@@ -1,15 +1,39 @@
-"""Template helpers for activations: delays from the start, and office phone numbers."""
+"""Template helpers for activations: delays from the start, hazard icons and office phone numbers."""
 
 from django import template
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.before.plans.enums import Hazard
 from boucle.before.plans.models import Person
 from boucle.foundation.lifecycle.models import Contact
 
 register = template.Library()
 
 HOUR, DAY = 60, 24 * 60  # minutes
+HAZARD_ICONS: dict[str, str] = {
+    Hazard.SHEDDING: "zap-off",
+    Hazard.FLOOD: "waves-horizontal",
+    Hazard.STORM: "wind",
+    Hazard.SNOW: "snowflake",
+    Hazard.HEAT: "thermometer-sun",
+    Hazard.DROUGHT: "droplet-off",
+    Hazard.FIRE: "flame",
+    Hazard.GROUND: "mountain",
+    Hazard.QUAKE: "activity",
+    Hazard.AVALANCHE: "mountain-snow",
+    Hazard.INDUSTRY: "factory",
+    Hazard.TRANSPORT: "truck",
+    Hazard.NUCLEAR: "radiation",
+    Hazard.DAM: "dam",
+    Hazard.HEALTH: "heart-pulse",
+    Hazard.CYBER: "shield-alert",
+}
+
+
+@register.filter
+def hazard_icon(hazard: str) -> str:
+    return HAZARD_ICONS.get(hazard, "siren")
 
 
 @register.filter

@@ -6,7 +6,6 @@ from uuid import uuid4
 from django import forms
 from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest, HttpResponseBase
-from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -65,8 +64,8 @@ class ReviewForm(EventChoiceForm):
     key = forms.UUIDField(widget=forms.HiddenInput, required=False)
 
 
-PAGE_SIZE = 50
-STYLES = {"solid": "published", "fair": "stale", "thin": "stuck"}
+PAGE_SIZE = 5
+TONES = {"solid": "success", "fair": "info", "thin": "warning"}
 
 
 @require_safe
@@ -102,7 +101,7 @@ def _build_review_context(review: Review, raised: list[Lesson]) -> dict[str, Any
         "lessons": raised,
         "score": score,
         "share": score / len(validity.QUESTIONS),
-        "style": STYLES[validity.compute_grade(review.answers)],
+        "tone": TONES[validity.compute_grade(review.answers)],
         "missing": missing,
     }
 
@@ -111,21 +110,21 @@ def _build_review_context(review: Review, raised: list[Lesson]) -> dict[str, Any
 def create_review(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Record a review held during or after an event."""
     place, user = base.get_managed_territory(request, slug)
-    form = ReviewForm(form_actions.get_post_data(request), events=lookups.list_events(place), initial={"key": uuid4()})
-    created: list[Review] = []
-    if form_actions.run_form_action(form, lambda: created.append(_save_review(place, user, form))):
-        return redirect("lessons:review", layout.set_nearest_page_context(request, place).slug, created[0].pk)
-    form_page = base.FormPage(
+    nearest = layout.set_nearest_page_context(request, place)
+    return form_actions.form_page(
+        request,
+        ReviewForm,
+        form_options={"events": lookups.list_events(place), "initial": {"key": uuid4()}},
         title=_("Write a review"),
         lede=_("The review, its outcomes and its reliability. It will be public."),
-        button=_("Save"),
-        back=reverse("lessons:kept", args=[place.slug]),
+        cancel_url=reverse("lessons:kept", args=[place.slug]),
+        guards_enter=True,
+        save=lambda data: _save_review(place, user, dict(data)),
+        next_url=lambda review: reverse("lessons:review", args=[nearest.slug, review.pk]),
     )
-    return base.render_form(request, form, form_page, {"place": place})
 
 
-def _save_review(place: Territory, user: User, form: ReviewForm) -> Review:
-    data = dict(form.cleaned_data)
+def _save_review(place: Territory, user: User, data: dict[str, Any]) -> Review:
     return actions.create_review(
         territory=place, user=user, review_format=data.pop("format"), form_key=data.pop("key"), **data
     )

@@ -30,7 +30,7 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
-PAGE_SIZE, MAX_TITLE_LENGTH = 50, 120
+PAGE_SIZE, MAX_TITLE_LENGTH = 20, 120
 
 
 @member_view("GET")
@@ -60,18 +60,19 @@ def create_lesson(request: MemberRequest, slug: str) -> HttpResponseBase:
         if review is None
         else _get_initial_from_review(review, request.GET.get("line", ""))
     )
-    form = NewLessonForm(form_actions.get_post_data(request), events=lookups.list_events(place), initial=initial)
-    created: list[Lesson] = []
-    if form_actions.run_form_action(form, lambda: created.append(_save_new_lesson(place, user, form, chosen, review))):
-        return redirect("lessons:lesson", created[0].contribution.reference)
-    form_page = base.FormPage(
+    return form_actions.form_page(
+        request,
+        NewLessonForm,
+        form_options={"events": lookups.list_events(place), "initial": initial},
+        template="lessons/work/new_lesson.html",
         title=_("New lesson"),
         lede=_("What was surprising, good or bad. This text is for staff only; your analysis will be public."),
-        button=_("Save"),
-        back=reverse("lessons:kept", args=[place.slug]),
-    )
-    return base.render_form(
-        request, form, form_page, {"place": place, "testimonies": chosen, "review": review}, "new_lesson"
+        cancel_url=reverse("lessons:kept", args=[place.slug]),
+        guards_enter=True,
+        testimonies=chosen,
+        review=review,
+        save=lambda data: _save_new_lesson(place, user, dict(data), chosen, review),
+        next_url=lambda lesson: reverse("lessons:lesson", args=[lesson.contribution.reference]),
     )
 
 
@@ -97,9 +98,8 @@ def _get_initial_from_review(review: Review, line: str) -> dict[str, Any]:
 
 
 def _save_new_lesson(
-    place: Territory, user: User, form: NewLessonForm, chosen: list[Testimony], review: Review | None
+    place: Territory, user: User, data: dict[str, Any], chosen: list[Testimony], review: Review | None
 ) -> Lesson:
-    data = dict(form.cleaned_data)
     key = data.pop("key")
     return lessons.create_lesson(territory=place, user=user, form_key=key, testimonies=chosen, review=review, **data)
 
@@ -113,13 +113,14 @@ def enter_testimony(request: MemberRequest, slug: str) -> HttpResponseBase:
     if form_actions.run_form_action(form, lambda: _save_entered_testimony(place, user, form)):
         messages.success(request, _("Testimony saved: a referent will publish it if it may be quoted."))
         return redirect("lessons:kept", place.slug)
-    form_page = base.FormPage(
-        title=_("Enter a testimony for someone else"),
-        lede=_("By telephone, or from paper. Read it back to them; ask whether they may be quoted."),
-        button=_("Save"),
-        back=reverse("lessons:kept", args=[place.slug]),
-    )
-    return base.render_form(request, form, form_page, {"place": place}, "enter_testimony")
+    context = {
+        "form": form,
+        "title": _("Enter a testimony for someone else"),
+        "lede": _("By telephone, or from paper. Read it back to them; ask whether they may be quoted."),
+        "cancel_url": reverse("lessons:kept", args=[place.slug]),
+        "guards_enter": True,
+    }
+    return base.render_lessons_page(request, "work/enter_testimony", context, status=form_actions.get_form_status(form))
 
 
 def _save_entered_testimony(place: Territory, user: User, form: StaffTestimonyForm) -> object:
@@ -141,23 +142,18 @@ def edit_embargo(request: MemberRequest, reference: str) -> HttpResponseBase:
     place = testimony.contribution.territory
     rules.check_manage(place.pk, request.user)
     layout.set_nearest_page_context(request, place)
-    form = EmbargoForm(
-        form_actions.get_post_data(request),
-        initial={"is_inquired": testimony.is_inquired, "embargo_until": testimony.embargo_until},
-    )
-
-    def save() -> None:
-        is_inquired, until = form.cleaned_data["is_inquired"], form.cleaned_data["embargo_until"]
-        user = request.user
-        testimonies_actions.set_embargo(testimony=testimony, user=user, is_inquired=is_inquired, until=until)
-
-    if form_actions.run_form_action(form, save):
-        messages.success(request, _("Your changes are saved."))
-        return redirect("lessons:testimony", reference)
-    form_page = base.FormPage(
+    url = reverse("lessons:testimony", args=[reference])
+    return form_actions.form_page(
+        request,
+        EmbargoForm,
+        form_options={"initial": {"is_inquired": testimony.is_inquired, "embargo_until": testimony.embargo_until}},
         title=_("Embargo"),
         lede=_("The inquiry comes first. Anything already public is hidden immediately."),
-        button=_("Save"),
-        back=reverse("lessons:testimony", args=[reference]),
+        cancel_url=url,
+        guards_enter=True,
+        save=lambda data: testimonies_actions.set_embargo(
+            testimony=testimony, user=request.user, is_inquired=data["is_inquired"], until=data["embargo_until"]
+        ),
+        success=_("Your changes are saved."),
+        next_url=url,
     )
-    return base.render_form(request, form, form_page, {"place": place})

@@ -8,6 +8,7 @@ from uuid import UUID, uuid4
 
 from django.contrib import messages
 from django.db import transaction
+from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -46,16 +47,32 @@ ANALYSIS_FIELDS = ("expected", "happened", "why", "next", "novelty", "severity",
 
 
 def _serve_step_form(
-    request: HttpRequest, lesson: Lesson, form: Any, action: Callable[..., object], labels: Labels, **extra_context: Any
+    request: HttpRequest,
+    lesson: Lesson,
+    form: Callable[..., BaseForm],
+    action: Callable[..., object],
+    labels: Labels,
+    **extra_context: Any,
 ) -> HttpResponseBase:
     """Show a step's form; if it is valid, call `action(lesson=, user=, **cleaned_data)` and redirect to the lesson."""
     url, user = reverse("lessons:lesson", args=[lesson.contribution.reference]), current_user.get_member(request)
-    if form_actions.run_form_action(form, lambda: action(lesson=lesson, user=user, **form.cleaned_data)):
-        messages.success(request, _("Your changes are saved."))
-        return redirect(url)
-    place = territories_queries.find_nearest_open(lesson.contribution.territory)
-    context = {"lesson": lesson, "place": place, **extra_context}
-    return base.render_form(request, form, base.FormPage(*labels, back=url), context, "step")
+    title, lede, submit_label = labels
+    return form_actions.form_page(
+        request,
+        form,
+        template="lessons/work/step.html",
+        title=title,
+        lede=lede,
+        submit_label=submit_label,
+        cancel_url=url,
+        guards_enter=True,
+        lesson=lesson,
+        place=territories_queries.find_nearest_open(lesson.contribution.territory),
+        save=lambda data: action(lesson=lesson, user=user, **data),
+        success=_("Your changes are saved."),
+        next_url=url,
+        **extra_context,
+    )
 
 
 def _run_step_and_redirect(
@@ -77,7 +94,7 @@ def analyse_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     }
     initial |= {name: getattr(lesson, name) for name in ANALYSIS_FIELDS}
     is_closed = contribution.is_public and not lesson.is_open
-    form = AnalyseForm(form_actions.get_post_data(request), initial=initial, is_closed=is_closed)
+    form = partial(AnalyseForm, initial=initial, is_closed=is_closed)
     labels = (_("Understand"), _("Four questions. A cause that can be changed, not someone to blame."), _("Save"))
     extra_context = {
         "raw": lesson.raw,
@@ -105,13 +122,11 @@ def publish_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
 def publish_error(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Publish a lesson in the register of errors."""
     lesson, _user = base.get_managed_lesson(request, reference)
-    form = PublishErrorForm(
-        form_actions.get_post_data(request), initial={"error_words": lesson.error_words or _suggest_error_text(lesson)}
-    )
+    form = partial(PublishErrorForm, initial={"error_words": lesson.error_words or _suggest_error_text(lesson)})
     labels = (
-        _("Publish an error"),
+        _("Add to the error register"),
         _("A service that admits an error helps others avoid it. It will be published in the register."),
-        _("Publish the error"),
+        _("Publish in the register"),
     )
     return _serve_step_form(request, lesson, form, _save_error, labels)
 
@@ -129,7 +144,7 @@ def link_lesson_source(request: MemberRequest, reference: str) -> HttpResponseBa
     """Link a lesson to a testimony, an earlier lesson or the review that raised it."""
     lesson, _user = base.get_managed_lesson(request, reference)
     nearby = reviews_queries.list_nearby_reviews(lesson.contribution.territory)
-    form = LinkSourceForm(form_actions.get_post_data(request), reviews=nearby, initial={"review": lesson.review_id})
+    form = partial(LinkSourceForm, reviews=nearby, initial={"review": lesson.review_id})
     labels = (
         _("Learnt from"),
         _("The source of the lesson. Circular references are rejected."),
@@ -153,7 +168,7 @@ def _save_source_links(lesson: Lesson, user: User, reference: str = "", review: 
 def reopen_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Reopen a verified or refused lesson."""
     lesson, _user = base.get_managed_lesson(request, reference)
-    form = ReopenForm(form_actions.get_post_data(request))
+    form = ReopenForm
     labels = (
         _("Resume"),
         _("The problem has recurred, or the reason for rejection no longer applies. Your explanation is public."),
@@ -166,7 +181,7 @@ def reopen_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
 def create_recommendation(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Add a recommendation to a lesson."""
     lesson, _user = base.get_managed_lesson(request, reference)
-    form = RecommendForm(form_actions.get_post_data(request))
+    form = RecommendForm
     labels = (
         _("Recommend"),
         _("The proposed next steps. Decision-makers respond to each recommendation."),
@@ -179,7 +194,7 @@ def create_recommendation(request: MemberRequest, reference: str) -> HttpRespons
 def create_decision(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Record the decision on a lesson: accepted, amended or refused, with a public reason."""
     lesson, _user = base.get_managed_lesson(request, reference)
-    form = DecideForm(form_actions.get_post_data(request))
+    form = DecideForm
     labels = (
         _("The decision"),
         _("Accepted, amended or refused: the reason is public."),
@@ -194,7 +209,7 @@ def create_task(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Create a task for a lesson, with its assignee, due date and resources."""
     lesson, _user = base.get_managed_lesson(request, reference)
     people = lookups.list_possible_owners(lesson.contribution.territory)
-    form = TaskForm(form_actions.get_post_data(request), people=people, initial={"key": uuid4()})
+    form = partial(TaskForm, people=people, initial={"key": uuid4()})
     labels = (
         _("An action"),
         _("An action and its deadline. The owner will see it in their actions."),
@@ -215,7 +230,7 @@ def create_change(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Record a change: two revisions of a plan section, or a rule, training or equipment with evidence."""
     lesson, _user = base.get_managed_lesson(request, reference)
     sections = timeline.list_nearby_sections(lesson)
-    form = ChangeForm(form_actions.get_post_data(request), versions=sections, since=lesson.observed_on)
+    form = partial(ChangeForm, versions=sections, since=lesson.observed_on)
     labels = (
         _("What changed"),
         _("Edit the section in its plan first, then select the versions before and after here."),
@@ -241,6 +256,6 @@ def finish_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
 def verify_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Record whether a lesson's change works. The lesson is then closed, or sent back to its tasks."""
     lesson, _user = base.get_managed_lesson(request, reference)
-    form = CheckForm(form_actions.get_post_data(request), events=lookups.list_events(lesson.contribution.territory))
+    form = partial(CheckForm, events=lookups.list_events(lesson.contribution.territory))
     labels = (_("Is it effective?"), _("A lesson can only be closed with evidence."), _("Save verification"))
     return _serve_step_form(request, lesson, form, changes.record_check, labels)

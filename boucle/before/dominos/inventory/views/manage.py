@@ -3,7 +3,8 @@
 from django.contrib import messages
 from django.core.paginator import Paginator
 from django.http import HttpResponseBase
-from django.shortcuts import get_object_or_404, render
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -25,7 +26,7 @@ from boucle.foundation.territories import queries as territories_queries
 
 MAX_ADDITIONS_SHOWN = 200
 
-PAGE_SIZE = 100
+PAGE_SIZE = 25
 
 
 @member_view("GET", "POST")
@@ -33,17 +34,17 @@ def create_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create an inventory in a territory that the user coordinates."""
     place = or_404(territories_queries.find_by_slug(slug))
     accounts_rules.check_coordinate(request.user, place.pk)
-    user = request.user
     layout.set_nearest_page_context(request, place)
-    form = InventoryForm(form_actions.get_post_data(request))
-    created: list[Inventory] = []
-    if form_actions.run_form_action(
-        form, lambda: created.append(actions.create_inventory(territory=place, user=user, **form.cleaned_data))
-    ):
-        messages.success(request, _("Inventory created. It stays private until you make it public."))
-        return access.redirect_to("keep", created[0])
-    return render(
-        request, "dominos/manage/new.html", {"place": place, "form": form}, status=form_actions.get_form_status(form)
+    return form_actions.form_page(
+        request,
+        InventoryForm,
+        title=_("Create an inventory"),
+        lede=_("The territory’s essential services and their dependencies."),
+        submit_label=_("Create the inventory"),
+        cancel_url=reverse("dominos:list", args=[place.slug]),
+        save=lambda data: actions.create_inventory(territory=place, user=request.user, **data),
+        success=_("Inventory created. It stays private until you make it public."),
+        next_url=lambda inventory: reverse("dominos:keep", args=[inventory.slug]),
     )
 
 

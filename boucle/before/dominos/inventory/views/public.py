@@ -5,7 +5,6 @@ from typing import Any
 from django.core.paginator import Paginator
 from django.db.models import Q
 from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
 from boucle.before.dominos.engine import deadlocks
@@ -22,7 +21,7 @@ from boucle.foundation.situations.views import layout
 
 MAX_INVENTORIES = 100
 TEMPLATE = "dominos/inventory.html"
-PAGE_SIZE = 50
+PAGE_SIZE = 25
 
 
 @require_safe
@@ -32,7 +31,9 @@ def inventory_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     layout.set_nearest_page_context(request, place)
     can_manage = request.user.is_authenticated and accounts_rules.can_coordinate(request.user, place.pk)
     inventories = list(queries.list_inventories(place, drafts=can_manage)[:MAX_INVENTORIES])
-    response = render(request, "dominos/list.html", {"place": place, "rows": inventories, "can_manage": can_manage})
+    response = layout.render_page(
+        request, "dominos/list.html", {"place": place, "rows": inventories, "can_manage": can_manage}
+    )
     return page_cache.mark_public_if_anonymous(request, response, place)
 
 

@@ -36,7 +36,7 @@
 
     function show(page) {
       swap(page, '#state');
-      swap(page, '#moment .row');
+      swap(page, '#hours');
       slider.setAttribute('aria-valuetext', page.getElementById('h').getAttribute('aria-valuetext'));
       var word = document.querySelector('#timeline .cursor-word text');
       var other = page.querySelector('#timeline .cursor-word text');

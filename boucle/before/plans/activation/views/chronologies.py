@@ -7,7 +7,6 @@ from typing import Any, BinaryIO
 from django import forms
 from django.contrib import messages
 from django.http import HttpResponseBase
-from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
@@ -67,19 +66,26 @@ def upload_chronology(request: MemberRequest, slug: str, number: int) -> HttpRes
     """Import a file of events as injects, compressed to the exercise's length."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     scenario, user = activations.get_scenario_or_404(plan, number), request.user
-    form = ChronologyForm(form_actions.get_post_data(request), request.FILES or None)
-    counts: list[int] = []
-    notes: list[str] = []
-    if form_actions.run_form_action(
-        form, lambda: counts.append(_import_chronology(scenario, user, form.cleaned_data, notes))
-    ):
-        message = ngettext("%(number)d inject was added.", "%(number)d injects were added.", counts[0])
-        messages.success(request, message % {"number": counts[0]})
+    url = reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects"
+
+    def save(data: dict[str, Any]) -> None:
+        notes: list[str] = []
+        count = _import_chronology(scenario, user, data, notes)
+        message = ngettext("%(number)d inject was added.", "%(number)d injects were added.", count)
+        messages.success(request, message % {"number": count})
         if notes:
             messages.warning(request, " ".join(notes))
-        return redirect(reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects")
-    context = {"plan": plan, "scenario": scenario, "form": form}
-    return activations.render_activation_page(request, "chronology", context, status=form_actions.get_form_status(form))
+
+    return form_actions.form_page(
+        request,
+        ChronologyForm,
+        title=_("Replay a past crisis"),
+        lede=_("Events from a timeline are replayed at speed, with their sources, even where they conflict."),
+        submit_label=_("Add the injects"),
+        cancel_url=url,
+        save=save,
+        next_url=url,
+    )
 
 
 def _import_chronology(scenario: Scenario, user: User, cleaned: dict[str, Any], notes: list[str]) -> int:

@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import rules
+from boucle.before.plans import views as plans_views
 from boucle.before.plans.activation import queries, recipients
 from boucle.before.plans.activation.actions import activations as activation_activations
 from boucle.before.plans.activation.actions import injects, scenarios
@@ -36,6 +37,7 @@ def scenario_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     used = list(queries.list_activations(plan))
     context = {
         "plan": plan,
+        "parts": plans_views.list_tabs(request, plan, is_staff=True),
         "scenarios": queries.list_scenarios(plan),
         "running": [activation for activation in used if activation.ended_at is None],
         "ended": [activation for activation in used if activation.ended_at is not None],

@@ -14,7 +14,7 @@ from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import actions, queries
 from boucle.before.plans.notes.forms import AnswerForm
 from boucle.before.plans.sections import tree
-from boucle.before.plans.sections.forms import AcceptNoteForm, get_section_initial
+from boucle.before.plans.sections.forms import AcceptNoteForm, get_section_initial, select_content
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
@@ -44,26 +44,26 @@ def _get_answerable_note(request: HttpRequest, reference: str) -> tuple[Note, Us
 def answer_note(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Answer or decline a note, and notify its author."""
     note, user = _get_answerable_note(request, reference)
-    form = AnswerForm(form_actions.get_post_data(request), initial={"fate": NoteFate.ANSWERED, "answer": note.answer})
-    if form_actions.run_form_action(form, lambda: _save_answer(note, user, form)):
-        messages.success(request, _("Your answer appears next to the note."))
-        return redirect("plans:note", reference)
-    form_page = views.FormPage(
+    url = reverse("plans:note", args=[reference])
+    return form_actions.form_page(
+        request,
+        AnswerForm,
+        form_options={"initial": {"fate": NoteFate.ANSWERED, "answer": note.answer}},
+        template="plans/work/answer.html",
         title=_("Answer a note"),
         lede=_("Your answer is public. The author receives it by email if they left an address."),
-        button=_("Answer"),
-        back=reverse("plans:note", args=[reference]),
+        submit_label=_("Answer"),
+        cancel_url=url,
+        guards_enter=True,
+        save=lambda data: actions.answer_note(note=note, user=user, fate=NoteFate(data["fate"]), words=data["answer"]),
+        success=_("Your answer appears next to the note."),
+        next_url=url,
+        **_build_note_context(note),
     )
-    return views.render_form(request, form, form_page, _build_note_context(note), "answer")
-
-
-def _save_answer(note: Note, user: User, form: AnswerForm) -> Note:
-    data = form.cleaned_data
-    return actions.answer_note(note=note, user=user, fate=NoteFate(data["fate"]), words=data["answer"])
 
 
 def _build_note_context(note: Note) -> dict[str, Any]:
-    return {"plan": note.section.plan, "section": note.section, "note": note, "shown": queries.build_note_display(note)}
+    return {"note": note, "shown": queries.build_note_display(note)}
 
 
 @member_view("GET", "POST")
@@ -86,15 +86,17 @@ def accept_note(request: MemberRequest, reference: str) -> HttpResponseBase:
         return views.redirect_to_section(into)
     if getattr(form, "status", 0) == form_actions.STATUS_CONFLICT:
         form.set_seen_version(last)
-    form_page = views.FormPage(
-        title=_("Incorporate a note"),
-        lede=_("This is the section’s next version. Read it in full: it will be public."),
-        button=_("Take it up"),
-        back=reverse("plans:note", args=[reference]),
-    )
-    pieces = moderation_engine.diff_texts(into.contribution.text, str(form["text"].value() or ""))
-    context = {**_build_note_context(note), "pieces": pieces, "targets": targets, "into": into}
-    return views.render_form(request, form, form_page, context, "accept_note")
+    context = {
+        "title": _("Incorporate a note"),
+        "lede": _("This is the section’s next version. Read it in full: it will be public."),
+        "submit_label": _("Take it up"),
+        "cancel_url": reverse("plans:note", args=[reference]),
+        "pieces": moderation_engine.diff_texts(into.contribution.text, str(form["text"].value() or "")),
+        "targets": targets,
+        "into": into,
+        **_build_note_context(note),
+    }
+    return views.render_section_form(request, form, note.section, "plans/work/accept_note.html", **context)
 
 
 def _list_writable_sections(note: Note, user: User) -> list[tree.SectionNode]:
@@ -127,7 +129,7 @@ def _save_accepted_note(note: Note, user: User, form: AcceptNoteForm, into: Sect
     return actions.accept_note(
         note=note,
         user=user,
-        content=form.get_content(),
+        content=select_content(data),
         why=data["why"],
         words=data["answer"],
         seen=data["seen"] or 0,

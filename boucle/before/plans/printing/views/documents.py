@@ -4,11 +4,10 @@ from collections.abc import Iterable
 
 from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import render
 from django.utils.text import slugify
 from django.views.decorators.http import require_safe
 
-from boucle.before.plans import queries, rules
+from boucle.before.plans import queries, rules, views
 from boucle.before.plans.activation import board
 from boucle.before.plans.activation import rules as activation_rules
 from boucle.before.plans.entries.views import detail
@@ -39,14 +38,13 @@ def document_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     plan = detail.get_readable_plan(request, slug)
     is_staff = request.user.is_authenticated and rules.is_staff(plan, request.user)
     context = {
-        "base_template": "site/work.html" if request.user.is_authenticated else "site/base.html",
         "plan": plan,
         "plan_url": queries.build_plan_url(plan),
         "is_staff": is_staff,
         "staff_version": content.load_plan_content(plan, is_staff=True) if is_staff else None,
         "public_version": content.load_plan_content(plan, is_staff=False),
     }
-    response = render(request, "plans/paper/papers.html", context)
+    response = views.render_plan_page(request, "plans/paper/papers.html", context)
     return page_cache.mark_public_if_anonymous(request, response, plan.territory)
 
 

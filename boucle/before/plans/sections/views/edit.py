@@ -9,7 +9,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.before.plans import rules, views
+from boucle.before.plans import queries, rules, views
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.sections import actions, summary, tree
 from boucle.before.plans.sections.forms import (
@@ -20,6 +20,7 @@ from boucle.before.plans.sections.forms import (
     SectionForm,
     StaffTextForm,
     get_section_initial,
+    select_content,
 )
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.accounts.models import User
@@ -34,32 +35,31 @@ def create_section(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a draft section, visible to staff only."""
     plan, user = views.get_managed_plan(request, slug)
     plan_tree = tree.build_tree(plan, is_staff=True)
-    form = NewSectionForm(
-        form_actions.get_post_data(request), tree=plan_tree, initial={"parent": request.GET.get("below", "")}
-    )
-    created: list[Section] = []
-    if form_actions.run_form_action(form, lambda: created.append(_save_new_section(plan, user, form))):
-        messages.success(request, _("Section created as a draft, visible to staff only."))
-        return views.redirect_to_section(created[0])
-    form_page = views.FormPage(
+
+    def build_form(**options: Any) -> NewSectionForm:
+        form = NewSectionForm(tree=plan_tree, initial={"parent": request.GET.get("below", "")}, **options)
+        if not form.is_bound:
+            views.hide_discipline_outside_belgium(form, plan)
+        return form
+
+    return form_actions.form_page(
+        request,
+        build_form,
+        template="plans/work/section.html",
         title=_("Add a section"),
         lede=_("The section is created as a draft, visible to staff only. Publish it when it is ready."),
-        button=_("Add the section"),
-        back=reverse("plans:plan", args=[plan.slug]),
+        submit_label=_("Add the section"),
+        cancel_url=queries.build_plan_url(plan),
+        guards_enter=True,
+        save=lambda data: _save_new_section(plan, user, data),
+        success=_("Section created as a draft, visible to staff only."),
+        next_url=lambda section: queries.build_section_url(section.contribution.reference),
     )
-    return views.render_form(request, form, form_page, {"plan": plan}, "section")
 
 
-def _save_new_section(plan: Plan, user: User, form: NewSectionForm) -> Section:
-    data = form.cleaned_data
-    return actions.add_section(
-        plan=plan,
-        user=user,
-        parent=form.get_parent_section(),
-        keeper=data["keeper"],
-        form_key=data["form_key"],
-        **form.get_content(),
-    )
+def _save_new_section(plan: Plan, user: User, data: dict[str, Any]) -> Section:
+    options = {name: data[name] for name in ("parent", "keeper", "form_key")}
+    return actions.add_section(plan=plan, user=user, **options, **select_content(data))
 
 
 @member_view("GET", "POST")
@@ -73,33 +73,29 @@ def edit_section(request: MemberRequest, reference: str) -> HttpResponseBase:
     if form_actions.run_form_action(form, lambda: _save_revision(section, user, form)):
         messages.success(request, _get_saved_message(section, user))
         return views.redirect_to_section(section)
-    context: dict[str, Any] = {"plan": section.plan, "section": section}
+    context: dict[str, Any] = {
+        "title": _("Edit: %(title)s") % {"title": section.contribution.title},
+        "lede": _get_edit_lede(section, user),
+    }
     if getattr(form, "status", 0) == form_actions.STATUS_CONFLICT:
         form.set_seen_version(last)
         context["pieces"] = moderation_engine.diff_texts(section.contribution.text, form.cleaned_data.get("text", ""))
-    return views.render_form(request, form, _build_edit_page(section, user), context, "section")
+    return views.render_section_form(request, form, section, "plans/work/section.html", **context)
 
 
 def _save_revision(section: Section, user: User, form: SectionForm) -> Section:
     data = form.cleaned_data
     return actions.revise_section(
-        section=section, user=user, content=form.get_content(), note=data["why"], seen=data["seen"] or 0
+        section=section, user=user, content=select_content(data), note=data["why"], seen=data["seen"] or 0
     )
 
 
-def _build_edit_page(section: Section, user: User) -> views.FormPage:
+def _get_edit_lede(section: Section, user: User) -> str:
     if not section.contribution.is_public:
-        lede = _("Draft, visible to staff only.")
-    elif rules.can_manage(section.plan, user):
-        lede = _("Your changes are published immediately. The previous version is kept and can still be viewed.")
-    else:
-        lede = _("Your changes will be submitted to the coordinators. Until then, the previous text stays online.")
-    return views.FormPage(
-        title=_("Edit: %(title)s") % {"title": section.contribution.title},
-        lede=lede,
-        button=_("Save"),
-        back=reverse("plans:section", args=[section.contribution.reference]),
-    )
+        return _("Draft, visible to staff only.")
+    if rules.can_manage(section.plan, user):
+        return _("Your changes are published immediately. The previous version is kept and can still be viewed.")
+    return _("Your changes will be submitted to the coordinators. Until then, the previous text stays online.")
 
 
 def _get_saved_message(section: Section, user: User) -> str:
@@ -120,28 +116,18 @@ def move_section(request: MemberRequest, reference: str) -> HttpResponseBase:
         "position": section.position,
         "keeper": section.keeper.email if section.keeper else "",
     }
-    form = MoveSectionForm(form_actions.get_post_data(request), tree=plan_tree, moved=section, initial=initial)
-    if form_actions.run_form_action(form, lambda: _save_arrangement(section, user, form)):
-        views.flash_saved(request)
-        return views.redirect_to_section(section)
-    form_page = views.FormPage(
+    url = queries.build_section_url(section.contribution.reference)
+    return form_actions.form_page(
+        request,
+        MoveSectionForm,
+        form_options={"tree": plan_tree, "moved": section, "initial": initial},
         title=_("Arrange: %(title)s") % {"title": section.contribution.title},
         lede=_("Its number depends on its position. Its subsections move with it."),
-        button=_("Save"),
-        back=reverse("plans:section", args=[section.contribution.reference]),
-    )
-    return views.render_form(request, form, form_page, {"plan": section.plan, "section": section})
-
-
-def _save_arrangement(section: Section, user: User, form: MoveSectionForm) -> Section:
-    data = form.cleaned_data
-    return actions.move_section(
-        section=section,
-        user=user,
-        parent=form.get_parent_section(),
-        position=data["position"],
-        keeper=data["keeper"],
-        changes_owner=True,
+        cancel_url=url,
+        guards_enter=True,
+        save=lambda data: actions.move_section(section=section, user=user, changes_owner=True, **data),
+        success=_("Your changes are saved."),
+        next_url=url,
     )
 
 
@@ -228,14 +214,15 @@ def edit_staff_text(request: MemberRequest, reference: str) -> HttpResponseBase:
         return views.redirect_to_section(section)
     if form.is_bound:
         form.set_seen_version(number)
-    form_page = views.FormPage(
+    return views.render_section_form(
+        request,
+        form,
+        section,
+        "plans/work/staff_text.html",
         title=_("Staff text: %(title)s") % {"title": section.contribution.title},
         lede=_("This text accompanies the public text and is visible to the crisis team only. All versions are kept."),
-        button=_("Save"),
-        back=reverse("plans:section", args=[section.contribution.reference]),
+        versions=_list_staff_text_versions(section),
     )
-    context = {"plan": section.plan, "section": section, "versions": _list_staff_text_versions(section)}
-    return views.render_form(request, form, form_page, context, "staff_text")
 
 
 def _list_staff_text_versions(section: Section) -> list[dict[str, Any]]:
@@ -251,18 +238,21 @@ def _list_staff_text_versions(section: Section) -> list[dict[str, Any]]:
 def edit_measures(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List a section's measures and add one."""
     section, user = views.get_writable_section(request, reference)
-    form = MeasureForm(form_actions.get_post_data(request))
-    if form_actions.run_form_action(form, lambda: actions.add_measure(section=section, user=user, **form.cleaned_data)):
-        views.flash_saved(request)
-        return redirect("plans:measures", reference)
-    form_page = views.FormPage(
+    return form_actions.form_page(
+        request,
+        MeasureForm,
+        template="plans/work/measures.html",
         title=_("Measures: %(title)s") % {"title": section.contribution.title},
         lede=_("Each becomes a task of its role when a scenario that holds it is activated."),
-        button=_("Add this measure"),
-        back=reverse("plans:section", args=[section.contribution.reference]),
+        submit_label=_("Add this measure"),
+        cancel_url=queries.build_section_url(section.contribution.reference),
+        guards_enter=True,
+        section=section,
+        measures=section.measures.filter(card=None),
+        save=lambda data: actions.add_measure(section=section, user=user, **data),
+        success=_("Your changes are saved."),
+        next_url=reverse("plans:measures", args=[reference]),
     )
-    context = {"plan": section.plan, "section": section, "measures": list(section.measures.filter(card=None))}
-    return views.render_form(request, form, form_page, context, "measures")
 
 
 @member_view("GET", "POST")
@@ -270,21 +260,19 @@ def edit_measure(request: MemberRequest, reference: str, number: int) -> HttpRes
     """Edit a measure."""
     section, user = views.get_writable_section(request, reference)
     measure = get_object_or_404(section.measures, pk=number, card=None)
-    form = EditMeasureForm(
-        form_actions.get_post_data(request), instance=measure, initial={"position": measure.position}
-    )
-    if form_actions.run_form_action(
-        form, lambda: actions.update_measure(measure=measure, user=user, **form.cleaned_data)
-    ):
-        views.flash_saved(request)
-        return redirect("plans:measures", reference)
-    form_page = views.FormPage(
+    url = reverse("plans:measures", args=[reference])
+    return form_actions.form_page(
+        request,
+        EditMeasureForm,
+        form_options={"instance": measure, "initial": {"position": measure.position}},
         title=_("Edit a measure"),
         lede=_("Tasks already under way keep their old wording."),
-        button=_("Save"),
-        back=reverse("plans:measures", args=[reference]),
+        cancel_url=url,
+        guards_enter=True,
+        save=lambda data: actions.update_measure(measure=measure, user=user, **data),
+        success=_("Your changes are saved."),
+        next_url=url,
     )
-    return views.render_form(request, form, form_page, {"plan": section.plan, "section": section})
 
 
 @member_view("POST")

@@ -28,6 +28,7 @@ def managed_plan_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     shared = queries.list_territory_plans(place).exclude(territory=place).filter(opened_at__isnull=False)
     is_started = bool(interview_queries.get_answers(place))
     context = {"place": place, "rows": pending, "shared": list(shared), "is_started": is_started}
+    context["inner_plans"] = queries.list_inner_public_plans(place)
     return views.render_plan_page(request, "plans/work/managed_plans.html", context)
 
 
@@ -35,43 +36,43 @@ def managed_plan_list(request: MemberRequest, slug: str) -> HttpResponseBase:
 def create_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Offer the ways to start a plan, and create a blank one."""
     place = views.get_coordinated_territory(request, slug)
-    form = PlanForm(form_actions.get_post_data(request))
-    user = request.user
-    created: list[Plan] = []
-    if form_actions.run_form_action(
-        form, lambda: created.append(actions.create_plan(territory=place, user=user, **form.cleaned_data))
-    ):
-        messages.success(request, _("Plan created. Only its staff can see it until you make it public."))
-        return redirect("plans:plan", created[0].slug)
-    form_page = views.FormPage(
+    return form_actions.form_page(
+        request,
+        PlanForm,
+        template="plans/work/new.html",
         title=_("Create a plan"),
         lede=_("Only the crisis staff sees a new plan. You can adopt, print and activate it without making it public."),
-        button=_("Create a blank plan"),
-        back=reverse("plans:kept", args=[place.slug]),
+        submit_label=_("Create a blank plan"),
+        cancel_url=reverse("plans:kept", args=[place.slug]),
+        guards_enter=True,
+        place=place,
+        has_model=place.country in model_text.COUNTRIES,
+        is_started=bool(interview_queries.get_answers(place)),
+        save=lambda data: actions.create_plan(territory=place, user=request.user, **data),
+        success=_("Plan created. Only its staff can see it until you make it public."),
+        next_url=queries.build_plan_url,
     )
-    context = {
-        "place": place,
-        "has_model": place.country in model_text.COUNTRIES,
-        "is_started": bool(interview_queries.get_answers(place)),
-    }
-    return views.render_form(request, form, form_page, context, "new")
 
 
 @member_view("GET", "POST")
 def edit_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Edit a plan's name, introduction and the territories that share it. Its slug does not change."""
     plan, user = views.get_managed_plan(request, slug)
-    form = PlanForm(form_actions.get_post_data(request), initial=_get_plan_initial(plan))
-    if form_actions.run_form_action(form, lambda: actions.update_plan(plan=plan, user=user, **form.get_plan_fields())):
-        views.flash_saved(request)
-        return redirect("plans:plan", plan.slug)
-    form_page = views.FormPage(
+    initial = _get_plan_initial(plan)
+    return form_actions.form_page(
+        request,
+        PlanForm,
+        form_options={"initial": initial},
+        template="plans/work/change.html",
         title=_("Edit the plan"),
         lede=_("Each section is edited on its own page."),
-        button=_("Save"),
-        back=reverse("plans:plan", args=[plan.slug]),
+        cancel_url=queries.build_plan_url(plan),
+        guards_enter=True,
+        plan=plan,
+        save=lambda data: actions.update_plan(plan=plan, user=user, **{name: data[name] for name in initial}),
+        success=_("Your changes are saved."),
+        next_url=queries.build_plan_url(plan),
     )
-    return views.render_form(request, form, form_page, {"plan": plan}, "change")
 
 
 def _get_plan_initial(plan: Plan) -> dict[str, Any]:

@@ -29,6 +29,7 @@ def plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     layout.set_nearest_page_context(request, place)
     plans = [plan for plan in summary.list_plans_with_counts(place) if rules.can_read(plan, request.user)]
     context = {"place": place, "plans": plans, "can_create": accounts_rules.can_coordinate(request.user, place.pk)}
+    context["inner_plans"] = queries.list_inner_public_plans(place)
     return page_cache.mark_public_if_anonymous(
         request, views.render_plan_page(request, "plans/list.html", context), place
     )
@@ -38,24 +39,23 @@ def plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 def plan_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Show a plan: its purpose, sections and recent changes."""
     plan = views.get_readable_plan(request, slug)
-    response = views.render_plan_page(request, "plans/plan.html", _build_plan_context(request, plan))
+    context = _build_plan_context(request, plan)
+    changed = summary.list_recently_changed_sections(plan, context["tree"])
+    context |= {
+        "can_complete": context["can_manage"] and imported.list_plans(plan.territory).filter(pk=plan.pk).exists(),
+        "changed": changed,
+        "lede": summary.format_plan_summary(context["tree"], changed),
+        "hazards": context["tree"].list_hazard_nodes(),
+    }
+    response = views.render_plan_page(request, "plans/plan.html", context)
     return page_cache.mark_public_if_anonymous(request, response, plan.territory)
 
 
 def _build_plan_context(request: HttpRequest, plan: Plan) -> dict[str, Any]:
     is_staff = request.user.is_authenticated and rules.is_staff(plan, request.user)
     plan_tree = tree.build_tree(plan, is_staff=is_staff)
-    changed = summary.list_recently_changed_sections(plan, plan_tree)
     can_manage = request.user.is_authenticated and rules.can_manage(plan, request.user)
-    return {
-        "plan": plan,
-        "tree": plan_tree,
-        "is_staff": is_staff,
-        "can_manage": can_manage,
-        "can_complete": can_manage and imported.list_plans(plan.territory).filter(pk=plan.pk).exists(),
-        "changed": changed,
-        "lede": summary.format_plan_summary(plan_tree, changed),
-    }
+    return {"plan": plan, "tree": plan_tree, "is_staff": is_staff, "can_manage": can_manage}
 
 
 @require_safe
