@@ -107,6 +107,7 @@ def plan_exercise(page: Page) -> None:
     """Plan an exercise in one click from an open lesson, which then shows it."""
     row = Lesson.objects.select_related("contribution").get(contribution__title__startswith="Le dernier bus")
     page.goto(f"/l/{row.contribution.reference}/")
+    page.get_by_label("Autres actions").click()
     page.get_by_role("link", name="Le tester dans un exercice").click()
     page.get_by_role("button", name="Planifier cet exercice").click()
     expect(page.get_by_text("L’exercice est prévu le")).to_be_visible()

@@ -55,6 +55,7 @@ def every_public_page(made: Inventory, schedule: Schedule) -> list[str]:
     return [
         url("list", made.territory.slug),
         url("inventory", made.slug),
+        f"{run}?show=people",
         url("services", made.slug),
         *(url("service", made.slug, code) for code in ("feeder", "mast", "pump", "water")),
         url("outline", made.slug),

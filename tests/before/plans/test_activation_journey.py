@@ -1,5 +1,6 @@
 """An exercise from its activation to its debrief, in a real browser: with scripts, and without."""
 
+import re
 from collections.abc import Iterator
 from datetime import timedelta
 
@@ -49,7 +50,7 @@ def activate(page: Page, scenario: Scenario) -> Activation:
     expect(page.get_by_label("Nom de la situation")).to_have_value("Nuit noire")
     page.get_by_role("radio", name="Exercice").check()
     page.get_by_role("button", name="Activer maintenant").click()
-    expect(page.get_by_role("heading", name="Nuit noire")).to_be_visible()
+    expect(page.get_by_role("main")).to_contain_text("Nuit noire")
     expect(page.locator(".ribbon")).to_contain_text("EXERCICE")
     return Activation.objects.get()
 
@@ -57,7 +58,7 @@ def activate(page: Page, scenario: Scenario) -> Activation:
 def play(page: Page) -> None:
     page.get_by_role("link", name="Animer l’exercice").click()
     page.get_by_role("button", name="Jouer maintenant").click()
-    expect(page.locator(".cues .mark").first).to_contain_text("joué à")
+    expect(page.get_by_role("listitem").filter(has_text=INJECT)).to_contain_text("joué à")
     page.get_by_label("Observations").fill("La citerne est partie à 16 h 50.")
     page.get_by_role("button", name="Enregistrer pour le débriefing").click()
     expect(page.get_by_role("status")).to_contain_text("enregistré")
@@ -77,7 +78,7 @@ def debrief(page: Page, row: Activation) -> None:
     page.get_by_label("Et maintenant ?").fill("Essayer le groupe chaque mois.")
     page.get_by_role("button", name="Enregistrer le débriefing").click()
     expect(page.get_by_role("button", name="En faire un enseignement")).to_be_visible()
-    expect(page.locator(".counts dd").first).to_have_text("2")
+    expect(page.get_by_role("main")).to_contain_text(re.compile(r"Faites? à temps\s*2"))
 
 
 def phone(browser: Browser, live_server: LiveServer, user: User, *, scripts: bool) -> Iterator[Page]:

@@ -1,6 +1,7 @@
 """Scenario and activation pages for plan managers, staff and strangers."""
 
 import re
+from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -9,6 +10,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
+from boucle.before.plans.activation import board
 from boucle.before.plans.activation.actions import debriefs, injects
 from boucle.before.plans.models import Activation, Debrief, Inject, Plan, Scenario
 from boucle.foundation.accounts.enums import Right
@@ -21,9 +23,10 @@ from boucle.foundation.tasks.enums import TaskStatus
 from tests import scenes
 from tests.factories import accounts, contributions, plans
 from tests.factories import plan_active as plan_active_factories
+from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
-LANE = re.compile(r'id="voie-\d+" class="as-h3">([^<]+) <')
+LANE = re.compile(r'id="voie-\d+"[^>]*><header><h2>([^<]+)<')
 WEIGHT = 50_000  # bytes, uncompressed
 
 
@@ -206,13 +209,13 @@ def test_the_board_groups_by_role_and_the_url_preserves_the_role(activation: Act
     row = activation
     client = client_for(staff(row.scenario.plan))
     everything = text(client.get(plan_url("board", row.pk)))
-    assert re.findall(r'id="voie-\d+" class="as-h3">([^<]+) <', everything) == [
+    assert LANE.findall(everything) == [
         "Logistique",
         "Mairie",
         "Réserve citoyenne",
     ]
     one = text(client.get(plan_url("board", row.pk), {"role": "mairie"}))
-    assert re.findall(r'id="voie-\d+" class="as-h3">([^<]+) <', one) == ["Mairie"]
+    assert LANE.findall(one) == ["Mairie"]
     none = client.get(plan_url("board", row.pk), {"role": "<b>personne"})
     assert (none.status_code, "No role is called “&lt;b&gt;personne” here." in text(none)) == (200, True)
 
@@ -226,6 +229,26 @@ def test_the_board_shows_who_ticked_when_and_counts_it(activation: Activation) -
         reverse("tasks:move", args=[first.uid]), {"do": "finish", "next": plan_url("board", row.pk)}, follow=True
     )
     assert ("1 done out of 4" in text(page), str(user) in text(page)) == (True, True)
+
+
+def test_a_finished_task_moves_to_its_own_tab_after_the_undo_period(
+    activation: Activation, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    client, url = manager_client(activation), plan_url("board", activation.pk)
+    first, second, *_others = plan_active_factories.tasks(activation)
+    tasks_actions.finish_task(task=first, by=plans.manager(activation.scenario.plan))
+    assert read_main(client.get(url)).all("link", first.title)
+    later = clock.now() + timedelta(minutes=11)
+    monkeypatch.setattr(clock, "now", lambda: later)
+    pages = [read_main(client.get(url, query)) for query in ({}, {"show": "finished"})]
+    shown = [[task for task in (first, second) if page.all("link", task.title)] for page in pages]
+    assert shown == [[second], [first]]
+
+
+def test_the_readers_own_role_comes_first(activation: Activation) -> None:
+    shown = board.build_board(activation.situation, plans.manager(activation.scenario.plan), is_staff=True)
+    lanes = board.select_lanes(shown, {"Mairie"}, shows_finished=False)
+    assert [lane.role for lane in lanes] == ["Mairie", "Logistique", "Réserve citoyenne"]
 
 
 def test_the_board_returns_only_its_live_fragment_to_a_script(activation: Activation) -> None:

@@ -61,15 +61,18 @@ def look(page: Page) -> None:
 
 
 def dial(page: Page) -> None:
+    page.locator("summary", has_text="Actions : Zone de secours").click()
     page.get_by_role("button", name="Monter : Zone de secours").click()
     assert list(Person.objects.values_list("function", "rank"))[:2] == [("Zone de secours", 1), ("Bourgmestre", 2)]
     page.get_by_role("button", name="Tout marquer comme vérifié").click()
     page.get_by_role("button", name="Enregistrer la vérification des contacts").click()
     expect(page.get_by_role("status")).to_contain_text("La vérification des contacts est enregistrée")
+    page.get_by_label("Autres actions").click()
     page.get_by_role("link", name="Historique des modifications").click()
     expect(page.get_by_role("main")).to_contain_text("ligne vérifiée")
     axe.assert_accessible(page)
     page.go_back()
+    page.locator("summary", has_text="Actions : Échevine de permanence").press("Enter")
     page.get_by_role("link", name="Retirer : Échevine de permanence").click()
     axe.assert_accessible(page)
     page.get_by_role("button", name="Oui, la retirer").click()
@@ -138,7 +141,7 @@ def test_places_of_a_plan_are_found_on_a_map_by_keyboard(page: Page, plan: Plan)
     expect(page.get_by_role("application", name="Carte de la liste")).to_be_focused()
     page.get_by_role("button", name="Salle des fêtes").focus()
     page.keyboard.press("Enter")
-    expect(page.locator(".card")).to_contain_text("Places : 120")
+    expect(page.get_by_text("Places : 120")).to_be_visible()
     way = page.get_by_role("link", name="Itinéraire, sur OpenStreetMap")
     expect(way).to_have_attribute("href", "https://www.openstreetmap.org/directions?to=45.7344%2C4.9117")
     axe.assert_accessible(page)

@@ -45,6 +45,7 @@ def choose_a_list(page: Page, plan: Plan) -> None:
 
 
 def tag_a_section(page: Page) -> None:
+    page.get_by_text("Points couverts par section").click()
     page.get_by_role("link", name="Annuaire inventé").click()
     page.get_by_label("Contacts des services de terrain").select_option("oui")
     page.get_by_label("Contacts des autorités concernées").select_option("oui")
@@ -61,16 +62,18 @@ def write_a_date(page: Page) -> None:
     page.get_by_label("Ce qui s’est passé").select_option("contacts")
     page.get_by_label("Quand").fill(str(clock.today() - timedelta(days=170)))
     page.get_by_role("button", name="Enregistrer cette date").click()
-    expect(page.get_by_role("complementary")).to_contain_text("Vérifier les contacts, deux fois par an")
-    expect(page.get_by_role("complementary")).to_contain_text("dans ")
+    expect(page.get_by_role("region", name="Échéances légales")).to_contain_text(
+        "Vérifier les contacts, deux fois par an"
+    )
+    expect(page.get_by_role("region", name="Échéances légales")).to_contain_text("dans ")
 
 
 def narrow(page: Page, plan: Plan) -> None:
     page.goto(f"/plans/{plan.slug}/law/")
     points = page.get_by_role("navigation", name="Points affichés")
-    points.get_by_role("link", name="Manque (35)").click()
-    expect(page.get_by_role("row", name="Contacts des services de terrain")).to_have_count(0)
-    expect(page.get_by_role("row", name="Contacts des services spécialisés")).to_be_visible()
+    points.get_by_role("link", name="Manque 35").click()
+    expect(page.get_by_role("listitem").filter(has_text="Contacts des services de terrain")).to_have_count(0)
+    expect(page.get_by_role("listitem").filter(has_text="Contacts des services spécialisés")).to_be_visible()
 
 
 def run_journey(page: Page, live_server: LiveServer, place: Territory) -> None:

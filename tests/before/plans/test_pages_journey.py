@@ -35,7 +35,7 @@ def section() -> Section:
 def annotate_and_follow(page: Page, section: Section) -> None:
     page.goto(f"/t/{section.plan.territory.slug}/plans/")
     page.get_by_role("link", name=section.plan.name).click()
-    page.locator(".whole").get_by_role("link", name=re.compile("2 Eau potable")).click()
+    page.get_by_role("region", name="Sections du plan").get_by_role("link", name=re.compile("2 Eau potable")).click()
     page.get_by_role("link", name="Annoter cette section").click()
     page.get_by_label("Votre remarque").fill("Au 14, l’eau manque la première.")
     page.get_by_label("Passage concerné").fill("Le réservoir tient une heure.")
@@ -137,7 +137,7 @@ def test_the_work_pages_are_accessible(page: Page, section: Section) -> None:
     page.fill("input[name=login]", keeper.email)
     page.fill("input[name=password]", accounts.PASSWORD)
     page.locator("form:has([name=password]) button").first.click()
-    expect(page.get_by_role("heading", name="Mise à jour de la section")).to_be_visible()
+    expect(page.get_by_role("button", name="Confirmer qu’elle est à jour")).to_be_visible()
     axe.assert_accessible(page)
     parts = ("write", "arrange", "staff-text", "measures")
     work = [f"/s/{reference}/{part}/" for part in parts]

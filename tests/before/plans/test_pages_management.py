@@ -216,7 +216,7 @@ def test_a_stale_form_shows_an_error_and_preserves_the_input(plan: Plan) -> None
     html = answer.content.decode().replace("\xa0", " ")
     assert answer.status_code == 409
     assert "Le réservoir tient deux heures.</textarea>" in html
-    assert '<del><span class="unseen">retiré : </span>un jour.</del>' in html
+    assert '<del><span class="visually-hidden">retiré : </span>un jour.</del>' in html
     again = sent | {"seen": answer.context["form"]["seen"].value()}
     assert coordinator(plan).post(section_url(section, "write"), again).status_code == 302
     section.contribution.refresh_from_db()
@@ -330,7 +330,7 @@ def test_each_staff_text_version_is_stored_and_a_stale_edit_is_rejected(plan: Pl
     assert answer.status_code == 422
     assert "Une autre version a été enregistrée entre-temps" in html
     assert "Clé perdue.</textarea>" in html
-    assert '<del><span class="unseen">retiré : </span>Clé au dépôt.</del>' in html
+    assert '<del><span class="visually-hidden">retiré : </span>Clé au dépôt.</del>' in html
 
 
 def test_measures_are_added_changed_put_in_order_and_retired(plan: Plan) -> None:

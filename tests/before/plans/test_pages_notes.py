@@ -142,7 +142,7 @@ def test_a_referent_reads_the_section_the_passage_and_the_difference(section: Se
     assert made.contribution.title in queue
     html = plan_pages.page(desk, f"/moderation/{made.contribution.reference}/")
     assert "Section concernée" in html
-    assert '<ins><span class="unseen">ajouté : </span>70 minutes.' in html
+    assert '<ins><span class="visually-hidden">ajouté : </span>70 minutes.' in html
     assert f"Eau potable ({section.contribution.reference})" in html
     last = {"verb": "publish", "seen": 1}
     desk.post(f"/moderation/{made.contribution.reference}/decide/", last)

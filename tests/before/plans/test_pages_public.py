@@ -13,9 +13,11 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import LinkType
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, contributions, plan_pages, plans, search
 from tests.factories import consultations as consultations_factories
+from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
 SECRET = "tablette-trois"
@@ -41,6 +43,23 @@ def test_a_territory_without_a_plan_shows_an_empty_state(client: Client) -> None
     html = plan_pages.page(client, f"/t/{place.slug}/plans/")
     assert "Aucun plan n’est encore public ici" in html
     assert plan_pages.page(client, "/t/nulle-part/plans/", 404)
+
+
+def test_a_basin_lists_the_public_plans_of_its_communes(client: Client) -> None:
+    place = open_place()
+    basin = territories_actions.open_territory(territory=contributions.basin(place))
+    public, private = plans.plan(place), plans.plan(place, is_open=False)
+    page = read_main(client.get(f"/t/{basin.slug}/plans/"))
+    assert "Aucun plan" not in page.text
+    assert [link["href"] for link in page.get("region", "Plans des communes").all("link")] == [f"/plans/{public.slug}/"]
+    assert private.name not in page.text
+
+
+def test_a_plan_links_to_the_first_section_about_each_hazard(client: Client) -> None:
+    plan = plans.plan(open_place())
+    first, _second = (plans.section(plan, hazard="flood") for _ in range(2))
+    hazards = read_main(client.get(f"/plans/{plan.slug}/")).get("region", "Ce qui est prévu en cas de")
+    assert [(link.name, link["href"]) for link in hazards.all("link")] == [("Inondation", section_url(first))]
 
 
 def test_the_list_shows_only_public_and_shared_plans() -> None:
@@ -149,8 +168,8 @@ def test_changes_are_described_and_highlighted() -> None:
     )
     html = plan_pages.page(plan_pages.client_for(), section_url(section))
     assert "L’exercice du 12 novembre l’a montré." in html
-    assert '<del><span class="unseen">retiré : </span>une heure.' in html
-    assert '<ins><span class="unseen">ajouté : </span>70 minutes.' in html
+    assert '<del><span class="visually-hidden">retiré : </span>une heure.' in html
+    assert '<ins><span class="visually-hidden">ajouté : </span>70 minutes.' in html
 
 
 def test_any_two_public_versions_are_compared_and_no_other() -> None:

@@ -41,6 +41,7 @@ def run_detail(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -
     run = simulation.run_schedule(outage_schedule, is_whole=is_whole)
     slider = build_slider(run, request.GET.get("t", ""))
     context = _build_run_context(inventory, outage_schedule, run, slider, request.GET.get("why", ""))
+    context["shows_people"] = request.GET.get("show") == "people"
     return access.render_reader_page(request, inventory, TEMPLATE, context, is_whole=is_whole)
 
 

@@ -1,7 +1,7 @@
 """An activation's board (tasks by role, and the fictional events of an exercise) and its statistics."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -20,7 +20,11 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import engine
 from boucle.foundation.tasks import queries as tasks_queries
-from boucle.foundation.tasks.enums import TaskStatus
+from boucle.foundation.tasks.enums import Task
+
+UNDO_PERIOD = timedelta(
+    minutes=10
+)  # a finished task stays among the open ones this long, so that it can be untickedStatus
 from boucle.foundation.tasks.models import Task
 
 
@@ -68,6 +72,21 @@ def build_board(situation: Situation, user: User, *, is_staff: bool, role: str =
         played=list_played(situation, role),
         now=now,
     )
+
+
+def select_lanes(board: Board, own_roles: set[str], *, shows_finished: bool) -> list[Lane]:
+    """Keep the open or the finished tasks. Lanes with an open rescue come first, then those of `own_roles`."""
+
+    def is_shown(task: Task) -> bool:
+        if shows_finished:
+            return not task.is_open
+        return task.is_open or task.ended_at is None or board.now - task.ended_at < UNDO_PERIOD
+
+    def rank(lane: Lane) -> tuple[bool, bool]:
+        return not any(line.task.is_rescue and line.task.is_open for line in lane.lines), lane.role not in own_roles
+
+    lanes = (replace(lane, lines=[line for line in lane.lines if is_shown(line.task)]) for lane in board.lanes)
+    return sorted((lane for lane in lanes if lane.lines), key=rank)
 
 
 def _build_rows(rows: Iterable[Task], user: User, is_staff: bool, unsent: dict[int, OutgoingEmail]) -> list[BoardRow]:
