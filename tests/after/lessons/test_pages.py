@@ -22,6 +22,7 @@ from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions, lesson_pages, lessons, plan_active, plans, search
+from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
 STEPS = ("analyse", "recommend", "decide", "act", "change", "check", "learn-from", "reopen", "error")
@@ -173,10 +174,12 @@ def test_the_register_shows_open_closed_and_rejected_lessons_with_reasons(place:
         lessons.lesson(at, place)
     register = f"/t/{place.slug}/lessons/"
     page = lesson_pages.page(Client(), register)
-    for words in ("Tous (3)", "Ouverts (1)", "Clos avec preuve (1)", "Refusés avec motif (1)"):
-        assert words in page
+    filters = read_main(page).names("link")
+    assert {"Ouverts 1", "Clos avec preuve 1", "Refusés avec un motif 1"} <= set(filters)
+    assert len(read_main(page).get("region", "Tous les enseignements").all("listitem")) == 3
     assert "Deux groupes de plus coûtent 31 000 €." in page
-    assert "Clos avec preuve</span>" not in lesson_pages.page(Client(), f"{register}?show=refused")
+    [refused] = read_main(Client().get(f"{register}?show=refused")).get("region", "Refusés").all("listitem")
+    assert "Clos avec preuve" not in refused.text
     assert Client().get("/t/nulle-part/lessons/").status_code == 404
 
 
@@ -208,7 +211,7 @@ def test_the_loop_chart_and_its_table_show_the_same_figures(place: Territory) ->
         "Indicateurs de suivi",
     ):
         assert words in page
-    row = re.search(r"<th scope=\"row\">Décisions</th><td class=\"n\">(\d+)</td>", page)
+    row = re.search(r"<th scope=\"row\">Décisions</th><td[^>]*>(\d+)</td>", page)
     assert row is not None
     assert row[1] == "3"
 

@@ -9,6 +9,7 @@ from boucle.after.lessons.register import views
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import lesson_pages, lessons
+from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
 
@@ -24,8 +25,9 @@ def test_the_register_holds_every_lesson_and_counts_them_all(place: Territory, m
     seen: list[str] = []
     for number in (1, 2, 3):
         page = Client().get(f"/t/{place.slug}/lessons/?page={number}").content.decode()
-        assert "Tous (5)" in page
-        seen += re.findall(r'<h2 class="as-h3"><a href="/l/(\w+)/', page)
+        register = read_main(page).get("region", "Tous les enseignements")
+        assert re.match(r"Tous les enseignements\s*5", register.text)
+        seen += [row.get("link")["href"].split("/")[2] for row in register.all("listitem")]
     assert sorted(seen) == sorted(row.contribution.reference for row in rows)
 
 
@@ -36,4 +38,4 @@ def test_a_filtered_register_preserves_its_group_across_pages(
     for _ in range(3):
         lessons.lesson(territory=place)
     page = Client().get(f"/t/{place.slug}/lessons/?show=open").content.decode()
-    assert '<a href="?show=open&amp;page=2" rel="next">' in page
+    assert read_main(page).get("link", "Suivant")["href"] == "?show=open&page=2"

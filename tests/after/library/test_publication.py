@@ -22,6 +22,7 @@ from boucle.foundation.territories.models import Territory
 from config.translations import insert_no_break_spaces
 from tests import scenes
 from tests.factories import accounts, library
+from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
 
@@ -123,7 +124,7 @@ def test_reimporting_a_report_creates_no_duplicates_and_lists_what_existed(place
     assert (again.written, again.known) == (ARTICLE_COUNT, ARTICLE_COUNT)
     assert Article.objects.count() == ARTICLE_COUNT
     page = client_of(coordinator).get(f"/library/drafts/{again.key}/").content.decode()
-    assert "<dt>déjà présentes, inchangées</dt><dd>12</dd>" in page
+    assert "Déjà présentes, inchangées 12" in read_main(page).text
 
 
 def test_an_extended_report_adds_its_new_pieces_to_the_same_session(place: Territory, coordinator: User) -> None:

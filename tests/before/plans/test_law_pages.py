@@ -24,6 +24,7 @@ from tests import scenes
 from tests.factories import accounts, plan_entries
 from tests.factories import plan_law as plan_law_factories
 from tests.factories import plans as plans_factories
+from tests.roles import read_main, read_page
 
 pytestmark = pytest.mark.django_db
 NEWEST = plan_law_factories.PCS[-1]
@@ -93,7 +94,7 @@ def test_points_are_narrowed_to_those_that_are_missing_or_late(plan: Plan) -> No
     assert "Contacts des autorités concernées" in missing
     assert "Aperçu des risques" in due and "Contacts des autorités concernées" not in due
     assert "Aucun point n’est dans cet état." in read(plan, query="?show=partial")
-    assert read(plan, query="?show=nonsense").count("<tr>") == read(plan).count("<tr>")
+    assert read_main(read(plan, query="?show=nonsense")).names("listitem") == read_main(read(plan)).names("listitem")
 
 
 def test_a_private_plan_returns_404_to_a_stranger() -> None:
@@ -461,5 +462,5 @@ def test_the_pages_of_a_plan_may_include_its_clocks(
     plan_law_factories.fact(plan, MilestoneType.CONTACTS, clock.today())
     with django_assert_num_queries(3):
         shown = render_to_string("plans/law/clocks.html", {"plan": plan})
-    assert shown.count("<li>") == 4 and "fait le" in shown and "Abonner mon agenda" in shown
+    assert len(read_page(shown).all("listitem")) == 4 and "fait le" in shown and "Abonner mon agenda" in shown
     assert render_to_string("plans/law/clocks.html", {"plan": plans_factories.plan()}).strip() == ""

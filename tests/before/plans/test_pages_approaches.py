@@ -39,7 +39,7 @@ def people(plan: Plan, number: int) -> None:
 
 def test_the_four_approaches_are_displayed_side_by_side_on_one_grid(client: Client, plan: Plan) -> None:
     html = plan_pages.page(plan_pages.client_for(), approaches_url(plan))
-    heads = re.findall(r'<th scope="col"><span class="as-h3">([^<]+)</span>', html)
+    heads = re.findall(r'<th scope="col"><strong>([^<]+)</strong>', html)
     assert heads == [
         "Par la norme",
         "Par l’écoute du public",

@@ -16,6 +16,7 @@ from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions, plan_pages, plans
+from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
 
@@ -103,7 +104,9 @@ def test_the_management_list_shows_what_is_pending(plan: Plan) -> None:
     keeper = plan_pages.section_owner(section)
     sections_actions.revise_section(section=section, user=keeper, content={"text": plan_pages.OTHER_TEXT})
     html = plan_pages.page(coordinator(plan), f"/t/{plan.territory.slug}/plans/work/")
-    assert html.count("<dd>1</dd>") == 4
+    late, revision, *others = read_main(html).get("region", plan.name).names("listitem")
+    assert "1 section" in late and "Eau potable" in revision
+    assert others == ["1 note sans réponse", "1 brouillon à relire"]
     assert f"/moderation/{section.contribution.reference}/" in html
 
 

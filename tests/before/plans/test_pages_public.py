@@ -47,7 +47,7 @@ def test_a_territory_without_a_plan_shows_an_empty_state(client: Client) -> None
 
 def test_a_basin_lists_the_public_plans_of_its_communes(client: Client) -> None:
     place = open_place()
-    basin = territories_actions.open_territory(territory=contributions.basin(place))
+    basin = territories_actions.open_territory(territory=Territory.objects.get(code=contributions.EPCI.code))
     public, private = plans.plan(place), plans.plan(place, is_open=False)
     page = read_main(client.get(f"/t/{basin.slug}/plans/"))
     assert "Aucun plan" not in page.text
@@ -101,12 +101,10 @@ def test_the_plan_summarises_its_figures_in_a_sentence() -> None:
     plans.draft(plan, title="Foyers sous appareil")
     water = plans.section(plan, title="Eau potable", parent=late)
     html = plan_pages.page(plan_pages.client_for(), f"/plans/{plan.slug}/")
-    assert "Quatre sections. Deux sont à jour, une est à revoir bientôt, une est en retard." in html
+    assert "4 sections. 2 à jour, 1 à revoir bientôt, 1 en retard." in html
     sections_actions.revise_section(section=water, user=plans.manager(plan), content={"text": plan_pages.OTHER_TEXT})
     staff = plan_pages.page(plan_pages.client_for(plan_pages.staff(plan)), f"/plans/{plan.slug}/")
-    assert (
-        "Cinq sections. Deux sont à jour, une est à revoir bientôt, une est en retard, une est en brouillon." in staff
-    )
+    assert "5 sections. 2 à jour, 1 à revoir bientôt, 1 en retard, 1 brouillon." in staff
     assert "La section 1.1 a changé le" in staff
 
 

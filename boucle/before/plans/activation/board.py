@@ -20,12 +20,10 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import engine
 from boucle.foundation.tasks import queries as tasks_queries
-from boucle.foundation.tasks.enums import Task
-
-UNDO_PERIOD = timedelta(
-    minutes=10
-)  # a finished task stays among the open ones this long, so that it can be untickedStatus
+from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
+
+UNDO_PERIOD = timedelta(minutes=10)  # how long a finished task stays among the open ones
 
 
 @dataclass(frozen=True)
