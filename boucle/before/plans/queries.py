@@ -36,6 +36,8 @@ def list_territory_plans(place: Territory) -> QuerySet[Plan]:
 
 def list_inner_public_plans(place: Territory) -> QuerySet[Plan]:
     """Return the public plans of the territories inside `place`, except those shared with it."""
+    if place.level == Level.COMMUNE:
+        return Plan.objects.none()
     inside = Within.objects.filter(outside=place).exclude(inside=place).values("inside")
     plans = Plan.objects.select_related("territory").filter(territory__in=inside, opened_at__isnull=False)
     return plans.exclude(shared_with=place).order_by("territory__name", "name", "id")

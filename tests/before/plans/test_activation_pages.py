@@ -255,7 +255,7 @@ def test_the_board_returns_only_its_live_fragment_to_a_script(activation: Activa
     row = activation
     client = manager_client(row)
     part = text(client.get(plan_url("board", row.pk), headers={"HX-Request": "true"}))
-    assert ("<html" in part, "Amener et essayer" in part, 'class="button"' in part) == (False, True, True)
+    assert ("<html" in part, "Amener et essayer" in part, 'value="finish"' in part) == (False, True, True)
 
 
 def test_the_owner_of_a_task_follows_the_board_and_ticks_only_theirs(activation: Activation) -> None:

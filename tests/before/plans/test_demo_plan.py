@@ -184,6 +184,8 @@ def test_the_manager_ticks_a_task_of_the_open_board(plan: Plan) -> None:
     html = plan_pages_factories.page(
         plan_pages_factories.client_for(keeper), reverse("plans:board", args=[activation.pk])
     )
+    finished = reverse("plans:board", args=[activation.pk]) + "?show=finished"
+    html += plan_pages_factories.page(plan_pages_factories.client_for(keeper), finished)
     rows = Task.objects.filter(situation=activation.situation)
     assert [row.title for row in rows if row.title not in unescape(html)] == []
     standings = Counter(rows.values_list("standing", flat=True))

@@ -144,11 +144,11 @@ def test_the_section_page_shows_text_marks_tags_measures_and_neighbours() -> Non
     for words in (
         "2 Eau potable",
         "À jour, révision 1",
-        "Délestage, coupure de courant · pendant · discipline 4, logistique",
+        "Délestage, coupure de courant Pendant la crise discipline 4, logistique",
         "Responsable : Service des travaux",
         "Elle s’appuie sur : Visite du 3 septembre",
         measure.title,
-        "← 1 Alerter",
+        "1 Alerter",
     ):
         assert words in html, words
     assert retired.title not in html
@@ -279,13 +279,13 @@ def test_section_page_query_count_does_not_grow_with_the_plan(
     plan_pages.note(section)
     client = plan_pages.client_for()
     client.get(section_url(section))
-    with django_assert_num_queries(20):  # one query for related content
+    with django_assert_num_queries(18):  # one query for related content
         client.get(section_url(section))
     for _ in range(5):
         plans.section(plan, parent=section)
         plan_pages.note(section)
     client.get(section_url(section))  # the layout queries alerts once after each publication
-    with django_assert_num_queries(20):
+    with django_assert_num_queries(18):
         client.get(section_url(section))
 
 
@@ -300,7 +300,7 @@ def test_a_published_consultation_is_displayed_beside_its_section() -> None:
     assert running.contribution.title not in plan_pages.page(plan_pages.client_for(), section_url(section))
     lifecycle_actions.publish(contribution=running.contribution, by=by)
     html = plan_pages.page(plan_pages.client_for(), section_url(section))
-    assert f'<a href="/c/{running.contribution.reference}/">{running.contribution.title}</a>' in html
+    assert read_main(html).get("link", running.contribution.title)["href"] == f"/c/{running.contribution.reference}/"
     ask = f"/consultations/new/?about={section.contribution.reference}"
     assert ask not in html
     assert ask in plan_pages.page(plan_pages.client_for(plans.manager(section.plan)), section_url(section))

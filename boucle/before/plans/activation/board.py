@@ -73,15 +73,16 @@ def build_board(situation: Situation, user: User, *, is_staff: bool, role: str =
 
 
 def select_lanes(board: Board, own_roles: set[str], *, shows_finished: bool) -> list[Lane]:
-    """Keep the open or the finished tasks. Lanes with an open rescue come first, then those of `own_roles`."""
+    """Keep the open or the finished tasks. Order the lanes: open rescues, then `own_roles`, then late ones."""
 
     def is_shown(task: Task) -> bool:
         if shows_finished:
             return not task.is_open
         return task.is_open or task.ended_at is None or board.now - task.ended_at < UNDO_PERIOD
 
-    def rank(lane: Lane) -> tuple[bool, bool]:
-        return not any(line.task.is_rescue and line.task.is_open for line in lane.lines), lane.role not in own_roles
+    def rank(lane: Lane) -> tuple[bool, bool, bool]:
+        has_rescue = any(line.task.is_rescue and line.task.is_open for line in lane.lines)
+        return not has_rescue, lane.role not in own_roles, not lane.tally.late_open
 
     lanes = (replace(lane, lines=[line for line in lane.lines if is_shown(line.task)]) for lane in board.lanes)
     return sorted((lane for lane in lanes if lane.lines), key=rank)
