@@ -30,7 +30,9 @@ def read(page: Page, plan: Plan) -> None:
     page.goto(f"/t/{plan.shared_with.get().slug}/plans/")
     page.get_by_role("link", name=plan.name).click()
     expect(page.get_by_text("Échéances légales")).to_be_visible()
-    page.get_by_role("region", name="Sections du plan").get_by_role("link", name=re.compile(f"4.3 {liege_basin.WATER_SECTION}")).click()
+    page.get_by_role("region", name="Sections du plan").get_by_role(
+        "link", name=re.compile(f"4.3 {liege_basin.WATER_SECTION}")
+    ).click()
     expect(page.get_by_role("heading", name=f"4.3 {liege_basin.WATER_SECTION}")).to_be_visible()
     expect(page.locator("#changed del")).to_contain_text("trois heures de coupure")
     expect(page.locator("#changed")).to_contain_text("Né de l’exercice du")
