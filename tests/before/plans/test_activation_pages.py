@@ -209,11 +209,7 @@ def test_the_board_groups_by_role_and_the_url_preserves_the_role(activation: Act
     row = activation
     client = client_for(staff(row.scenario.plan))
     everything = text(client.get(plan_url("board", row.pk)))
-    assert LANE.findall(everything) == [
-        "Logistique",
-        "Mairie",
-        "Réserve citoyenne",
-    ]
+    assert LANE.findall(everything) == ["Réserve citoyenne", "Logistique", "Mairie"], "the late role comes first"
     one = text(client.get(plan_url("board", row.pk), {"role": "mairie"}))
     assert LANE.findall(one) == ["Mairie"]
     none = client.get(plan_url("board", row.pk), {"role": "<b>personne"})
@@ -248,7 +244,7 @@ def test_a_finished_task_moves_to_its_own_tab_after_the_undo_period(
 def test_the_readers_own_role_comes_first(activation: Activation) -> None:
     shown = board.build_board(activation.situation, plans.manager(activation.scenario.plan), is_staff=True)
     lanes = board.select_lanes(shown, {"Mairie"}, shows_finished=False)
-    assert [lane.role for lane in lanes] == ["Mairie", "Logistique", "Réserve citoyenne"]
+    assert [lane.role for lane in lanes] == ["Mairie", "Réserve citoyenne", "Logistique"]
 
 
 def test_the_board_returns_only_its_live_fragment_to_a_script(activation: Activation) -> None:

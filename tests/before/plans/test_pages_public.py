@@ -152,7 +152,7 @@ def test_the_section_page_shows_text_marks_tags_measures_and_neighbours() -> Non
     ):
         assert words in html, words
     assert retired.title not in html
-    assert plan_pages.page(plan_pages.client_for(), section_url(first)).count("Eau potable") >= 2
+    assert read_main(plan_pages.client_for().get(section_url(first))).get("link", "2 Eau potable")["rel"] == "next"
 
 
 def test_changes_are_described_and_highlighted() -> None:
