@@ -16,6 +16,7 @@ from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions, plan_pages, plans
+from tests.roles import read_main, read_page
 
 pytestmark = pytest.mark.django_db
 
@@ -103,7 +104,9 @@ def test_the_management_list_shows_what_is_pending(plan: Plan) -> None:
     keeper = plan_pages.section_owner(section)
     sections_actions.revise_section(section=section, user=keeper, content={"text": plan_pages.OTHER_TEXT})
     html = plan_pages.page(coordinator(plan), f"/t/{plan.territory.slug}/plans/work/")
-    assert html.count("<dd>1</dd>") == 4
+    late, revision, *others = read_main(html).get("region", plan.name).names("listitem")
+    assert "1 section" in late and "Eau potable" in revision
+    assert others == ["1 note sans réponse", "1 brouillon à relire"]
     assert f"/moderation/{section.contribution.reference}/" in html
 
 
@@ -216,7 +219,7 @@ def test_a_stale_form_shows_an_error_and_preserves_the_input(plan: Plan) -> None
     html = answer.content.decode().replace("\xa0", " ")
     assert answer.status_code == 409
     assert "Le réservoir tient deux heures.</textarea>" in html
-    assert '<del><span class="unseen">retiré : </span>un jour.</del>' in html
+    assert '<del><span class="visually-hidden">retiré : </span>un jour.</del>' in html
     again = sent | {"seen": answer.context["form"]["seen"].value()}
     assert coordinator(plan).post(section_url(section, "write"), again).status_code == 302
     section.contribution.refresh_from_db()
@@ -330,7 +333,7 @@ def test_each_staff_text_version_is_stored_and_a_stale_edit_is_rejected(plan: Pl
     assert answer.status_code == 422
     assert "Une autre version a été enregistrée entre-temps" in html
     assert "Clé perdue.</textarea>" in html
-    assert '<del><span class="unseen">retiré : </span>Clé au dépôt.</del>' in html
+    assert '<del><span class="visually-hidden">retiré : </span>Clé au dépôt.</del>' in html
 
 
 def test_measures_are_added_changed_put_in_order_and_retired(plan: Plan) -> None:
@@ -365,6 +368,7 @@ def test_a_measure_of_another_section_is_not_found(plan: Plan) -> None:
 
 def test_the_menu_item_appears_in_the_staff_navigation_of_coordinators(plan: Plan) -> None:
     html = plan_pages.page(coordinator(plan), f"/t/{plan.territory.slug}/plans/work/")
-    assert f'<a href="/t/{plan.territory.slug}/plans/work/" aria-current="page">Plans</a>' in html
+    current = [link for link in read_page(html).all("link", "Plans") if link["aria-current"] == "page"]
+    assert {link["href"] for link in current} == {f"/t/{plan.territory.slug}/plans/work/"}
     referent = plan_pages.page(plan_pages.client_for(plan_pages.staff(plan)), f"/plans/{plan.slug}/")
     assert "/plans/work/" not in referent

@@ -13,9 +13,11 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import LinkType
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, contributions, plan_pages, plans, search
 from tests.factories import consultations as consultations_factories
+from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
 SECRET = "tablette-trois"
@@ -41,6 +43,23 @@ def test_a_territory_without_a_plan_shows_an_empty_state(client: Client) -> None
     html = plan_pages.page(client, f"/t/{place.slug}/plans/")
     assert "Aucun plan n’est encore public ici" in html
     assert plan_pages.page(client, "/t/nulle-part/plans/", 404)
+
+
+def test_a_basin_lists_the_public_plans_of_its_communes(client: Client) -> None:
+    place = open_place()
+    basin = territories_actions.open_territory(territory=Territory.objects.get(code=contributions.EPCI.code))
+    public, private = plans.plan(place), plans.plan(place, is_open=False)
+    page = read_main(client.get(f"/t/{basin.slug}/plans/"))
+    assert "Aucun plan" not in page.text
+    assert [link["href"] for link in page.get("region", "Plans des communes").all("link")] == [f"/plans/{public.slug}/"]
+    assert private.name not in page.text
+
+
+def test_a_plan_links_to_the_first_section_about_each_hazard(client: Client) -> None:
+    plan = plans.plan(open_place())
+    first, _second = (plans.section(plan, hazard="flood") for _ in range(2))
+    hazards = read_main(client.get(f"/plans/{plan.slug}/")).get("region", "Ce qui est prévu en cas de")
+    assert [(link.name, link["href"]) for link in hazards.all("link")] == [("Inondation", section_url(first))]
 
 
 def test_the_list_shows_only_public_and_shared_plans() -> None:
@@ -82,12 +101,10 @@ def test_the_plan_summarises_its_figures_in_a_sentence() -> None:
     plans.draft(plan, title="Foyers sous appareil")
     water = plans.section(plan, title="Eau potable", parent=late)
     html = plan_pages.page(plan_pages.client_for(), f"/plans/{plan.slug}/")
-    assert "Quatre sections. Deux sont à jour, une est à revoir bientôt, une est en retard." in html
+    assert "4 sections. 2 à jour, 1 à revoir bientôt, 1 en retard." in html
     sections_actions.revise_section(section=water, user=plans.manager(plan), content={"text": plan_pages.OTHER_TEXT})
     staff = plan_pages.page(plan_pages.client_for(plan_pages.staff(plan)), f"/plans/{plan.slug}/")
-    assert (
-        "Cinq sections. Deux sont à jour, une est à revoir bientôt, une est en retard, une est en brouillon." in staff
-    )
+    assert "5 sections. 2 à jour, 1 à revoir bientôt, 1 en retard, 1 brouillon." in staff
     assert "La section 1.1 a changé le" in staff
 
 
@@ -127,15 +144,15 @@ def test_the_section_page_shows_text_marks_tags_measures_and_neighbours() -> Non
     for words in (
         "2 Eau potable",
         "À jour, révision 1",
-        "Délestage, coupure de courant · pendant · discipline 4, logistique",
+        "Délestage, coupure de courant Pendant la crise discipline 4, logistique",
         "Responsable : Service des travaux",
         "Elle s’appuie sur : Visite du 3 septembre",
         measure.title,
-        "← 1 Alerter",
+        "1 Alerter",
     ):
         assert words in html, words
     assert retired.title not in html
-    assert plan_pages.page(plan_pages.client_for(), section_url(first)).count("Eau potable") >= 2
+    assert read_main(plan_pages.client_for().get(section_url(first))).get("link", "2 Eau potable")["rel"] == "next"
 
 
 def test_changes_are_described_and_highlighted() -> None:
@@ -149,8 +166,8 @@ def test_changes_are_described_and_highlighted() -> None:
     )
     html = plan_pages.page(plan_pages.client_for(), section_url(section))
     assert "L’exercice du 12 novembre l’a montré." in html
-    assert '<del><span class="unseen">retiré : </span>une heure.' in html
-    assert '<ins><span class="unseen">ajouté : </span>70 minutes.' in html
+    assert '<del><span class="visually-hidden">retiré : </span>une heure.' in html
+    assert '<ins><span class="visually-hidden">ajouté : </span>70 minutes.' in html
 
 
 def test_any_two_public_versions_are_compared_and_no_other() -> None:
@@ -262,13 +279,13 @@ def test_section_page_query_count_does_not_grow_with_the_plan(
     plan_pages.note(section)
     client = plan_pages.client_for()
     client.get(section_url(section))
-    with django_assert_num_queries(20):  # one query for related content
+    with django_assert_num_queries(18):  # one query for related content
         client.get(section_url(section))
     for _ in range(5):
         plans.section(plan, parent=section)
         plan_pages.note(section)
     client.get(section_url(section))  # the layout queries alerts once after each publication
-    with django_assert_num_queries(20):
+    with django_assert_num_queries(18):
         client.get(section_url(section))
 
 
@@ -283,7 +300,7 @@ def test_a_published_consultation_is_displayed_beside_its_section() -> None:
     assert running.contribution.title not in plan_pages.page(plan_pages.client_for(), section_url(section))
     lifecycle_actions.publish(contribution=running.contribution, by=by)
     html = plan_pages.page(plan_pages.client_for(), section_url(section))
-    assert f'<a href="/c/{running.contribution.reference}/">{running.contribution.title}</a>' in html
+    assert read_main(html).get("link", running.contribution.title)["href"] == f"/c/{running.contribution.reference}/"
     ask = f"/consultations/new/?about={section.contribution.reference}"
     assert ask not in html
     assert ask in plan_pages.page(plan_pages.client_for(plans.manager(section.plan)), section_url(section))

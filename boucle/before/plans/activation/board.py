@@ -1,7 +1,7 @@
 """An activation's board (tasks by role, and the fictional events of an exercise) and its statistics."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -22,6 +22,8 @@ from boucle.foundation.tasks import engine
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
+
+UNDO_PERIOD = timedelta(minutes=10)  # how long a finished task stays among the open ones
 
 
 @dataclass(frozen=True)
@@ -68,6 +70,22 @@ def build_board(situation: Situation, user: User, *, is_staff: bool, role: str =
         played=list_played(situation, role),
         now=now,
     )
+
+
+def select_lanes(board: Board, own_roles: set[str], *, shows_finished: bool) -> list[Lane]:
+    """Keep the open or the finished tasks. Order the lanes: open rescues, then `own_roles`, then late ones."""
+
+    def is_shown(task: Task) -> bool:
+        if shows_finished:
+            return not task.is_open
+        return task.is_open or task.ended_at is None or board.now - task.ended_at < UNDO_PERIOD
+
+    def rank(lane: Lane) -> tuple[bool, bool, bool]:
+        has_rescue = any(line.task.is_rescue and line.task.is_open for line in lane.lines)
+        return not has_rescue, lane.role not in own_roles, not lane.tally.late_open
+
+    lanes = (replace(lane, lines=[line for line in lane.lines if is_shown(line.task)]) for lane in board.lanes)
+    return sorted((lane for lane in lanes if lane.lines), key=rank)
 
 
 def _build_rows(rows: Iterable[Task], user: User, is_staff: bool, unsent: dict[int, OutgoingEmail]) -> list[BoardRow]:
