@@ -37,10 +37,10 @@
     var heading = document.createElement('h3');
     Array.prototype.forEach.call(row.querySelector('th').childNodes, function (part) { heading.appendChild(part.cloneNode(true)); });
     card.appendChild(heading);
-    row.querySelectorAll('td[data-l]').forEach(function (cell) {
+    row.querySelectorAll('td[data-label]').forEach(function (cell) {
       if (cell.textContent.trim() === '–') return;
       var line = document.createElement('p');
-      line.textContent = cell.dataset.l + ' : ' + cell.textContent.trim();
+      line.textContent = cell.dataset.label + ' : ' + cell.textContent.trim();
       card.appendChild(line);
     });
     var directions = figure.querySelector('template').content.cloneNode(true);
