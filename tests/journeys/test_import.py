@@ -53,7 +53,7 @@ def run_import(page: Page, live_server: LiveServer, territory: Territory, file: 
     while jobs.process_imports():
         pass
     page.wait_for_selector("#essai")
-    assert "chronobiologie" in page.inner_text("section:has(#essai)")
+    assert "chronobiologie" in page.inner_text("#essai")
     page.select_option("[name=theme_1]", "soins")
     page.check("[name=publishes]")
     page.click("button[name=go]")

@@ -178,7 +178,7 @@ def follow(page: Page, sent_email: str, address: str) -> Iterator[str]:
         return
     if page.locator("[hidden]:visible").count():
         yield f"{sent_email}: {address} shows what is hidden"
-    main_buttons = page.locator("main .button:not(.button--quiet, [href^='tel:']):visible")
+    main_buttons = page.locator("main .button--primary:not([href^='tel:']):visible")
     button = main_buttons.or_(page.locator("main button:not([type=button]):visible")).first
     if not button.count():
         return

@@ -88,7 +88,7 @@ class _SiteCopy:
         engine.strip_page(page, is_archive=self.situation is not None)
         # Remove the date from the footer, or every page would change at each export. The banner shows the date.
         page_date = re.escape(_("Page of %(moment)s.") % {"moment": "MOMENT"}).replace("MOMENT", ".*")
-        for paragraph in page.xpath("//footer/div/p[last()]"):
+        for paragraph in page.xpath("//footer[not(ancestor::main)]/div/p[last()]"):
             words = re.sub(page_date, "", paragraph.text_content(), flags=re.DOTALL)
             paragraph.clear()
             paragraph.text = words
@@ -97,7 +97,8 @@ class _SiteCopy:
     def _build_page(self, url: str, markup: str) -> bytes:
         page, main = self._load_page(self.home), engine.parse_page(markup.encode()).find(".//main")
         engine.replace_forms(page, "", "")
-        page.body.replace(page.find(".//main"), main)
+        home_main = page.find(".//main")
+        home_main.getparent().replace(home_main, main)
         page.find(".//title").text = f"{engine.get_text(main.find('h1'))} · {self.territory.name}"
         return self._convert_to_static(page, url, self.home, has_own_forms=True)
 
@@ -126,7 +127,7 @@ class _SiteCopy:
         pages = {}
         for url in (url for url in self.crawler.pages if "?" not in url):
             page = self._load_page(url)
-            for about_others in page.xpath("//main//nav | //main//section[contains(@class, 'near')]"):
+            for about_others in page.xpath("//main//nav | //main//*[@data-about-others]"):
                 about_others.drop_tree()
             title = engine.get_text(page.find(".//title")).rpartition(" · ")[0]
             pages[url] = {

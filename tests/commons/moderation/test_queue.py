@@ -116,7 +116,7 @@ def test_the_page_shows_the_backlog_size_and_age(bron: Territory, signed_in: Sig
     coordinator = accounts.coordinator(bron)
     contributions.contribution(territory=bron, is_urgent=True)
     contributions.contribution(territory=bron)
-    page = signed_in(coordinator).get("/moderation/").content.decode()
+    page = signed_in(coordinator).get("/moderation/pending/").content.decode()
     assert "2 fiches await you, the oldest for 0\u00a0min. 1 is urgent." in page
     assert "Mine (2)" in page
     assert "Scope (2)" in page

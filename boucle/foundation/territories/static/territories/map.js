@@ -46,7 +46,7 @@
     var here = null; // the marker of the user's position, once located
     var isPopupOpen = false;
     map.on('popupopen', function (event) {
-      var link = event.popup.getElement().querySelector('.card a');
+      var link = event.popup.getElement().querySelector('.map-popup a');
       event.popup.getElement().querySelector('.leaflet-popup-close-button').setAttribute('aria-label', data.close);
       isPopupOpen = true;
       if (link) link.focus({ preventScroll: true });
