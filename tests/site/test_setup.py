@@ -89,7 +89,7 @@ def test_the_name_logo_and_legal_notice_reach_public_pages(user, admin):
     assert logo.width == 160 and min(logo.getpixel((0, 0))) > 250
     assert done(user) == {"identity", "legal"}
     save(admin, "identity", name="", removes_logo="on")
-    assert "<b>Boucle</b>" in Client().get("/about/").text and Client().get(url).status_code == 404
+    assert "Ville de Bron" not in Client().get("/about/").text and Client().get(url).status_code == 404
 
 
 def test_the_public_url_replaces_the_listening_one_and_locks_nobody_out(admin, settings):

@@ -68,7 +68,7 @@ def render_workspace(
     """Render the page for a contribution. Without one, open the queue's first item."""
     user, tab = current_user.get_member(request), get_tab(request)
     queue = moderation_queue.build_queue(user, tab)
-    after = request.GET.get("apres", "")
+    url, after = reverse("moderation:pending"), request.GET.get("apres", "")
     references = queue.get_page(shown=contribution.reference if contribution else "", after=after)
     is_start = contribution is None
     if contribution is None and references:
@@ -78,9 +78,7 @@ def render_workspace(
     entries = moderation_queue.list_queue_entries(references, user)
     context = {
         "queue": queue,
-        "tabs": [
-            (each, queue.counts[each.value], reverse("moderation:pending") + build_tab_query(each)) for each in Tab
-        ],
+        "tabs": [(each, queue.counts[each.value], url + build_tab_query(each)) for each in Tab],
         "tab": tab,
         "tab_query": build_tab_query(tab),
         "entries": entries,
