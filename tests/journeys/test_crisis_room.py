@@ -85,6 +85,7 @@ def play_evening(evening: Evening) -> None:
     follow(evening.mayor, "Débriefing")
     expect(evening.mayor.locator("main")).to_contain_text("longue interruption")
     evening.look(evening.mayor)
+    evening.mayor.get_by_label("Autres actions").first.click()
     follow(evening.mayor, "Préparer le débriefing")
     expect(evening.mayor.locator("main")).to_contain_text("Plus longue interruption de la main courante")
     for public in ("alerts/", "alerts.atom", "checked/", "checked/?format=csv"):
