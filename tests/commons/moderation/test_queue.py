@@ -20,6 +20,7 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.commons.moderation.conftest import SignedIn
 from tests.factories import accounts, contributions
+from tests.roles import read_main
 
 
 @scenes.scene
@@ -118,7 +119,7 @@ def test_the_page_shows_the_backlog_size_and_age(bron: Territory, signed_in: Sig
     contributions.contribution(territory=bron)
     page = signed_in(coordinator).get("/moderation/pending/").content.decode()
     assert "2 fiches await you, the oldest for 0\u00a0min. 1 is urgent." in page
-    assert "Mine (2)" in page
+    assert "Mine 2" in read_main(page).names("link")
     assert "Scope (2)" in page
 
 
