@@ -108,7 +108,7 @@ def test_the_night_takes_few_screens_and_residents_get_help_on_the_first(browser
             resident.goto("/")
             for name in ("J’ai besoin d’aide", "Lieux ouverts", "Signaler un problème", "04 65 71 00 00"):
                 expect(resident.get_by_role("link", name=name).first).to_be_in_viewport(ratio=1)
-            expect(resident.locator(".shelter")).to_contain_text("Gymnase Léo-Lagrange")
+            expect(resident.get_by_role("main")).to_contain_text("Gymnase Léo-Lagrange")
         take_an_urgent_call(page)
         call_report_and_debrief(page)
         expect(page.get_by_text("Le gymnase a ouvert en dix minutes.").first).to_be_visible()

@@ -120,7 +120,7 @@ def test_the_page_shows_the_backlog_size_and_age(bron: Territory, signed_in: Sig
     page = signed_in(coordinator).get("/moderation/pending/").content.decode()
     assert "2 fiches await you, the oldest for 0\u00a0min. 1 is urgent." in page
     assert "Mine 2" in read_main(page).names("link")
-    assert "Scope (2)" in page
+    assert "Scope 2" in read_main(page).names("link")
 
 
 @pytest.mark.parametrize("climbs", [0, 1])
