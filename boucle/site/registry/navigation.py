@@ -50,12 +50,10 @@ READING_LINKS = (
     Entry(_("Search everywhere"), "search:everywhere"),
     Entry(_("User guide"), "site:guides", in_territory=False),
 )
-FOLLOW_LINKS = (READING_LINKS[0], OPEN_DATA_LINKS[1])
 FOOTER_COLUMNS: dict[str, Sequence[Entry]] = {
     "open_data": OPEN_DATA_LINKS,
     "here": ABOUT_LINKS,
     "read": READING_LINKS,
-    "follow": FOLLOW_LINKS,
 }
 
 
