@@ -37,7 +37,8 @@ def _find_plan(flood: Situation) -> str:
 
 
 def _find_simulation(flood: Situation) -> str:
-    return _reverse("dominos:run", Schedule.objects.order_by("pk").values_list("inventory__slug", "slug").first())
+    schedules = Schedule.objects.filter(inventory__territory=flood.territory)
+    return _reverse("dominos:run", schedules.order_by("pk").values_list("inventory__slug", "slug").first())
 
 
 def _find_lesson(flood: Situation) -> str:

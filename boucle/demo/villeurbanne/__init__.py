@@ -1,4 +1,4 @@
-"""Seed the whole cycle in Villeurbanne: a plan, an exercise, a lesson that changes the plan, a flood and a workshop."""
+"""Seed the whole cycle in Villeurbanne: a plan, dominoes, an exercise and its lesson, a flood and a workshop."""
 
 from collections.abc import Callable
 
@@ -6,7 +6,7 @@ from django.db import transaction
 from django.utils import translation
 
 from boucle.demo import lessons, seed
-from boucle.demo.villeurbanne import context, flood, plan
+from boucle.demo.villeurbanne import context, flood, plan, power_cut
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.addresses import actions as addresses_actions
 from boucle.foundation.territories.models import Territory
@@ -23,6 +23,7 @@ def seed_cycle(progress: Callable[[str], object] = lambda message: None) -> None
     addresses_actions.load_addresses(paths=[context.DATA_DIR / "addresses.csv"])
     with translation.override("fr"):
         scenario = plan.seed_plan(town, mayor)
+        power_cut.seed_dominos(town, mayor)
         plan.seed_past_exercise(scenario, mayor)
         lessons.seed_lessons(plan=scenario.plan, users=(mayor, mayor), path=context.DATA_DIR / "learning.json")
         flood.seed_crisis(scenario, mayor, dispatcher)

@@ -3,33 +3,41 @@
 from datetime import datetime, timedelta
 from typing import Any
 
-from boucle.before.plans.models import Refuge, Scenario
+from boucle.before.plans.activation.actions import call_out
+from boucle.before.plans.models import Recipient, Refuge, Scenario
 from boucle.demo.villeurbanne import plan
 from boucle.demo.villeurbanne.context import load_data
 from boucle.during.watch import actions as watch_actions
-from boucle.during.watch.enums import ZoneKind
+from boucle.during.watch.alerts.actions import publication
+from boucle.during.watch.enums import AlertChannel, ZoneKind
 from boucle.during.watch.models import Room
 from boucle.during.watch.shelters.actions import opening, register
-from boucle.during.watch.signals.actions import calls
+from boucle.during.watch.signals.actions import attention, calls
+from boucle.during.watch.subscribers.actions import subscriptions
 from boucle.during.watch.workspace import queries as workspace_queries
-from boucle.during.watch.workspace.actions import start
+from boucle.during.watch.workspace.actions import start, tasks
 from boucle.during.watch.zones import actions as zones_actions
 from boucle.during.watch.zones import engine
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.situations.enums import Nature
+from boucle.foundation.tasks.actions import TaskDraft
 from boucle.foundation.territories.models import Territory
 from boucle.together.workshops.cards.actions import cards
 from boucle.together.workshops.people import actions as people_actions
 from boucle.together.workshops.steps.actions import workshop as workshop_actions
 
-STARTED_MINUTES_AGO, SHELTER_MINUTES_AGO = 80, 40
+STARTED_MINUTES_AGO, SHELTER_MINUTES_AGO, ALERT_MINUTES_AGO = 80, 40, 55
+ALERT_DURATION = timedelta(hours=24)
 
 
 def seed_crisis(scenario: Scenario, mayor: User, dispatcher: User) -> None:
     content = load_data("flood")
     with clock.freeze(_minutes_ago(STARTED_MINUTES_AGO)):
         room = _start_crisis(scenario, mayor, content)
+    with clock.freeze(_minutes_ago(STARTED_MINUTES_AGO - 2)):
+        for recipient in Recipient.objects.filter(activation__situation=room.pk):
+            call_out.record_answer(recipient=recipient, is_coming=True)
     for zone in content["zones"]:
         _seed_zone(room, mayor, zone)
     with clock.freeze(_minutes_ago(SHELTER_MINUTES_AGO)):
@@ -37,11 +45,41 @@ def seed_crisis(scenario: Scenario, mayor: User, dispatcher: User) -> None:
         shelter = opening.open_refuge(room=room, user=mayor, refuge=refuge)[0]
         households = [register.HouseholdDraft(*household) for household in content["households"]]
         register.check_in(shelter=shelter, user=mayor, drafts=households, form_key=ids.uuid7())
-    for number, call in enumerate(content["calls"]):
-        caller = {"name": "Personne inventée", "phone": f"+3363998021{number}", "is_urgent": False}
-        with clock.freeze(_minutes_ago(call["ago"])):
-            calls.record_call(room=room, user=dispatcher, form_data=call | caller, is_logged=True)
+    _seed_alert(room, mayor, dispatcher, content)
     plan.finish_tasks_due(room.situation, mayor, before=clock.now())
+    for number, call in enumerate(content["calls"]):
+        with clock.freeze(_minutes_ago(call["ago"])):
+            _seed_call(room, mayor if "task" in call else dispatcher, call, phone=f"+3363998021{number}")
+
+
+def _seed_call(room: Room, user: User, call: dict[str, Any], phone: str) -> None:
+    caller = {"name": "Personne inventée", "phone": phone, "is_urgent": False}
+    calls.record_call(room=room, user=user, form_data=caller | call, is_logged=True)
+    if "task" in call:
+        role, title = call["task"]
+        signal = room.signals.latest("pk")
+        draft = TaskDraft(title, role, due_at=clock.now() + timedelta(hours=2), place=call["place"])
+        signal.tasks.add(tasks.add_task(room=room, user=user, draft=draft))
+        attention.mark_read(signal)
+
+
+def _seed_alert(room: Room, mayor: User, writer: User, content: dict[str, Any]) -> None:
+    town = room.situation.territory
+    with clock.freeze(_minutes_ago(ALERT_MINUTES_AGO)):
+        for number, (name, address) in enumerate(content["subscribers"]):
+            details = subscriptions.Details(
+                territory=town,
+                channel=AlertChannel.SMS,
+                destination=f"+3363998023{number}",
+                name=name,
+                address=address,
+                language="fr",
+            )
+            subscriptions.enrol(details, user=mayor)
+        draft = publication.AlertDraft(
+            ids.uuid7(), [content["alert"]], clock.now(), clock.now() + ALERT_DURATION, event="flood"
+        )
+        publication.approve_alert(alert=publication.create_alert(room=room, user=writer, draft=draft), user=mayor)
 
 
 def _minutes_ago(minutes: int) -> datetime:

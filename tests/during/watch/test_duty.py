@@ -132,6 +132,19 @@ def test_a_log_entry_that_looks_urgent_asks_its_author_and_rings_nobody(crew):
     assert f'action="{path}emergency/"' not in client.get(path).text
 
 
+@pytest.mark.parametrize("is_answered", [False, True])
+def test_an_alarming_log_entry_stays_open_and_rings_the_team_until_somebody_answers(crew, is_answered):
+    client = Client()
+    client.force_login(crew.mayor)
+    entry = submit_entry(room=crew.room, draft=EntryDraft(DECISION), user=crew.mayor)
+    assert "Danger à vérifier" in client.get(f"/room/{crew.room.pk}/").text
+    if is_answered:
+        client.post(f"/room/{crew.room.pk}/log/{entry.number}/no-danger/")
+    assert ("Danger à vérifier" in client.get(f"/room/{crew.room.pk}/").text) != is_answered
+    with clock.freeze(clock.now() + timedelta(minutes=6)):
+        assert bool(work()) != is_answered
+
+
 @scenes.scene
 def night() -> watch.Crew:
     """Two members are on duty, two have left and one never came. The plan gave 26 tasks."""

@@ -76,7 +76,7 @@ def test_a_tick_stays_pending_through_every_outage_and_then_arrives(phone: Page,
         advance_until(phone, stale.is_visible)
         expect(writes).to_contain_text(f"C’est fait : {task.title}")
         network.fault = None
-        advance_until(phone, phone.locator(f"#tache-{task.pk}.over").is_visible)
+        advance_until(phone, phone.get_by_role("button", name=f"Décocher : {task.title}").is_visible)
         advance_until(phone, stale.is_hidden)
         assert (writes.count(), task.steps.filter(target="done").count()) == (0, 1)
 
@@ -99,7 +99,7 @@ def test_a_tick_made_while_signed_out_arrives_after_signing_in(
     phone.locator(f"#fait-{task.pk}").click()
     advance_until(phone, phone.get_by_text("Votre session a expiré.").is_visible)
     sign_in(phone, live_server, activation.started_by)
-    advance_until(phone, phone.locator(f"#tache-{task.pk}.over").is_visible)
+    advance_until(phone, phone.get_by_role("button", name=f"Décocher : {task.title}").is_visible)
 
 
 def test_the_wall_and_the_queue_refresh_without_events_and_show_outages(phone: Page, live_server: LiveServer) -> None:

@@ -4,12 +4,9 @@ from django.http import HttpResponse
 from django.shortcuts import render
 
 from boucle.commons.moderation import rules
-from boucle.commons.moderation.enums import Tab
-from boucle.commons.moderation.queries import queue as moderation_queue
 from boucle.commons.moderation.views import workspace
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-
-HOME_COUNT = 4
 
 
 @member_view("GET")
@@ -18,10 +15,9 @@ def staff_home(request: MemberRequest) -> HttpResponse:
     rules.check_moderate(request.user)
     if "vue" in request.GET or "apres" in request.GET:
         return workspace.render_workspace(request, None)
-    queue = moderation_queue.build_queue(request.user, Tab.MINE)
-    entries = moderation_queue.list_queue_entries(queue.order[:HOME_COUNT], request.user)
     workspace.set_page_context(request, request.user)
-    return render(request, "moderation/home.html", {"queue": queue, "entries": entries, "tab_query": ""})
+    scope = accounts_queries.list_scopes(request.user).first()
+    return render(request, "moderation/home.html", {"own_territory": scope.territory if scope else None})
 
 
 @member_view("GET")

@@ -7,7 +7,6 @@ from datetime import timedelta
 from django.db.models import Prefetch, QuerySet
 
 from boucle.during.watch.enums import OPEN_ENTRY_KINDS
-from boucle.during.watch.log import danger
 from boucle.during.watch.models import LogEntry, LogFile, Strike, Tick
 from boucle.foundation.core import clock, text
 
@@ -34,7 +33,7 @@ class DisplayEntry:
 
     @property
     def looks_urgent(self) -> bool:
-        return self.strike is None and danger.looks_urgent(self.entry)
+        return self.strike is None and not self.settled_by and bool(self.entry.is_danger_asked)
 
     @property
     def is_due(self) -> bool:

@@ -132,6 +132,18 @@ def follow_entry(request: HttpRequest, number: int, line: int) -> HttpResponseBa
 
 @require_POST
 @room_view
+def rule_out_danger(request: HttpRequest, number: int, line: int) -> HttpResponseBase:
+    """Answer that an alarming log entry reports nobody in danger."""
+    ctx = get_room_context(request, number)
+    entry = _get_entry_or_404(ctx, line)
+    form_actions.run_with_message(
+        request, _("Saved in the log."), lambda: submission.rule_out_danger(entry=entry, user=ctx.user, role=ctx.role)
+    )
+    return redirect("watch:board", number)
+
+
+@require_POST
+@room_view
 def add_attachments(request: HttpRequest, number: int, line: int) -> HttpResponseBase:
     """Attach files to a log entry."""
     ctx = get_room_context(request, number)

@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from boucle.during.watch.log import danger, display, exports, listing
+from boucle.during.watch.log import display, exports, listing
 from boucle.during.watch.log.actions.submission import submit_entry
 from boucle.during.watch.log.filters import LogFilter
 from boucle.during.watch.log.forms import EntryForm
@@ -52,7 +52,7 @@ def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
 
     if not form_actions.run_form_action(form, write):
         return _render_log(request, ctx, form)
-    if request.GET.get("back") == "overview" and danger.looks_urgent(written[0]):
+    if request.GET.get("back") == "overview" and written[0].is_danger_asked:
         return redirect("watch:line", ctx.room.pk, written[0].number)  # which asks whether somebody is in danger
     if request.GET.get("back") == "overview":
         messages.success(request, _("Saved in the log."))

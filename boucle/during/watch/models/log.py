@@ -33,6 +33,8 @@ class LogEntry(models.Model):
     # The decision, promise or question that this entry resolves.
     settles = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="settled_by")
     signal = models.ForeignKey(Signal, models.PROTECT, null=True, blank=True, related_name="entries")
+    # Whether its author was asked if somebody is in danger. It is open until answered. Null in older entries.
+    is_danger_asked = models.BooleanField(null=True, editable=False)
     role = models.CharField(max_length=60, blank=True)  # the author's
     written_by = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")  # null: system entry
 

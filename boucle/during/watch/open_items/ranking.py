@@ -48,6 +48,14 @@ class RankedItem:
         return ("triangle-alert", "circle-alert", "clock", ICONS.get(self.group.kind, "circle-dot"))[self.severity]
 
     @property
+    def has_failed_notice(self) -> bool:
+        """Whether staff who should have been notified of the item may not have been."""
+        notice = self.escalation
+        if notice is None or notice.is_with_author:
+            return False
+        return not notice.sent_count or notice.has_failures or bool(notice.sms_states.get("failed"))
+
+    @property
     def is_elsewhere(self) -> bool:
         return self.group.situation_id is not None and self.item.situation_id not in (None, self.group.situation_id)
 

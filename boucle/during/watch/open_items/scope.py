@@ -20,6 +20,10 @@ class ScopedCount:
         return f"{self.own}{self.suffix}"
 
     @property
+    def total(self) -> int:
+        return self.own + self.other
+
+    @property
     def suffix(self) -> str:
         return format_other_crises(self.other)
 

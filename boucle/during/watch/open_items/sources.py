@@ -3,7 +3,7 @@
 from datetime import timedelta
 from typing import Any
 
-from django.db.models import Exists, F, OuterRef, Q, Subquery
+from django.db.models import Case, Exists, F, OuterRef, Q, Subquery, When
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
@@ -22,6 +22,8 @@ from boucle.foundation.tasks.models import Task
 
 MAX_TITLE = 200
 DEFAULT_TASK_DELAY = timedelta(hours=4)
+DANGER_ANSWER_DELAY = timedelta(minutes=5)
+IS_ALARMING = Q(is_danger_asked=True)
 
 
 def list_item_sources() -> list[ItemSource]:
@@ -141,7 +143,7 @@ def _build_task_item(task: Any) -> OpenItem:
 
 def _build_log_entry_source() -> ItemSource:
     settled = LogEntry.objects.filter(settles=OuterRef("pk"), strike=None)
-    entries = LogEntry.objects.filter(~Exists(settled), kind__in=OPEN_ENTRY_KINDS, strike=None)
+    entries = LogEntry.objects.filter(~Exists(settled), Q(kind__in=OPEN_ENTRY_KINDS) | IS_ALARMING, strike=None)
     return ItemSource(
         kind="log_entry",
         label=_("Open decisions, promises and questions"),
@@ -149,29 +151,37 @@ def _build_log_entry_source() -> ItemSource:
         rows=entries.filter(room__in=Room.objects.filter(situation__closed_at=None))  # so that an index is used
         .select_related("room__situation")
         .annotate(is_urgent=Q(priority=Priority.URGENT, written_by__isnull=False))
-        .order_by("-is_urgent", "-priority", F("due_at").asc(nulls_last=True), "number"),
+        .order_by(
+            "-is_urgent",
+            Case(When(IS_ALARMING, then=0), default=1),
+            "-priority",
+            F("due_at").asc(nulls_last=True),
+            "number",
+        ),
         build=_build_log_entry_item,
         territory_field="room__situation__territory",
         situation_field="room__situation",
         urgent=Q(priority=Priority.URGENT, written_by__isnull=False),
-        unattended=Q(due_at__lte=clock.now()) | Q(written_by=None, kind=EntryKind.QUESTION),
+        unattended=Q(due_at__lte=clock.now()) | Q(written_by=None, kind=EntryKind.QUESTION) | IS_ALARMING,
     )
 
 
 def _build_log_entry_item(entry: LogEntry) -> OpenItem:
     # A question without an author is always about an alert in force. Notify staff before its deadline.
     is_about_alert = entry.written_by_id is None and entry.kind == EntryKind.QUESTION
+    status = _("public alert to update, renew or end") if is_about_alert else entry.get_kind_display()
+    due_at = entry.written_at + DANGER_ANSWER_DELAY if entry.is_danger_asked else entry.due_at
     return OpenItem(
         key=f"log_entry:{entry.pk}",
         title=Truncator(entry.text).chars(MAX_TITLE),
-        status=_("public alert to update, renew or end") if is_about_alert else entry.get_kind_display(),
+        status=_("Is somebody in danger?") if entry.is_danger_asked else status,
         url=reverse("watch:line", args=[entry.room_id, entry.number]),
         territory_id=entry.room.situation.territory_id,
         situation_id=entry.room_id,
         since=entry.happened_at,
-        due_at=entry.due_at,
+        due_at=due_at,
         is_urgent=entry.priority == Priority.URGENT and entry.written_by_id is not None,
-        is_danger=False,
+        is_danger=bool(entry.is_danger_asked),
         owner=entry.role,
-        unattended_since=if_past(entry.due_at) or (entry.written_at if is_about_alert else None),
+        unattended_since=if_past(due_at) or (entry.written_at if is_about_alert else None),
     )

@@ -1,4 +1,4 @@
-"""The full list of open items, and the summary at the top of the staff home."""
+"""The full list of open items, and the inbox of the staff home."""
 
 from typing import Any
 
@@ -8,8 +8,10 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
+from boucle.commons.moderation.enums import Tab
+from boucle.commons.moderation.queries import queue as moderation_queue
 from boucle.during.watch import queries as watch_queries
-from boucle.during.watch.open_items import queries
+from boucle.during.watch.open_items import queries, ranking
 from boucle.during.watch.signals.views.pages import parse_page_number
 from boucle.during.watch.views import get_room_context, room_view
 from boucle.foundation.accounts import queries as accounts_queries
@@ -21,7 +23,9 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 
-PAGE_SIZE = 50
+PAGE_SIZE = 25
+OVERVIEW_SIZE = 5  # of each kind, on the page that lists them all
+INBOX_ITEMS, INBOX_FICHES = 5, 3
 
 
 @require_safe
@@ -33,17 +37,31 @@ def open_item_list(request: HttpRequest) -> HttpResponseBase:
         raise PermissionDenied(DENIED_MESSAGES[Right.SEE])
     layout.set_page_context(request, territories[0], None)
     if "part" in request.GET:
-        return render(request, "watch/open_items/summary.html", load_summary(request.user))
+        return render(request, "watch/open_items/summary.html", load_inbox(request.user))
     number = parse_int(request.GET.get("situation"), None)
     situation = None if number is None else get_room_context(request, number).room.situation
     kind, page = request.GET.get("kind", ""), max(1, parse_page_number(request.GET))
-    options: dict[str, Any] = {"situation": situation, "user": request.user, "kind": kind, "limit": PAGE_SIZE}
+    limit = PAGE_SIZE if kind else OVERVIEW_SIZE
+    options: dict[str, Any] = {"situation": situation, "user": request.user, "kind": kind, "limit": limit}
     groups = queries.list_open_items(**options, offset=(page - 1) * PAGE_SIZE if kind else 0)
     pages = Paginator(range(groups[0].count), PAGE_SIZE).get_page(page) if kind and groups else None
     if pages and pages.number != page:  # the list has shrunk since the link was shown
         groups = queries.list_open_items(**options, offset=pages.start_index() - 1)
     context = {"groups": groups, "of_situation": situation, "kind": kind, "page": pages}
     return render(request, "watch/open_items/list.html", context)
+
+
+def load_inbox(user: Any) -> dict[str, Any]:
+    """Return the staff home's crises, its gravest open items and its first fiches to moderate."""
+    summary, waiting = load_summary(user), moderation_queue.build_queue(user, Tab.MINE).order
+    groups = summary["groups"]
+    return summary | {
+        "rows": ranking.rank_items(groups)[:INBOX_ITEMS],
+        "entries": moderation_queue.list_queue_entries(waiting[:INBOX_FICHES], user),
+        "urgent_count": queries.count_emergencies(groups),
+        "fiche_count": len(waiting),
+        "inbox_count": len(waiting) + sum(group.count for group in groups),
+    }
 
 
 def load_summary(user: accounts_queries.AnyUser) -> dict[str, Any]:
@@ -58,7 +76,7 @@ def load_summary(user: accounts_queries.AnyUser) -> dict[str, Any]:
     )
     return {
         "situations": sorted(situations, key=lambda situation: layout.is_exercise_or_test(situation.nature)),
-        "groups": queries.list_open_items(user=user, limit=3),
+        "groups": queries.list_open_items(user=user, limit=INBOX_ITEMS),
         "sees_everything": bool(visible),
     }
 

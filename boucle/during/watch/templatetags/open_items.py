@@ -11,9 +11,9 @@ from boucle.foundation.accounts.models import User
 register = template.Library()
 
 
-@register.simple_tag
-def load_open_items(user: User) -> dict[str, Any]:
-    return views.load_summary(user)
+@register.inclusion_tag("watch/open_items/inbox.html")
+def inbox(user: User) -> dict[str, Any]:
+    return views.load_inbox(user)
 
 
 @register.filter

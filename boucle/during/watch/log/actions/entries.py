@@ -68,13 +68,14 @@ def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, rol
         raise NotAllowedError(_("This situation is closed: its log can no longer be edited."))
     entry = _build_entry(locked, draft)
     entry.written_by, entry.role = user, role
+    entry.is_danger_asked = danger.looks_urgent(entry)
     _validate_entry(entry)
     locked.last_line = entry.number
     locked.roles = list(dict.fromkeys([*locked.roles, *entry.asked_roles]))
     locked.save(update_fields=["last_line", "roles"])
     entry.save(force_insert=True)
     saved_files = save_attachments(entry, draft.files)
-    line = serialize_entry(entry, [file.name for file in saved_files]) | {"looks_urgent": danger.looks_urgent(entry)}
+    line = serialize_entry(entry, [file.name for file in saved_files]) | {"looks_urgent": entry.is_danger_asked}
     live_actions.broadcast(locked.channel, what="line", line=line)
     return entry
 

@@ -10,7 +10,6 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.enums import Channel, Direction, EntryKind, Priority
-from boucle.during.watch.log import danger
 from boucle.during.watch.log.actions import annotations, entries
 from boucle.during.watch.log.actions.submission import follow_as_emergency, submit_entry
 from boucle.during.watch.log.forms import EntryForm
@@ -196,7 +195,7 @@ def _import_row(
     try:
         save = entries.create_entry if data.get("struck") else submit_entry  # a struck entry raises no alarm
         entry = save(room=room, draft=form.build_draft(), user=user, role=author_role or role)
-        if not data.get("struck") and danger.looks_urgent(entry):  # its author is not here to be asked
+        if not data.get("struck") and entry.is_danger_asked:  # its author is not here to be asked
             follow_as_emergency(entry=entry, user=None)
     except NotAllowedError as error:
         return RowResult(row_number, excerpt, error=str(error))

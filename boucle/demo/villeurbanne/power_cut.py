@@ -1,0 +1,27 @@
+"""Seed Villeurbanne's domino effects: what stops when the flood cuts one district's power."""
+
+from boucle.before.dominos.files import actions as files_actions
+from boucle.before.dominos.files import parser
+from boucle.before.dominos.inventory import actions as inventory_actions
+from boucle.before.dominos.schedules import actions as schedules_actions
+from boucle.demo.villeurbanne.context import DATA_DIR
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.territories.models import Territory
+
+INTRODUCTION = "**Tout ceci est inventé** : aucun chiffre ne décrit un réseau réel."
+CUT_MINUTES = (17 * 60, 22 * 60)
+
+
+def seed_dominos(town: Territory, mayor: User) -> None:
+    inventory = inventory_actions.create_inventory(
+        territory=town, user=mayor, name="Coupure de courant à Villeurbanne", introduction=INTRODUCTION
+    )
+    with (DATA_DIR / "services.csv").open("rb") as services, (DATA_DIR / "dependencies.csv").open("rb") as links:
+        parsed = parser.parse_files(inventory, services, links, "relevé inventé pour la démonstration")
+    files_actions.import_files(inventory=inventory, user=mayor, parsed=parsed)
+    schedule = schedules_actions.create_schedule(
+        inventory=inventory, user=mayor, name="Cinq heures sans courant aux Buers", day=clock.today()
+    )
+    schedules_actions.add_cut(schedule=schedule, user=mayor, start=CUT_MINUTES[0], end=CUT_MINUTES[1], tranche="A")
+    inventory_actions.open_to_public(inventory=inventory, user=mayor)

@@ -1,0 +1,77 @@
+"""Template tag for the staff home's figures: how ready is the territory that the member coordinates?"""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django import template
+from django.db.models import Max
+from django.urls import reverse
+from django.utils import formats
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.after.lessons.queries import lookups
+from boucle.before.plans import queries as plans_queries
+from boucle.before.plans.enums import MilestoneType
+from boucle.before.plans.law import coverage
+from boucle.before.plans.law.engine import Verdict
+from boucle.before.plans.models import Milestone, Plan
+from boucle.during.watch.subscribers import queries as subscribers_queries
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.enums import Post
+from boucle.foundation.accounts.models import User
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import match_within
+
+register = template.Library()
+
+
+@dataclass(frozen=True)
+class Figure:
+    label: str
+    value: Any
+    url: str
+    unit: str = ""
+    note: str = ""
+    tone: str = ""
+
+
+@register.inclusion_tag("site/readiness.html")
+def readiness(user: User) -> dict[str, Any]:
+    scope = accounts_queries.list_scopes(user).filter(post=Post.COORDINATOR).first()
+    return {"figures": _list_figures(scope.territory) if scope else []}
+
+
+def _list_figures(place: Territory) -> list[Figure]:
+    subscribers = subscribers_queries.select_subscribers(place).values("destination").distinct().count()
+    lessons = lookups.list_open_lessons(place).count()
+    return [
+        _describe_plan(place),
+        _describe_last_exercise(place),
+        Figure(_("Alert subscribers"), subscribers, reverse("watch:subscribers", args=[place.slug])),
+        Figure(_("Open lessons"), lessons, reverse("lessons:kept", args=[place.slug])),
+    ]
+
+
+def _describe_plan(place: Territory) -> Figure:
+    """Give the legal points of the territory's first plan or, for a group of communes, how many plans it holds."""
+    plan = plans_queries.list_territory_plans(place).order_by("pk").first()
+    checklists = coverage.list_coverage(plan) if plan else []
+    total = sum(each.total for each in checklists)
+    if plan is None or not total:
+        count = Plan.objects.filter(match_within([place.pk])).count() or int(plan is not None)
+        note, tone = ("", "") if count else (_("Write the first one"), "warning")
+        return Figure(_("Plans"), count, reverse("plans:kept", args=[place.slug]), note=note, tone=tone)
+    left = total - sum(each.counts.get(Verdict.COVERED, 0) for each in checklists)
+    note = ngettext("%(count)s to complete", "%(count)s to complete", left) % {"count": left} if left else ""
+    url, tone = plans_queries.build_law_url(plan), "warning" if left else "success"
+    return Figure(_("Legal points of the plan"), total - left, url, f"/ {total}", note, tone)
+
+
+def _describe_last_exercise(place: Territory) -> Figure:
+    milestones = Milestone.objects.filter(match_within([place.pk], "plan__territory"), type=MilestoneType.EXERCISED)
+    day = milestones.aggregate(last=Max("on"))["last"]
+    label, url = _("Last exercise or activation"), reverse("plans:kept", args=[place.slug])
+    if day is None:
+        return Figure(label, "–", url, note=_("None recorded"), tone="warning")
+    return Figure(label, formats.date_format(day, "j b"), url, unit=str(day.year))
