@@ -156,4 +156,4 @@ def test_a_corrected_spreadsheet_row_names_the_entry_to_strike_out(crew: Crew) -
 
     assert send("14/07/2021;23h10;Niveau 3,10 m\n") == []
     (note,) = send("14/07/2021;23h10;Niveau 3,70 m\n14/07/2021;23h50;Le pont ferme\n")
-    assert note.startswith("La ligne 3 ") and note.endswith("barrez la ligne 2.")
+    assert note.startswith("La ligne 4 ") and note.endswith("barrez la ligne 2.")

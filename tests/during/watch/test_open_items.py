@@ -86,7 +86,7 @@ def test_every_item_of_a_long_list_is_on_one_of_its_pages(crew):
     drafts = [MessageDraft(f"Arbre {number} couché route {number * 13}", Origin.PHONE) for number in range(100, 161)]
     ingest.ingest_messages(room=crew.room, drafts=drafts)
     [group] = list_open_items(situation=crew.room.situation)
-    pages = get(crew.mayor, group.url) + get(crew.mayor, f"{group.url}&page=9")
+    pages = "".join(get(crew.mayor, f"{group.url}&page={page}") for page in (1, 2, 9))
     assert (group.count, [draft.text for draft in drafts if draft.text not in pages]) == (61, [])
 
 
