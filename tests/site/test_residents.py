@@ -96,3 +96,11 @@ def test_closed_today_shows_until_midnight_or_until_it_is_handled(client, place)
             assert "trouvé fermé" not in client.get(url).text
         visitors.mark_report_handled(report=row.reports.get(), user=accounts.coordinator(place))
         assert "trouvé fermé" not in client.get(url).text
+
+
+def test_the_help_form_opened_from_a_commune_s_page_names_that_commune(client):
+    commune = contributions.commune("Bron")
+    basin = territories_actions.save_basin(name="Bassin", communes=[commune, contributions.commune("Oullins")])
+    territories_actions.open_territory(territory=basin)
+    form = client.get(f"/t/{basin.slug}/neighbours/ask/?commune=Bron").context["form"]
+    assert 'value="Bron"' in str(form["commune"])

@@ -105,14 +105,9 @@ def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Request help, without an account."""
     territory, visitor = layout.enter_territory(request, slug), guard_rules.get_visitor(request)
     draft = request.POST.get("draft")  # text copied from a circle's note; it is posted to keep it out of the URL
-    if draft is None:
-        form = RequestHelpForm(form_actions.get_post_data(request), territory=territory, visitor=visitor)
-    else:
-        form = RequestHelpForm(
-            territory=territory,
-            visitor=visitor,
-            initial={"text": draft, "commune": request.GET.get("commune", "")[:120]},
-        )
+    data = form_actions.get_post_data(request) if draft is None else None
+    initial = {"text": draft or "", "commune": request.GET.get("commune", "")[:120]}
+    form = RequestHelpForm(data, territory=territory, visitor=visitor, initial=initial)
 
     def save() -> ProposalResult:
         return actions.submit_need(
