@@ -17,13 +17,39 @@ from django.utils.html import strip_tags
 
 from boucle.together.workshops.cards.actions import cards, marks
 from boucle.together.workshops.enums import ConsentAnswer
-from boucle.together.workshops.models import Card
+from boucle.together.workshops.models import Card, Mark, Workshop
 from boucle.together.workshops.steps.actions import editing
 from boucle.together.workshops.steps.tallies import Count, Tally
 from tests.factories import workshops
+from tests.roles import read_page
 from tests.together.workshops.clients import join, press, read, read_pdf, send
 
 pytestmark = pytest.mark.django_db
+
+
+def _type_paper_votes_and_press(client: Client, made: Workshop, votes: str, label: str) -> str:
+    """Post what a browser posts: the fields of the button's own form, wherever they are on the page."""
+    page = read_page(client.get(f"/workshops/{made.contribution.reference}/lead/"))
+    button = page.get("button", label)
+    fields = page.node.xpath("//input[@name][@form=$id or ancestor::form[@id=$id]]", id=button["form"])
+    data = {field.name: field.value or "" for field in fields}
+    data[next(name for name in data if name.startswith("hands_"))] = votes
+    data[button["name"] or "button"] = button["value"] or ""
+    return client.post(button["formaction"], data, follow=True).text
+
+
+@pytest.mark.parametrize("label", ["Clore et afficher", "Passer à l’étape", "Terminer l’atelier"])
+def test_typed_paper_votes_are_saved_by_the_button_that_ends_the_vote(client: Client, label: str) -> None:
+    made, user = workshops.workshop()
+    client.force_login(user)
+    press(client, made, "paper", on=1, text="Crue\nCanicule")
+    press(client, made, "go", step=3)
+    assert "Nombre de voix" in _type_paper_votes_and_press(client, made, "-1", label)
+    assert made.steps.get(number=3).closed_at is None
+
+    _type_paper_votes_and_press(client, made, "7", label)
+
+    assert list(Mark.objects.values_list("value", flat=True)) == [7]
 
 
 def test_a_tie_is_settled_by_the_facilitator_and_a_closed_vote_stays_as_it_was(client: Client) -> None:

@@ -74,6 +74,7 @@ def run(
     command = Command(request, workshop, user, get_post_int(request, "on"))
     message = error = ""
     try:
+        _record_paper_votes(command)
         message = handler(command) or ""
     except NotAllowedError as refusal:
         error = str(refusal)
@@ -146,7 +147,8 @@ def _group_cards(command: Command) -> str:
     return _("Grouped under “%(name)s”.") % {"name": group.text}
 
 
-def _record_paper_votes(command: Command) -> str:
+def _record_paper_votes(command: Command) -> None:
+    """Save the paper count, which every button that runs the step posts. An invalid count stops the button."""
     posted = {
         name.removeprefix("hands_"): value.strip()
         for name, value in command.request.POST.dict().items()
@@ -158,8 +160,8 @@ def _record_paper_votes(command: Command) -> str:
         for card, value in posted.items()
         if value != command.get_text(f"seen_{card}")
     }
-    marks.record_paper_votes(step=command.step, user=command.user, totals=totals)
-    return _("The votes on paper and by show of hands are saved.")
+    if totals:
+        marks.record_paper_votes(step=command.step, user=command.user, totals=totals)
 
 
 def _record_paper_ballot(command: Command) -> str:
@@ -185,7 +187,7 @@ HANDLERS: dict[str, Handler] = {
     "move": _move_card,
     "aside": _set_aside,
     "group": _group_cards,
-    "hands": _record_paper_votes,
+    "hands": lambda command: _("The votes on paper and by show of hands are saved."),
     "ballot": _record_paper_ballot,
     "summary": _save_summary,
     "ungroup": lambda command: cards.ungroup_card(card=command.card, user=command.user),

@@ -12,7 +12,7 @@
   if (remember("scroll")) window.scrollTo({ top: Number(remember("scroll")), behavior: "instant" });
   remember("scroll", "");
   document.addEventListener("submit", ({ submitter }) => {
-    if (submitter?.closest("#board, [data-stay]") && !submitter.form.matches("[action$='hands/']")) remember("scroll", scrollY);
+    if (submitter?.closest("#board, [data-stay]") && !submitter.matches("[formaction$='hands/']")) remember("scroll", scrollY);
   });
 
   // Keyboard and touch users do the same with the page's forms.
