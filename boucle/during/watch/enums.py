@@ -87,6 +87,13 @@ class ZoneKind(models.TextChoices):
     OUTAGE = "outage", _("service down")
 
 
+class OrderKind(models.TextChoices):
+    EVACUATION = "evacuation", _("Evacuation order")
+    ROAD = "road", _("Road closure order")
+    RETURN = "return", _("Return or reopening order")
+    REQUISITION = "requisition", _("Requisition order")
+
+
 class Urgency(models.IntegerChoices):
     LOW = 0, _("not urgent")
     SOON = 1, _("today")

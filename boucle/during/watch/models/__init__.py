@@ -3,6 +3,7 @@
 from boucle.during.watch.models.escalation import Escalation
 from boucle.during.watch.models.log import LogEntry, LogFile, Strike, Tick
 from boucle.during.watch.models.neighbour_sites import NeighbourSite, RequestStep, ResourceRequest
+from boucle.during.watch.models.orders import MunicipalOrder
 from boucle.during.watch.models.publications import PublicAlert, Reader, SituationReport
 from boucle.during.watch.models.resources import Commitment, Resource
 from boucle.during.watch.models.room import FieldMember, Room, Seat
@@ -34,6 +35,7 @@ __all__ = [
     "LogEntry",
     "LogFile",
     "Message",
+    "MunicipalOrder",
     "NeighbourSite",
     "Notice",
     "Observation",

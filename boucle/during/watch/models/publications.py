@@ -109,6 +109,9 @@ class PublicAlert(models.Model):
     centre = models.CharField(max_length=300, blank=True, default="")  # the circle's address, as staff wrote it
     polygon = models.TextField(blank=True, default="")  # CAP format: "lat,lon lat,lon…"
     streets = models.JSONField(default=list, blank=True)  # names, as staff wrote them
+    exclusions = models.JSONField(
+        default=list, blank=True
+    )  # evacuated areas left out: see alerts.evacuations.Exclusion
     is_silent = models.BooleanField(default=False)  # published on the site, but not sent to subscribers
     begins_at = models.DateTimeField()
     expires_at = models.DateTimeField()
