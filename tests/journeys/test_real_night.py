@@ -66,7 +66,7 @@ def start_and_protect(page):
     follow(page, "Synthèse", "Alerter")
     page.locator("[name=event]").select_option("flood")
     page.locator("[name=ready]").first.check()
-    press(page, "Prévisualiser")
+    press(page, "Vérifier avant l’envoi")
     page.locator("[name=override_reason]").fill("Seul en mairie")
     page.locator("[name=approve]").click()
 

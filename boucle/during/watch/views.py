@@ -94,8 +94,13 @@ def get_public_home(slug: str) -> Territory:
 def render_room(
     request: HttpRequest, ctx: RoomContext, template: str, context: dict[str, Any], *, status: int = 200
 ) -> HttpResponse:
+    return render(request, template, {**build_page_context(ctx), **context}, status=status)
+
+
+def build_page_context(ctx: RoomContext) -> dict[str, Any]:
+    """Return what `watch/room.html` reads."""
     room = ctx.room
-    base_context = {
+    return {
         "room": room,
         "situation": room.situation,
         "place": room.situation.territory,
@@ -105,7 +110,6 @@ def render_room(
         "live": reverse("live:follow", args=[live_queries.sign_ticket(room.channel, is_short_lived=True)]),
         "after": ctx.last_event_id,
     }
-    return render(request, template, {**base_context, **context}, status=status)
 
 
 @require_safe

@@ -107,14 +107,23 @@ def _pick_leading_situation(
 
 
 def _build_alert_context(place: Territory, situation: Situation | None, ongoing: list[Situation]) -> dict[str, Any]:
-    """Pick the alert that leads the page: the leading crisis's first, and never one of another commune."""
+    """Pick the alert that leads the page: an order to evacuate, or the leading crisis's; never another commune's."""
     alerts, nearby = banner.list_banner_alerts(place), {each.pk for each in ongoing}
     alert = min(
         (each for each in alerts if each.alert.room_id in nearby),
-        key=lambda each: situation is None or each.alert.room_id != situation.pk,
+        key=lambda each: (not each.is_evacuation, situation is None or each.alert.room_id != situation.pk),
         default=None,
     )
-    return {"alerts_now": alerts, "alert": alert, "other_alerts": [each for each in alerts if each is not alert]}
+    others = [each for each in alerts if each is not alert]
+    return {
+        "alerts_now": alerts,
+        "alert": alert,
+        "other_alerts": others,
+        "nearby_alerts": [each for each in others if each.alert.room_id in nearby],
+        "evacuated": banner.list_unannounced_evacuations(place, [alert, *others] if alert else others)
+        if ongoing
+        else [],
+    }
 
 
 def _build_resident_context(

@@ -216,7 +216,7 @@ def test_every_model_alert_is_accepted_as_supplied_unless_it_names_no_area(crew:
         initial = initial_data.build_preset_initial(crew.room, message)
         form = AlertForm(initial, initial=initial, place=crew.room.situation.territory)
         assert list(form.errors) == (["streets"] if "secteur indiqué" in text else []), text
-        assert form.has_area == bool(form.errors)
+        assert form.fields["to"].initial == ("streets" if form.errors else "all")
         assert AlertForm({**initial, "streets": "quai Brizeux"}, initial=initial, place=form.place).is_valid()
 
 

@@ -193,7 +193,7 @@ def test_log_entries_are_included_once_with_their_numbers(crew: Crew) -> None:
     assert [entry.number for entry in reports_queries.list_suggested_entries(report)] == [1, 2, 3]
     for _press in range(2):
         reports_drafts.update_draft(report=report, user=crew.phone, draft=ReportDraft(lines=[1]))
-    assert read(report)["decided"].text == "- Maire\u00a0: On évacue (ligne 1)"
+    assert read(report)["decided"].text.partition(" – ")[2] == "Maire\u00a0: On évacue (ligne 1)"
     report.refresh_from_db()
     assert [entry.number for entry in reports_queries.list_suggested_entries(report)] == [2, 3]
 

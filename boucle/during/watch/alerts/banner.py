@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.alerts import display, queries
+from boucle.during.watch.alerts import display, evacuations, queries
 from boucle.during.watch.enums import CapMessageType, CapSeverity
 from boucle.during.watch.models import ExternalAlert, PublicAlert
 from boucle.during.watch.sources import queries as sources_queries
@@ -33,6 +33,14 @@ def list_banner_alerts(territory: Territory | None) -> list[display.LocalizedAle
     now = clock.now()
     alerts = (each for each in _get_cached_alerts(territory) if each.expires_at > now or queries.is_lapsed(each))
     return [display.localize_for_public(alert) for alert in alerts]
+
+
+def list_unannounced_evacuations(territory: Territory, alerts: list[display.LocalizedAlert]) -> list[str]:
+    """Return the names of the evacuated zones that no alert orders to leave, and that the first does not leave out."""
+    shown = [each.alert for each in alerts]
+    zones = (zone for zone in evacuations.list_public_zones(territory) if not evacuations.is_announced(zone, shown))
+    areas = map(evacuations.describe_zone, zones)
+    return [area["name"] for area in areas if not any(area in each.exclusions for each in shown[:1])]
 
 
 def list_banner_warnings(territory: Territory | None) -> list[sources_queries.LocalizedAlert]:

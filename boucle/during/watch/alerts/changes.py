@@ -24,6 +24,7 @@ class Change:
     kind: str  # a ZoneKind, SHELTER or FULL_SHELTER
     name: str
     at: datetime
+    instead: str = ""  # a shelter that has room
 
     def __str__(self) -> str:
         template = {
@@ -34,7 +35,8 @@ class Change:
             ZoneKind.EVACUATED: _("Since %(day)s at %(time)s, the evacuation of this zone has ended: %(name)s."),
         }[self.kind]
         local = timezone.localtime(self.at)
-        return template % {"day": f"{local:%d/%m}", "time": f"{local:%H:%M}", "name": self.name}
+        change = template % {"day": f"{local:%d/%m}", "time": f"{local:%H:%M}", "name": self.name}
+        return f"{change} {_('Go to: %(shelter)s.') % {'shelter': self.instead}}" if self.instead else change
 
 
 def list_changes(alert: PublicAlert) -> list[Change]:
@@ -57,7 +59,12 @@ def list_named_places(alert: PublicAlert, zone: Zone) -> list[str]:
 @territories_queries.cache_by_revision
 def _get_changes(territory: Territory, alert: PublicAlert) -> tuple[Change, ...]:
     shelters = [
-        Change(SHELTER if each.closed_at else FULL_SHELTER, each.name, each.closed_at or each.opened_at)
+        Change(
+            SHELTER if each.closed_at else FULL_SHELTER,
+            each.name,
+            each.closed_at or each.opened_at,
+            named_shelters.find_open_shelter(territory),
+        )
         for each in named_shelters.list_named(alert)
         if each.closed_at or each.is_full
     ]

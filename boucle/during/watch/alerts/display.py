@@ -11,14 +11,16 @@ from django.utils import formats, timezone, translation
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.during.watch.alerts import changes
+from boucle.during.watch.alerts import changes, named_shelters, queries
 from boucle.during.watch.alerts.engine import areas, paste_texts, phrases
 from boucle.during.watch.enums import CapMessageType, CapStatus
 from boucle.during.watch.models import PublicAlert
 from boucle.during.watch.shelters.queries import list_closures
 from boucle.foundation.core import clock
+from boucle.foundation.core.text import tokenize
 from boucle.foundation.sms import links
 from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.territories.models import Territory
 
 MAX_NAMED_COMMUNES = 8
 
@@ -37,7 +39,7 @@ class AlertText:
     address: str  # the URL of the public alerts page
     exercise: str
     untranslated_steps: int  # how many steps are untranslated; an untranslated custom headline counts as one
-    streets: Sequence[str] = ()  # street names, or a description of the circle around an address
+    streets: Sequence[str] = ()  # street names or a circle around an address, then the areas left out
 
     @property
     def name(self) -> str:
@@ -109,6 +111,23 @@ class LocalizedAlert:
     def area(self) -> str:
         return format_area(self.alert)
 
+    @property
+    def is_partial(self) -> bool:
+        return bool(self.alert.streets or self.alert.polygon or self.alert.circle)
+
+    @property
+    def scope(self) -> str:
+        """The limits of an alert that is not for whole communes, as a sentence. "" if its headline gives them."""
+        alert, language = self.alert, (translation.get_language() or "fr")[:2]
+        places = list_places(alert, language)
+        is_named = bool(places) and all(each in self.first.headline for each in places)
+        only = _("Only for: %(area)s") % {"area": _format_covered_area(alert)}
+        return ". ".join([*([only] if self.is_partial and not is_named else []), *_list_exclusions(alert, language)])
+
+    @property
+    def is_evacuation(self) -> bool:
+        return queries.is_evacuation(self.alert)
+
     @cached_property
     def changes(self) -> list[changes.Change]:
         return changes.list_changes(self.alert)
@@ -139,33 +158,63 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
             event=text["event"],
             headline=text["headline"],
             description=text.get("description", ""),
-            steps=[_correct_step(step, closed_names) for step in text["steps"]],
+            steps=list(dict.fromkeys(_correct_steps(text["steps"], text["language"], closed_names, place))),
             until="" if is_over else phrases.format_expiry(end, today, text["language"]),
             speaker=place.name,
             address=settings.ORIGIN.rstrip("/") + reverse("watch:public_alerts", args=[place.slug]),
             exercise="" if is_real else phrases.get_phrase("exercise", text["language"]),
             untranslated_steps=max(0, len(alert.texts[0]["steps"]) - len(text["steps"]))
             + text.get("lacks_headline", 0),
-            streets=_list_places(alert, text["language"]),
+            streets=[*list_places(alert, text["language"]), *_list_exclusions(alert, text["language"])],
         )
         for text in alert.texts
     ]
 
 
-def _list_places(alert: PublicAlert, language: str) -> list[str]:
+def list_places(alert: PublicAlert, language: str) -> list[str]:
     circle = areas.parse_circle(alert.circle)
     return (
         [phrases.format_circle(alert.centre, circle.kilometres, language)] if circle and alert.centre else alert.streets
     )
 
 
-def _correct_step(step: str, closed_names: Sequence[str]) -> str:
-    """Prefix an instruction with a warning if it names a closed shelter. The published alert itself never changes."""
-    name = next((each for each in closed_names if each in step), None)
-    return step if name is None else f"{_('NO LONGER VALID, %(name)s has closed:') % {'name': name}} « {step} »"
+def _list_exclusions(alert: PublicAlert, language: str) -> list[str]:
+    names = ", ".join(each["name"] for each in alert.exclusions)
+    return [phrases.get_phrase("except", language).format(place=names)] if names else []
+
+
+def _correct_steps(steps: Sequence[str], language: str, closed_names: Sequence[str], place: Territory) -> list[str]:
+    """Mark each instruction that names a closed shelter, after one that names an open shelter if there is one.
+
+    The published alert itself never changes.
+    """
+    corrected = []
+    for step in steps:
+        name = next((each for each in closed_names if each in step), None)
+        if name is None:
+            corrected.append(step)
+            continue
+        label = phrases.get_phrase("shelter", language)
+        start = tokenize(f"{label} {name}")  # of the preset instruction, which the new one replaces
+        if other := named_shelters.find_open_shelter(place):
+            corrected.append(phrases.join_with_colon(label, other, language))
+        if not (other and tokenize(step)[: len(start)] == start):
+            corrected.append(f"{_('NO LONGER VALID, %(name)s has closed:') % {'name': name}} « {step} »")
+    return corrected
+
+
+def summarize(alert: PublicAlert) -> str:
+    """Return the alert's area and instructions on one line, for the log and the handover."""
+    area = _("Area: %(area)s.") % {"area": format_area(alert)}
+    steps = " ".join(step if step.endswith((".", "!", "?", "…")) else f"{step}." for step in alert.texts[0]["steps"])
+    return f"{area} {_('Instructions: %(steps)s') % {'steps': steps}}" if steps else area
 
 
 def format_area(alert: PublicAlert) -> str:
+    return ". ".join([_format_covered_area(alert), *_list_exclusions(alert, (translation.get_language() or "fr")[:2])])
+
+
+def _format_covered_area(alert: PublicAlert) -> str:
     names = [commune.name for commune in alert.communes.all()]
     place = alert.room.situation.territory.name
     if len(names) > MAX_NAMED_COMMUNES:
@@ -174,7 +223,7 @@ def format_area(alert: PublicAlert) -> str:
         listed = where % {"count": count, "place": place}
     else:
         listed = ", ".join(names) or place
-    if places := _list_places(alert, (translation.get_language() or "fr")[:2]):
+    if places := list_places(alert, (translation.get_language() or "fr")[:2]):
         return f"{', '.join(places)} ({listed})"
     if alert.polygon:
         return _("A part of: %(where)s") % {"where": listed}

@@ -1,7 +1,7 @@
 """The form for writing an alert. Only the event, the instructions and the expiry must be filled in."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -11,10 +11,12 @@ from django.utils.translation import gettext_lazy
 
 from boucle.during.watch.alerts import initial_data, queries
 from boucle.during.watch.alerts.actions.publication import AlertDraft
-from boucle.during.watch.alerts.engine import areas, phrases
+from boucle.during.watch.alerts.engine import areas, phrases, responses
+from boucle.during.watch.alerts.evacuations import Exclusion
 from boucle.during.watch.enums import CapCertainty, CapSeverity, CapUrgency
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.core.fields import DateTimeField, LineField, TextField
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.engine import points
@@ -23,6 +25,7 @@ from boucle.foundation.territories.models import Territory
 MAX_STEPS = 8
 MAX_COMMUNE_CHECKBOXES = 80  # beyond this, names are entered as text
 MAX_RADIUS_KM = 100
+AREA_FIELDS = {"streets": "streets", "circle": "point", "polygon": "polygon"}  # by value of the field `to`
 BULLET = re.compile(r"^(?:[-–•*]|\d{1,2}[.)])\s*")
 UNNAMED_AREA = re.compile(
     r"\b(?:secteur|zone|quartier|périmètre)s? (?:indiqué|concerné)e?s?\b(?!\s*[:(])", re.IGNORECASE
@@ -44,15 +47,14 @@ class AlertForm(forms.Form):
     seen = forms.CharField(widget=forms.HiddenInput, required=False, max_length=40)  # the draft's `written_at`
     event = forms.ChoiceField(label=gettext_lazy("Event"))
     headline = LineField(
-        label=gettext_lazy("Title: the danger and the place"),
+        label=gettext_lazy("Title"),
         help_text=gettext_lazy("Default: the danger and the place."),
         max_length=initial_data.MAX_HEADLINE_LENGTH,
         required=False,
-        widget=forms.TextInput(attrs={"data-count": "nombre"}),
     )
     ready = PresetStepsField(
         label=gettext_lazy("Instructions to the public"),
-        help_text=gettext_lazy("These instructions are already translated into every language."),
+        help_text=gettext_lazy("Already translated into every language."),
     )
     steps = TextField(
         label=gettext_lazy("Other instructions, one per line"),
@@ -82,8 +84,16 @@ class AlertForm(forms.Form):
         required=False,
         error_messages={"invalid": gettext_lazy("Enter a date and time, such as 28/11/2026 22:00.")},
     )
+    to = forms.ChoiceField(label=gettext_lazy("Recipients"), widget=forms.RadioSelect, required=False)
+    without = forms.MultipleChoiceField(
+        label=gettext_lazy("Leave out the evacuated areas"),
+        help_text=gettext_lazy("Their residents keep the order to leave, and are not sent this alert."),
+        widget=forms.CheckboxSelectMultiple,
+        required=False,
+        error_messages={"invalid_choice": gettext_lazy("An evacuation has changed meanwhile. Check this list again.")},
+    )
     point = LineField(
-        label=gettext_lazy("Or around a place"),
+        label=gettext_lazy("Centre of the circle"),
         help_text=gettext_lazy("An address, or a latitude and longitude: 45.7712, 4.8803"),
         max_length=300,
         required=False,
@@ -92,13 +102,13 @@ class AlertForm(forms.Form):
         label=gettext_lazy("Radius, in kilometres"), min_value=0.1, max_value=MAX_RADIUS_KM, required=False
     )
     streets = TextField(
-        label=gettext_lazy("Only in these streets, one per line"),
+        label=gettext_lazy("Streets, one per line"),
         max_length=1000,
         required=False,
         widget=forms.Textarea(attrs={"rows": 2}),
     )
     polygon = LineField(
-        label=gettext_lazy("Or in a drawn area"),
+        label=gettext_lazy("Drawn area"),
         help_text=gettext_lazy("Its corners, as latitude and longitude: 45.771,4.880 45.775,4.884 45.769,4.889"),
         max_length=6000,
         required=False,
@@ -110,9 +120,11 @@ class AlertForm(forms.Form):
     urgency = forms.ChoiceField(label=gettext_lazy("Urgency of the instruction"), choices=CapUrgency.choices)
     certainty = forms.ChoiceField(label=gettext_lazy("Certainty"), choices=CapCertainty.choices)
 
-    def __init__(self, *args: Any, place: Territory, **options: Any) -> None:
+    def __init__(
+        self, *args: Any, place: Territory, evacuated: Mapping[str, Exclusion] | None = None, **options: Any
+    ) -> None:
         super().__init__(*args, **options)
-        self.place = place
+        self.place, self.evacuated = place, evacuated or {}
         self.main, *self.others = phrases.list_languages(place.country)
         language = initial_data.get_preset_language()
         self.set_choices("event", [("", "—"), *phrases.list_presets("events", language)])
@@ -131,6 +143,38 @@ class AlertForm(forms.Form):
                 widget=forms.Textarea(attrs={"rows": 2}),
             )
         self.add_communes_field()
+        self.set_area_choices()
+
+    def set_area_choices(self) -> None:
+        whole = _("Whole communes") if "communes" in self.fields else _("The whole commune")
+        self.set_choices(
+            "to",
+            [("all", whole), ("streets", _("Some streets")), ("circle", _("A circle")), ("polygon", _("A drawn area"))],
+        )
+        given = (choice for choice, name in AREA_FIELDS.items() if self[name].value())
+        self.fields["to"].initial = next(given, "streets" if self.find_unnamed_area() else "all")
+        for name in AREA_FIELDS.values():
+            setattr(self.fields[name], "is_conditional", True)  # noqa: B010 (read by the `field` component)
+        self.set_choices("without", [(key, each["name"]) for key, each in self.evacuated.items()])
+        self.fields["without"].initial = self.list_initial_exclusions()
+
+    def list_initial_exclusions(self) -> list[str]:
+        """Keep an earlier version's choice. A new order to stay inside leaves out those who were told to leave."""
+        if "exclusions" in self.initial:
+            return [key for key, each in self.evacuated.items() if each in self.initial["exclusions"]]
+        ordered = responses.detect_responses([self.initial.get("headline", ""), self.initial.get("steps", "")])
+        ordered.update(phrases.list_response_types(self.initial.get("ready", ())))
+        is_opposite = responses.SHELTER in ordered and responses.EVACUATE not in ordered
+        return [key for key in self.evacuated if is_opposite and key.startswith("alert-")]
+
+    def split_presets(self) -> dict[str, list[Any]]:
+        """Return the checkboxes of the preset instructions: "usual" for the event or already ticked, and "other"."""
+        usual = {*phrases.list_usual_steps(self["event"].value() or ""), *(self["ready"].value() or ())}
+        boxes = list(self["ready"])
+        return {
+            "usual": [each for each in boxes if each.data["value"] in usual],
+            "other": [each for each in boxes if each.data["value"] not in usual],
+        }
 
     def set_choices(self, name: str, choices: Sequence[tuple[str, str]]) -> None:
         field = self.fields[name]
@@ -159,12 +203,8 @@ class AlertForm(forms.Form):
         return [(code, self[f"headline_{code}"], self[f"steps_{code}"]) for code, _name in self.others]
 
     @property
-    def has_area(self) -> bool:
-        return (
-            any(name in self.fields and self[name].value() for name in ("communes", "point", "streets", "polygon"))
-            or "radius" in self.errors
-            or self.find_unnamed_area() is not None
-        )
+    def has_option_errors(self) -> bool:
+        return bool({"description", "expires_at", "begins_at", "severity", "urgency", "certainty"} & set(self.errors))
 
     def find_unnamed_area(self) -> re.Match[str] | None:
         """Find a phrase such as "le secteur indiqué", which makes no sense unless the alert names an area."""
@@ -187,6 +227,27 @@ class AlertForm(forms.Form):
             self.add_error("steps", _("Nobody remembers more than eight steps: keep the most useful ones."))
         self.reject_blanks()
         data.update(dict.fromkeys(initial_data.list_stale_translations(self.initial, data), ""))
+        self.clean_area(data)
+        if not self.errors:
+            data["draft"] = self.build_draft()
+        return data
+
+    def keep_chosen_area(self, data: dict[str, Any]) -> None:
+        """Ignore the area fields that the choice of recipients hides, and require the one that it shows."""
+        for choice, name in AREA_FIELDS.items():
+            if choice != data["to"]:
+                data[name] = ""
+                self.errors.pop(name, None)
+            elif not data.get(name) and name not in self.errors:
+                self.add_error(name, _("Give the area to alert."))
+        if data["to"] != "circle":
+            self.errors.pop("radius", None)
+        if data["to"] in ("circle", "polygon"):
+            data["communes"] = []
+
+    def clean_area(self, data: dict[str, Any]) -> None:
+        if data.get("to"):
+            self.keep_chosen_area(data)
         data["circle"], data["covered_communes"] = None, []
         data["streets"] = [
             name for each in re.split(r"[\n;,]", data.get("streets") or "") if (name := text.clean_line(each))
@@ -201,8 +262,8 @@ class AlertForm(forms.Form):
             self.validate_circle(data)
         else:
             data["covered_communes"] = self.resolve_communes(data.get("communes") or ())
-        self.reject_unnamed_area(data)
-        return data
+        if "streets" not in self.errors:
+            self.reject_unnamed_area(data)
 
     def reject_unnamed_area(self, data: dict[str, Any]) -> None:
         has_address = data.get("point") and not points.parse_point(data["point"])
@@ -210,7 +271,7 @@ class AlertForm(forms.Form):
             error = _(
                 "The alert says “%(words)s” but names no area. List the streets, or name the area in the text instead."
             )
-            self.add_error("streets", error % {"words": found[0]})
+            self.add_error("streets" if data.get("to") in ("", "streets") else "to", error % {"words": found[0]})
 
     def reject_blanks(self) -> None:
         """Reject a prepared message that still has a blank to fill in, such as "[streets]"."""
@@ -272,6 +333,7 @@ class AlertForm(forms.Form):
             expires_at=data["expires_at"],
             communes=data["covered_communes"],
             circle=str(data["circle"] or ""),
+            exclusions=[self.evacuated[key] for key in data["without"]],
             centre="" if points.parse_point(data["point"]) else data["point"],
             **{name: data[name] for name in ("urgency", "severity", "certainty", "polygon", "streets", "is_silent")},
         )
@@ -303,7 +365,7 @@ class AlertForm(forms.Form):
             "steps": [*phrases.list_step_labels(data["ready"], language), *_split_steps(steps)],
         }
 
-    def parse_seen(self) -> datetime | None:
+    def clean_seen(self) -> datetime | None:
         try:
             return datetime.fromisoformat(self.cleaned_data["seen"])
         except ValueError:
@@ -313,6 +375,10 @@ class AlertForm(forms.Form):
 class ApprovalForm(forms.Form):
     seen = forms.DateTimeField()  # the draft's `written_at`, to detect an edit made while the approver was reading
     override_reason = TextField(required=False)
+    shelter = forms.Field(widget=forms.MultipleHiddenInput, required=False)  # full or closed, and accepted as such
+
+    def clean_shelter(self) -> list[int]:
+        return [parse_int(each, 0) for each in self.cleaned_data["shelter"] or ()]
 
 
 def _split_steps(value: str) -> list[str]:

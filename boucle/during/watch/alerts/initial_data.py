@@ -142,6 +142,7 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
         "communes": communes,
         "polygon": alert.polygon,
         "streets": "\n".join(alert.streets),
+        "exclusions": alert.exclusions,
         "is_silent": alert.is_silent,
         "point": (alert.centre or f"{circle.lat}, {circle.lon}") if circle else "",
         "radius": circle.kilometres if circle else None,

@@ -5,10 +5,19 @@ from boucle.during.watch.models import PublicAlert, Shelter
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.foundation.core.text import tokenize
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
 
 
 def list_unavailable(alert: PublicAlert) -> list[Shelter]:
     return [each for each in list_named(alert) if each.closed_at or each.is_full]
+
+
+@territories_queries.cache_by_revision
+def find_open_shelter(territory: Territory) -> str:
+    """Return the name and address of a shelter that has room, or ""."""
+    shelter = next((each for each in shelters_queries.list_public_shelters(territory) if not each.is_full), None)
+    return ", ".join(filter(None, [shelter.name, shelter.address])) if shelter else ""
 
 
 def list_named(alert: PublicAlert) -> list[Shelter]:

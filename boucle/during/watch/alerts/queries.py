@@ -2,12 +2,14 @@
 
 from collections.abc import Iterable, Sequence
 from datetime import timedelta
+from functools import reduce
+from operator import or_
 from uuid import UUID, uuid5
 
 import shapely
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
-from boucle.during.watch.alerts.engine import areas, phrases
+from boucle.during.watch.alerts.engine import areas, phrases, responses
 from boucle.during.watch.enums import CapMessageType, CapSeverity, CapStatus, Topic, ZoneKind
 from boucle.during.watch.models import LogEntry, Notice, PublicAlert, Room, Shelter, Zone
 from boucle.during.watch.sources.queries import list_warnings
@@ -21,6 +23,7 @@ from boucle.foundation.territories.models import Outline, Territory, Within
 
 FEED_RETENTION = timedelta(days=7)  # how long an expired alert stays in the feed
 MAX_FEED_ENTRIES = 50
+MAX_SILENT = 5  # after more silent updates in a row, an expired alert's calls stay open until closing
 REMINDER_LEAD = timedelta(minutes=30)  # staff are reminded this long before an alert expires
 SENT_SUCCESSORS = PublicAlert.objects.filter(follows=OuterRef("pk"), sent_at__isnull=False)
 COMMUNES = PublicAlert.communes.through.objects.filter(publicalert=OuterRef("pk"))
@@ -52,7 +55,9 @@ def list_overlapping(alert: PublicAlert) -> dict[PublicAlert, bool]:
     else:
         shown = list(filter(is_in_force, list_room_alerts(alert.room)))
     return {
-        each: any("Evacuate" in a.responses and "Shelter" in b.responses for a, b in ((alert, each), (each, alert)))
+        each: any(
+            is_evacuation(a) and responses.SHELTER in list_responses(b) for a, b in ((alert, each), (each, alert))
+        )
         for each in shown
         if each.type != CapMessageType.CANCEL
         and each.pk not in (alert.pk, alert.follows_id)
@@ -60,7 +65,24 @@ def list_overlapping(alert: PublicAlert) -> dict[PublicAlert, bool]:
     }
 
 
+def list_responses(alert: PublicAlert) -> set[str]:
+    """Return the CAP response types of the alert's preset instructions, and those that its own words order."""
+    first = alert.texts[0]
+    return {*alert.responses, *responses.detect_responses([first["headline"], *first["steps"]])}
+
+
+def is_evacuation(alert: PublicAlert) -> bool:
+    return alert.type != CapMessageType.CANCEL and responses.EVACUATE in list_responses(alert)
+
+
+def _leaves_out(alert: PublicAlert, other: PublicAlert) -> bool:
+    area = {"streets": other.streets, "polygon": other.polygon, "circle": other.circle}
+    return any(area.items() <= each.items() for each in alert.exclusions)
+
+
 def _may_overlap(one: PublicAlert, other: PublicAlert) -> bool:
+    if _leaves_out(one, other) or _leaves_out(other, one):
+        return False
     if one.streets and other.streets:
         return not set(map(fold, one.streets)).isdisjoint(map(fold, other.streets))
     if one.polygon and other.polygon:
@@ -99,11 +121,34 @@ def match_shown() -> Q:
 
 
 def list_shown(territory: Territory) -> list[PublicAlert]:
-    """Return the alerts and cancellations that the public pages show. Closed roads, then expired alerts, come last."""
+    """Return the alerts and cancellations that the public pages show.
+
+    Orders to evacuate come first, so that no later alert hides them. Closed roads, then expired alerts, come last.
+    """
     alerts = select_public(territory).filter(match_shown()).annotate(may_be_outdated=_match_possibly_outdated())
     # The site may have lifted an alert that the standby laptop updated, or the reverse. Show the update only.
     shown = [each for each in alerts if not is_contradicted(each, alerts)]
-    return sorted(shown, key=lambda each: (each.has_expired, phrases.find_event_code(each.event) == ZoneKind.ROAD))
+    return sorted(shown, key=rank)
+
+
+def rank(alert: PublicAlert) -> tuple[bool, bool, bool]:
+    return not is_evacuation(alert), alert.has_expired, phrases.find_event_code(alert.event) == ZoneKind.ROAD
+
+
+def select_to_pass_on() -> QuerySet[PublicAlert]:
+    """Select the alerts that staff must still phone through: those being sent, and expired ones still shown.
+
+    A silent update is sent to nobody, so it does not replace the calls about the version before it.
+    """
+    is_later = reduce(
+        or_, (Q(**{"__".join(["follows"] * depth): OuterRef("pk")}) for depth in range(1, MAX_SILENT + 2))
+    )
+    replacements = PublicAlert.objects.filter(
+        is_later, Q(is_silent=False) | Q(type=CapMessageType.CANCEL), sent_at__isnull=False
+    )
+    is_lapsed = Q(expires_at__lte=clock.now(), room__situation__closed_at=None) & ~Q(type=CapMessageType.CANCEL)
+    is_being_sent = Q(dispatch__is_stopped=False, expires_at__gt=clock.now())
+    return PublicAlert.objects.filter(is_being_sent | (is_lapsed & ~Exists(replacements)), dispatch__isnull=False)
 
 
 def is_contradicted(cancel: PublicAlert, shown: Iterable[PublicAlert]) -> bool:

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
+from django import forms
 from django.db.models import Model
 
 from boucle.commons.moderation.forms.situation_close import CloseForm, IdSetField
@@ -11,6 +12,8 @@ from boucle.during.watch.closure.queries import Inventory
 
 
 class ClosingForm(CloseForm):
+    step = forms.CharField(required=False)
+
     def __init__(self, *args: Any, inventory: Inventory, **options: Any) -> None:
         super().__init__(*args, **options)
         offered: dict[str, Sequence[Model]] = {
@@ -34,4 +37,4 @@ class ClosingForm(CloseForm):
         )
 
     def list_hidden_fields(self) -> list[tuple[str, str]]:
-        return [(name, str(pk)) for name, ids in self.cleaned_data.items() for pk in sorted(ids)]
+        return [(name, str(pk)) for name, ids in self.cleaned_data.items() if name != "step" for pk in sorted(ids)]

@@ -24,7 +24,7 @@ class Inventory:
     frozen: list[ItemGroup]  # cannot be resolved after closing
     task_groups: list[ItemGroup]
     tasks: list[Task]
-    alerts: list[PublicAlert]
+    alerts: list[PublicAlert]  # in force, or expired without being lifted
     notices: list[Notice]
     shelters: list[Shelter]
     activation: Activation | None  # still running
@@ -59,7 +59,7 @@ def load_open_inventory(room: Room) -> Inventory:
         frozen=[group for group in groups if group.kind in FROZEN_KINDS],
         task_groups=[group for group in groups if group.kind == "task"],
         tasks=list(tasks_queries.list_situation_tasks(situation).open()),
-        alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_in_force(alert)],
+        alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_shown(alert)],
         notices=list(notices_queries.select_in_force().filter(Q(signal__room=room) | Q(zone__room=room))),
         shelters=list(room.shelters.filter(closed_at=None)),
         activation=Activation.objects.filter(situation=situation, ended_at=None).first(),

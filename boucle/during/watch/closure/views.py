@@ -34,7 +34,7 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     room = actions.get_or_create_room(situation)
     inventory, theme_groups = queries.load_open_inventory(room), moderation_situation.group_by_theme(situation)
     form = ClosingForm(request.POST or None, theme_groups=theme_groups, inventory=inventory)
-    choices, step = form.get_choices(), request.POST.get("step") if form.is_valid() else "choose"
+    choices, step = form.get_choices(), form.cleaned_data["step"] if form.is_valid() else "choose"
     if step == "close" or (step == "close_if_unchanged" and not _needs_preview(situation, inventory, choices)):
         return _close_and_redirect(request, situation, user, choices)
     context = {
@@ -64,11 +64,12 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
 def _needs_preview(
     situation: Situation, inventory: queries.Inventory, choices: closure_situation.ClosingChoices
 ) -> bool:
-    """Return whether closing would end, cancel or archive something, or leave an emergency behind."""
+    """Return whether closing would end or archive something, or leave an emergency or an expired alert behind."""
     themes = {group.key for group in moderation_situation.group_by_theme(situation)}
     kept = choices.hand_over.theme_ids if moderation_situation.can_hand_over(situation) else ()
     is_ending = choices.alert_ids or choices.notice_ids or choices.shelter_ids or choices.task_ids
-    return bool(is_ending or themes.difference(kept)) or inventory.needs_warning
+    has_lapsed = any(alert.has_expired for alert in inventory.alerts)
+    return bool(is_ending or has_lapsed or themes.difference(kept)) or inventory.needs_warning
 
 
 def _close_and_redirect(

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from dataclasses import asdict, dataclass
 from typing import Any
 
+from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
@@ -105,9 +106,10 @@ def choose_section(entry: LogEntry) -> str:
 
 def quote_entry(entry: LogEntry, text: str) -> str:
     values = {"who": entry.sender, "what": core_text.clean_line(text), "number": entry.number}
+    start = f"- {timezone.localtime(entry.happened_at):%d/%m %H:%M} – "
     if entry.kind == EntryKind.DECISION and entry.sender:
-        return "- " + _("%(who)s: %(what)s (line %(number)d)") % values
-    return "- " + _("%(what)s (line %(number)d)") % values
+        return start + _("%(who)s: %(what)s (line %(number)d)") % values
+    return start + _("%(what)s (line %(number)d)") % values
 
 
 def is_entry_cited(number: int, text: str) -> bool:

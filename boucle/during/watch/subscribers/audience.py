@@ -14,6 +14,7 @@ import shapely
 from boucle.during.watch.alerts import display
 from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.alerts.engine import areas
+from boucle.during.watch.alerts.evacuations import Exclusion
 from boucle.during.watch.enums import AlertChannel, CapMessageType
 from boucle.during.watch.models import AlertSubscriber, PublicAlert
 from boucle.during.watch.subscribers import streets
@@ -21,6 +22,7 @@ from boucle.foundation.core import text, tiles
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType
 from boucle.foundation.sms.models import OptOut
+from boucle.foundation.territories.addresses import tokens
 from boucle.foundation.territories.models import Territory, Within
 
 CHUNK_SIZE = 1000
@@ -41,6 +43,36 @@ class Recipient(NamedTuple):
     name: str
 
 
+class ExcludedArea:
+    """An evacuated area that an alert leaves out. It matches strictly, so that a doubtful address gets the alert."""
+
+    def __init__(self, exclusion: Exclusion) -> None:
+        inside = Within.objects.filter(outside__in=exclusion["communes"])
+        self.territory_ids = set(inside.values_list("inside", flat=True))
+        self.streets = {_build_street_key(name) for name in exclusion["streets"]} - {()}
+        self.circle = areas.parse_circle(exclusion["circle"])
+        self.polygon = areas.parse_polygon(exclusion["polygon"]) if exclusion["polygon"] else None
+
+    def includes(self, recipient: Recipient) -> bool:
+        if recipient.territory_id not in self.territory_ids:
+            return False
+        if not (self.circle or self.polygon):
+            return _build_street_key(recipient.address) in self.streets
+        lat, lon = recipient.lat, recipient.lon
+        if lat is None or lon is None or (recipient.address and not streets.parse_street(recipient.address)):
+            return False
+        if self.circle:
+            return tiles.distance_metres(self.circle.lat, self.circle.lon, lat, lon) <= self.circle.kilometres * 1000
+        return bool(shapely.contains_xy(self.polygon, lon, lat))
+
+
+def _build_street_key(address: str) -> tuple[str, ...]:
+    """Return a street's type and key words, so that "rue de Grimaud" is not taken for "route de Grimaud"."""
+    words = streets.parse_street(address)
+    expanded = (tokens.EXPANSIONS.get(word, word) for word in text.tokenize(address))
+    return (next((word for word in expanded if word in streets.ROAD_TYPES), ""), *words) if words else ()
+
+
 class Area:
     def __init__(self, alert: PublicAlert) -> None:
         places = [commune.pk for commune in alert.communes.all()] or [alert.room.situation.territory_id]
@@ -53,10 +85,11 @@ class Area:
         )
         self.streets = {name: streets.list_key_words(name) for name in alert.streets}
         self.names_district = any(map(streets.is_district, alert.streets))
+        self.excluded = [ExcludedArea(each) for each in alert.exclusions]
         self._street_words: dict[int, frozenset[str]] = {}
 
     def includes(self, recipient: Recipient) -> bool:
-        if recipient.territory_id not in self.territory_ids:
+        if recipient.territory_id not in self.territory_ids or self.leaves_out(recipient):
             return False
         if not self.can_locate(recipient):
             return True
@@ -67,6 +100,9 @@ class Area:
             metres = tiles.distance_metres(self.circle.lat, self.circle.lon, lat, lon)
             return metres <= self.circle.kilometres * 1000 + MARGIN_METRES
         return self.polygon is None or bool(shapely.contains_xy(self.polygon, lon, lat))
+
+    def leaves_out(self, recipient: Recipient) -> bool:
+        return any(area.includes(recipient) for area in self.excluded)
 
     def can_locate(self, recipient: Recipient) -> bool:
         """Return whether the subscriber's address is precise enough to compare with the alert's area."""
@@ -155,6 +191,7 @@ class Preview:
     streets: dict[str, int] = field(default_factory=dict)
     segments: int = 0  # billed SMS
     unlocated: int = 0
+    left_out: int = 0  # subscribers in the evacuated areas that the alert leaves out
     dropped: int = 0  # subscribers who were in the previous version's area but are not in this one
 
     @property
@@ -177,7 +214,11 @@ def preview_audience(alert: PublicAlert) -> Preview:
         to_call = []
         for recipient in recipients:
             if not audience.includes(recipient):
-                preview.dropped += any(area.includes(recipient) for area in audience.earlier_areas[:1])
+                is_left_out = audience.area.leaves_out(recipient)
+                preview.left_out += is_left_out
+                preview.dropped += not is_left_out and any(
+                    each.includes(recipient) for each in audience.earlier_areas[:1]
+                )
             elif (channel := get_channel(recipient, prefix)) == AlertChannel.CALL:
                 to_call.append(recipient)
             elif recipient.destination not in skipped:

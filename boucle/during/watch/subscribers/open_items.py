@@ -8,14 +8,14 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.during.watch.subscribers import queries
+from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 
 MAX_IDLE = timedelta(minutes=10)
 
 
 def list_item_sources() -> list[ItemSource]:
-    alerts = queries.select_dispatched().annotate(
+    alerts = alerts_queries.select_to_pass_on().annotate(
         waiting=Count("calls", filter=Q(calls__is_reached=False)), last_call=Max("calls__called_at")
     )
     return [

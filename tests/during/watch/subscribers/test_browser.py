@@ -32,7 +32,7 @@ def test_an_area_is_drawn_on_the_map(page, client, live_server):
         [{"name": name, "value": each.value, "url": live_server.url} for name, each in client.cookies.items()]
     )
     page.goto(f"/room/{crew.room.pk}/alerts/new/")
-    page.get_by_text("Seulement dans une partie").click()
+    page.get_by_role("radio", name="Une zone dessinée").check()
     page.get_by_role("button", name="Dessiner la zone").click()
     drawing = page.locator(".leaflet-container")
     box = drawing.bounding_box()
@@ -41,6 +41,6 @@ def test_an_area_is_drawn_on_the_map(page, client, live_server):
     page.get_by_role("button", name="Retirer le dernier sommet").click()
     page.locator("[name=event]").select_option("flood")
     page.locator("[name=ready]").first.check()
-    page.get_by_role("button", name="Prévisualiser").click()
+    page.get_by_role("button", name="Vérifier avant l’envoi").click()
     page.get_by_role("heading", name="Destinataires").wait_for()
     assert len(set(PublicAlert.objects.get().polygon.split())) == 3

@@ -9,7 +9,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, rules
-from boucle.before.plans.activation import queries
+from boucle.before.plans.activation import instructions, queries
 from boucle.before.plans.activation import rules as activation_rules
 from boucle.before.plans.activation.actions import call_out, stand_down
 from boucle.before.plans.activation.actions.alerts import alert_people
@@ -76,6 +76,9 @@ def activate_scenario(
         territory=plan.territory,
         by=user,
         template=scenario.template,
+        instructions=instructions.list_first_instructions(
+            territory=plan.territory, template=scenario.template, hazard=scenario.hazard, name=name
+        ),
         form_key=form_key,
         name=name,
         nature=nature,

@@ -16,7 +16,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions, rules
-from boucle.during.watch.alerts import approvers, initial_data, named_shelters, queries
+from boucle.during.watch.alerts import approvers, display, initial_data, named_shelters, queries
 from boucle.during.watch.alerts.actions import outdated
 from boucle.during.watch.alerts.engine import phrases
 from boucle.during.watch.enums import (
@@ -62,6 +62,7 @@ class AlertDraft:
     centre: str = ""
     polygon: str = ""
     streets: Sequence[str] = ()
+    exclusions: Sequence[Mapping[str, Any]] = ()  # see `evacuations.Exclusion`
     is_silent: bool = False
     urgency: CapUrgency | str = CapUrgency.IMMEDIATE
     severity: CapSeverity | str = CapSeverity.SEVERE
@@ -174,6 +175,7 @@ def cancel_alert(*, alert: PublicAlert, user: User, reason: str) -> PublicAlert:
         centre=alert.centre,
         polygon=alert.polygon,
         streets=alert.streets,
+        exclusions=alert.exclusions,
         is_silent=alert.is_silent,
         urgency=CapUrgency.PAST,
         severity=alert.severity,
@@ -206,7 +208,7 @@ def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
             room=alert.room, user=user, role=role, text=text, reason=alert.override_reason, settles=settled
         )
     draft = entries.EntryDraft(
-        _format_publication(alert),
+        f"{_format_publication(alert).rstrip('.')}. {display.summarize(alert)}",
         direction=Direction.OUT,
         channel=Channel.WEB,
         recipient=_("the public"),
@@ -218,7 +220,7 @@ def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
     if alert.follows is not None:
         outdated.settle_questions(alert.follows)
     if alert.type == CapMessageType.ALERT:
-        evidence.add_task_evidence(situation_id=alert.room_id, act=Act.ALERT, text=draft.text)
+        evidence.add_task_evidence(situation_id=alert.room_id, act=Act.ALERT, text=_format_publication(alert))
 
 
 def _format_publication(alert: PublicAlert) -> str:
@@ -244,6 +246,7 @@ def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAler
     alert.urgency, alert.severity, alert.certainty = draft.urgency, draft.severity, draft.certainty
     alert.begins_at, alert.expires_at, alert.circle = draft.begins_at, draft.expires_at, draft.circle
     alert.polygon, alert.streets, alert.is_silent = draft.polygon, list(draft.streets), draft.is_silent
+    alert.exclusions = [dict(each) for each in draft.exclusions]
     alert.centre, alert.written_by, alert.written_at = draft.centre, user, now
     _validate_and_save(alert)
     alert.communes.set(draft.communes)

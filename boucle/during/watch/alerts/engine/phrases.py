@@ -13,6 +13,24 @@ DEFAULT_LANGUAGES = ("fr", "en")
 RTL_LANGUAGES = frozenset({"ar"})
 OTHER_EVENT = "other"
 ALL_CLEAR = "back"  # the step used only by a cancellation
+# The instructions that the form shows first, by event.
+USUAL_STEPS = {
+    "flood": "upstairs car leave",
+    "storm": "inside car charge",
+    "snow": "car neighbours charge",
+    "heat": "neighbours emergency",
+    "shedding": "charge neighbours radio",
+    "water": "tap neighbours",
+    "drought": "tap neighbours",
+    "quake": "aftershocks leave radio",
+    "dam": "heights shore leave",
+    "tsunami": "heights shore leave",
+    "coast": "upstairs shore leave",
+    "cyclone": "eye charge radio",
+    "volcano": "leave ash inside",
+    "road": "avoid car",
+    **dict.fromkeys(("smoke", "fire", "gas", "industry", "transport", "nuclear"), "inside windows leave"),
+}
 NBSP = "\u00a0"
 
 
@@ -53,6 +71,10 @@ def get_cap_category(code: str) -> str:
 def list_step_codes(wording: Iterable[str]) -> list[str]:
     known = set(wording)
     return [code for code, each in load_phrases()["steps"].items() if known & set(each.values())]
+
+
+def list_usual_steps(event: str) -> list[str]:
+    return USUAL_STEPS.get(event, "inside leave avoid").split()
 
 
 def list_step_labels(codes: Sequence[str], language: str) -> list[str]:

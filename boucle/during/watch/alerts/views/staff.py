@@ -4,18 +4,20 @@ from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.during.watch.alerts import approvers, display, exports, initial_data, named_shelters, queries
+from boucle.during.watch.alerts import approvers, display, evacuations, exports, initial_data, named_shelters, queries
 from boucle.during.watch.alerts.actions import publication
 from boucle.during.watch.alerts.forms import AlertForm, ApprovalForm
+from boucle.during.watch.enums import CapMessageType
 from boucle.during.watch.models import PublicAlert
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.subscribers import audience
 from boucle.during.watch.subscribers import queries as subscribers_queries
 from boucle.during.watch.verification.notices import contradictions
-from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.watch.views import RoomContext, build_page_context, get_room_context, render_room, room_view
 from boucle.during.watch.zones import follow_up
 from boucle.during.watch.zones.impact import Impact
 from boucle.foundation.accounts import rules as accounts_rules
@@ -54,18 +56,17 @@ def create_alert(request: HttpRequest, number: int) -> HttpResponseBase:
     ctx = get_room_context(request, number)
     follows = _get_followed_alert(request, ctx)
     is_end = "end" in request.GET
-    form = _build_form(request, ctx, _build_initial(request, ctx, follows, is_end=is_end))
-    created: list[PublicAlert] = []
-
-    def save() -> None:
-        draft = form.build_draft()
-        created.append(
-            publication.create_alert(room=ctx.room, user=ctx.user, draft=draft, follows=follows, is_end=is_end)
-        )
-
-    if form_actions.run_form_action(form, save):
-        return redirect("watch:alert", ctx.room.pk, created[0].pk)
-    return _render_form(request, ctx, form, follows=follows, type=publication.get_message_type(follows, is_end=is_end))
+    return _form_page(
+        request,
+        ctx,
+        initial=_build_initial(request, ctx, follows, is_end=is_end),
+        follows=follows,
+        message_type=publication.get_message_type(follows, is_end=is_end),
+        save=lambda data: publication.create_alert(
+            room=ctx.room, user=ctx.user, draft=data["draft"], follows=follows, is_end=is_end
+        ),
+        preset_messages=[] if follows else initial_data.list_preset_messages(ctx.room),
+    )
 
 
 @require_http_methods(FORM_METHODS)
@@ -76,14 +77,14 @@ def edit_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponse
     alert = _get_alert_or_404(ctx, alert_id)
     if alert.sent_at is not None:
         return redirect("watch:alert", ctx.room.pk, alert.pk)
-    form = _build_form(request, ctx, initial_data.build_edit_initial(alert))
-
-    def save() -> None:
-        publication.update_alert(alert=alert, user=ctx.user, draft=form.build_draft(), seen=form.parse_seen())
-
-    if form_actions.run_form_action(form, save):
-        return redirect("watch:alert", ctx.room.pk, alert.pk)
-    return _render_form(request, ctx, form, alert=alert, follows=alert.follows, type=alert.type)
+    return _form_page(
+        request,
+        ctx,
+        initial=initial_data.build_edit_initial(alert),
+        follows=alert.follows,
+        message_type=alert.type,
+        save=lambda data: publication.update_alert(alert=alert, user=ctx.user, draft=data["draft"], seen=data["seen"]),
+    )
 
 
 @require_safe
@@ -133,8 +134,9 @@ def decide_alert(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
             alert=alert,
             user=ctx.user,
             role=ctx.role,
-            accepted_shelter_ids=[parse_int(each, 0) for each in request.POST.getlist("shelter")],
-            **form.cleaned_data,
+            accepted_shelter_ids=form.cleaned_data["shelter"],
+            seen=form.cleaned_data["seen"],
+            override_reason=form.cleaned_data["override_reason"],
         )
 
     published = _("Published on this site. This page shows who is being reached. Boucle sounds no siren.")
@@ -185,15 +187,28 @@ def _build_initial(
     return initial_data.with_open_shelters(ctx.room, initial)
 
 
-def _build_form(request: HttpRequest, ctx: RoomContext, initial: dict[str, Any]) -> AlertForm:
-    return AlertForm(form_actions.get_post_data(request), initial=initial, place=ctx.room.situation.territory)
-
-
-def _render_form(request: HttpRequest, ctx: RoomContext, form: AlertForm, **extra_context: Any) -> HttpResponse:
-    return render_room(
+def _form_page(
+    request: HttpRequest,
+    ctx: RoomContext,
+    *,
+    initial: dict[str, Any],
+    follows: PublicAlert | None,
+    message_type: str,
+    **options: Any,
+) -> HttpResponse:
+    titles: dict[str, str] = {
+        CapMessageType.CANCEL: _("Lift the alert"),
+        CapMessageType.UPDATE: _("Update or renew an alert"),
+    }
+    evacuated = evacuations.list_evacuated(ctx.room, follows=follows)
+    return form_actions.form_page(
         request,
-        ctx,
-        "watch/alerts/form.html",
-        {"form": form, **extra_context},
-        status=form_actions.get_form_status(form),
+        AlertForm,
+        title=titles.get(message_type, _("Write an alert")),
+        form_options={"initial": initial, "place": ctx.room.situation.territory, "evacuated": evacuated},
+        next_url=lambda alert: reverse("watch:alert", args=[ctx.room.pk, alert.pk]),
+        template="watch/alerts/form.html",
+        follows=follows,
+        **options,
+        **build_page_context(ctx),
     )

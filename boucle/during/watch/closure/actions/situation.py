@@ -112,7 +112,7 @@ def _end_chosen_items(room: Room, user: User, choices: ClosingChoices) -> None:
 
 def _format_closing_entry(inventory: queries.Inventory) -> str:
     counts = [(group.label, group.count) for group in inventory.groups]
-    counts.append((_("Alerts in force"), len(inventory.alerts)))
+    counts.append((_("Alerts in force"), sum(not alert.has_expired for alert in inventory.alerts)))
     counts.append((_("Closed roads and other notices in force"), len(inventory.notices)))
     still_open = ", ".join(f"{label} ({count})" for label, count in counts if count)
     return (

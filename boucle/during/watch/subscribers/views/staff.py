@@ -12,6 +12,7 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.during.exchange.register import parser, preview
 from boucle.during.watch.alerts import display
+from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.enums import AlertChannel
 from boucle.during.watch.subscribers import queries
 from boucle.during.watch.subscribers.actions import dispatch, importer, subscriptions
@@ -113,7 +114,7 @@ def call_list(request: HttpRequest, number: int, alert_id: int) -> HttpResponseB
         "alert": alert,
         "texts": display.build_alert_texts(alert),
         "has_gateway": sms_queries.has_gateway(),
-        "is_current": queries.select_dispatched().filter(pk=alert.pk).exists(),
+        "is_current": alerts_queries.select_to_pass_on().filter(pk=alert.pk).exists(),
         "page": Paginator(queries.select_calls(alert), PAGE_SIZE).get_page(request.GET.get("page")),
     }
     return render_room(request, ctx, "watch/subscribers/calls.html", context)

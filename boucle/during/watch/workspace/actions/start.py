@@ -7,6 +7,7 @@ from uuid import UUID
 
 from django.db import transaction
 
+from boucle.before.plans.activation import instructions
 from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.models import Scenario
 from boucle.commons.moderation.actions import situation as moderation_situation
@@ -56,10 +57,15 @@ def start_crisis(*, territory: Territory, user: User, draft: CrisisDraft) -> Sit
     same = queries.find_same_crisis(place, draft.nature, draft.scenario)
     if same is not None and same.pk != draft.distinct_from:
         raise SameCrisisError(same)
+    template = (draft.scenario and draft.scenario.template) or draft.template
+    hazard = draft.scenario.hazard if draft.scenario else ""
     situation = moderation_situation.activate(
         territory=place,
         by=user,
-        template=(draft.scenario and draft.scenario.template) or draft.template,
+        template=template,
+        instructions=instructions.list_first_instructions(
+            territory=place, template=template, hazard=hazard, name=draft.name
+        ),
         form_key=draft.form_key,
         name=draft.name,
         nature=draft.nature,

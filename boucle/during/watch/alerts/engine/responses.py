@@ -1,0 +1,36 @@
+"""Tell from an alert's words whether it orders people to leave or to stay inside."""
+
+import re
+from collections.abc import Iterable
+
+from boucle.foundation.core.text import fold
+
+EVACUATE, SHELTER = "Evacuate", "Shelter"  # CAP response types
+CLAUSE_BREAK = re.compile(r"[.!?;\n]")
+ORDERS = {
+    EVACUATE: re.compile(
+        r"\b(?:evacuez|evacuate|evacueer|ordre d.evacu\w+|(?:doi(?:t|vent)|devez) (?:etre )?evacue\w*"
+        r"|evacuation (?:immediate|obligatoire|ordonnee|en cours)|leave (?:the area|your home)"
+        r"|quittez (?:\w+ )?(?:l[ae]s?|votre|vos) (?:zone|secteur|quartier|lieu|logement|domicile|maison|habitation))"
+        r"|^\W*evacuation (?:d[eu]s?\b|d\W|:)"
+    ),
+    SHELTER: re.compile(
+        r"\b(?:abritez|confinez|enfermez).vous|\bmontez a l.etage|\bstay (?:inside|indoors)|\btake shelter"
+        r"|\b(?:restez|rentrez|mettez.vous) (?:a l.(?:abri|interieur)|chez vous|dans un)"
+    ),
+}
+NOT_AN_ORDER = re.compile(
+    r"\b(?:n.evacuez|ne quittez|do not|don.t|sur ordre|only (?:when|on)|(?<!even )if|(?<!meme )si|en cas d\w?"
+    r"|prepar\w+|prets?|(?:pas d|aucun|attendez l|sans).ordre|levee?|lifted|fin de|terminee?|annulee?)\b"
+)
+
+
+def detect_responses(sentences: Iterable[str]) -> set[str]:
+    """Return the responses that the sentences order. "Évacuez seulement sur ordre" orders nothing."""
+    clauses = [fold(clause) for each in sentences for clause in CLAUSE_BREAK.split(each)]
+    return {
+        response
+        for response, pattern in ORDERS.items()
+        for clause in clauses
+        if pattern.search(clause) and not NOT_AN_ORDER.search(clause)
+    }
