@@ -19,6 +19,9 @@ from django.utils.functional import SimpleLazyObject
 from boucle.during.watch.alerts import banner
 from boucle.during.watch.workspace.menu import build_workspace
 from boucle.foundation.core import clock
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
 from boucle.site import queries
 from boucle.site.registry import navigation, staff_menu
 
@@ -42,6 +45,7 @@ def layout(request: HttpRequest) -> dict[str, Any]:
         "alerts_now": SimpleLazyObject(lambda: banner.list_banner_alerts(home)),
         "warnings_now": SimpleLazyObject(lambda: banner.list_banner_warnings(home)),
         "situation": getattr(request, "situation", None),
+        "banner_situations": SimpleLazyObject(lambda: _list_banner_situations(request, home)),
         "emergency": territory.country.lower() if territory else SimpleLazyObject(lambda: _guess_country(request)),
         "other_languages": SimpleLazyObject(lambda: _list_other_languages(request)),
         "my_space_url": reverse("accounts:space"),
@@ -49,6 +53,14 @@ def layout(request: HttpRequest) -> dict[str, Any]:
         "workspace": SimpleLazyObject(lambda: build_workspace(request)),
         "staff_menu": SimpleLazyObject(lambda: staff_menu.build_staff_menu(request)),
     }
+
+
+def _list_banner_situations(request: HttpRequest, home: Territory | None) -> list[Situation]:
+    """Return the crises that concern the page's place. The page of an exercise or of a past crisis names only that."""
+    own, locality = getattr(request, "situation", None), getattr(request, "locality", None)
+    if home is None or locality is None or (own and (own.is_closed or own.nature not in PUBLIC_NATURES)):
+        return [own] if own else []
+    return queries.rank_situations(home, locality)
 
 
 def _guess_country(request: HttpRequest) -> str:

@@ -1,13 +1,19 @@
-"""Queries for the home pages: the open territories (those that this site serves) and their risks."""
+"""Queries for the home pages: the open territories (those that this site serves), their crises and their risks."""
 
+import math
 from collections import defaultdict
 from dataclasses import dataclass
 
-from django.db.models import Q
+from django.db.models import Q, prefetch_related_objects
 
 from boucle.before.plans.models import Risk
+from boucle.during.watch.alerts import banner
 from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory, Within
 
 MAX_POSTAL_CODES = 3
@@ -54,6 +60,32 @@ def list_open_countries() -> list[str]:
     return list(
         territories_queries.list_open_territories().order_by("country").values_list("country", flat=True).distinct()
     )
+
+
+def rank_situations(home: Territory, locality: Territory) -> list[Situation]:
+    """Return the open situations in or around `locality`, a place served by `home`, the gravest and nearest first.
+
+    A real crisis comes before an event, and one that affects the place before one that spares it. Then come those
+    with an alert in force, the place's own, those around it, and the latest.
+    """
+    situations = _list_by_distance(home, locality)
+    alerted = {each.alert.room_id for each in banner.list_banner_alerts(home)} if situations[1:] else set()
+
+    def rank(situation: Situation) -> tuple[bool, bool, bool]:
+        communes = situation.communes.all() if locality.level == Level.COMMUNE else ()
+        return situation.nature != Nature.REAL, bool(communes) and locality not in communes, situation.pk not in alerted
+
+    return sorted(situations, key=rank) if situations[1:] else list(situations)
+
+
+@territories_queries.cache_by_revision
+def _list_by_distance(home: Territory, locality: Territory) -> tuple[Situation, ...]:
+    situations = situations_queries.list_overlapping(locality)
+    if situations[1:]:
+        prefetch_related_objects(situations, "communes")
+        distances = dict(Within.objects.filter(inside=locality).values_list("outside", "distance"))
+        situations.sort(key=lambda each: distances.get(each.territory_id, math.inf))
+    return tuple(situations)
 
 
 def list_risks(territory: Territory) -> list[Risk]:

@@ -96,3 +96,25 @@ def test_an_alert_hides_the_standing_instructions_until_they_are_reviewed(basin:
     situations_actions.update_texts(situation=crisis)
     assert all(order in client.get(url, follow=True).text for url in urls)
     assert "Consignes revues" in client.get("/t/bron/").text
+
+
+def test_the_banner_names_the_crises_of_the_page_s_commune_nearest_first(basin: Territory, client: Client) -> None:
+    places.crisis(find("bron"), "Crue du Thier")
+    cuts = places.crisis(basin, "Coupures")
+    for name, named in (("bron", ["Crue du Thier", "Coupures"]), ("oullins", ["Coupures"])):
+        fiche = places.published(find(name), cuts)
+        for url in (f"/f/{fiche.reference}/", f"/t/vallee/list/?ou={find(name).code}"):
+            assert [each.name for each in client.get(url).context["banner_situations"]] == named
+    assert "(Bron)" in client.get("/t/vallee/list/").text
+
+
+def test_a_crisis_with_an_alert_leads_the_home_and_the_banner(basin: Territory, client: Client) -> None:
+    mayor = accounts.coordinator(find("bron"))
+    room = watch_actions.get_or_create_room(situations.situation(find("bron"), by=mayor, name="Crue du Thier"))
+    places.crisis(basin, "Coupures")
+    alert = publication.create_alert(room=room, user=mayor, draft=test_alerts.draft())
+    publication.approve_alert(alert=alert, user=mayor, override_reason="Seul")
+    home = client.get("/t/vallee/")
+    assert home.context["situation"].name == "Crue du Thier" and read_main(home).text.count("Crue du Thier") == 1
+    page = client.get("/t/vallee/list/").text
+    assert page.index("Crue du Thier") < page.index("Coupures")

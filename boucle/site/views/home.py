@@ -16,7 +16,6 @@ from boucle.during.watch.sources import coverage
 from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
@@ -70,10 +69,10 @@ def _render_home(request: HttpRequest, visited: Territory) -> HttpResponse:
     shown only that way.
     """
     place = territories_queries.find_nearest_open(visited)
-    ongoing = situations_queries.list_overlapping(visited)
+    ongoing = queries.rank_situations(place, visited)
     slug = request.GET.get("situation", "")
     aid_situation = layout.get_requested_situation(place, slug) if slug or ongoing else None
-    situation = aid_situation if slug else _pick_leading_situation(visited, ongoing, aid_situation)
+    situation = aid_situation if slug else next(iter(ongoing), None)
     layout.set_page_context(request, place, situation)
     is_exercise = situation is not None and layout.is_exercise_or_test(situation.nature)
     notices = [] if is_exercise else notices_queries.list_latest(place, LATEST_COUNT)
@@ -93,17 +92,6 @@ def _render_home(request: HttpRequest, visited: Territory) -> HttpResponse:
         **_build_alert_context(place, situation, ongoing),
     }
     return page_cache.mark_public(render(request, "site/home.html", context), place)
-
-
-def _pick_leading_situation(
-    visited: Territory, ongoing: list[Situation], current: Situation | None
-) -> Situation | None:
-    """Pick a real crisis before an event; then the visited place's own, the site's `current` one, and the latest."""
-    return min(
-        ongoing,
-        key=lambda each: (each.nature != Nature.REAL, each.territory_id != visited.pk, each != current),
-        default=None,
-    )
 
 
 def _build_alert_context(place: Territory, situation: Situation | None, ongoing: list[Situation]) -> dict[str, Any]:

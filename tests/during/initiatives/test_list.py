@@ -189,15 +189,17 @@ def test_an_empty_list_offers_suggestions_that_have_results(lyon: Territory, cli
 def test_the_map_shows_the_rows_with_their_numbers(lyon: Territory, client: Client) -> None:
     initiatives_factories.several(lyon, 3)
     html = page(client)
-    assert re.findall(r'<a href="#(f\d)" aria-label="Fiche \d', html) == ["f1", "f2", "f3"]
+    assert sorted(re.findall(r'(?:aria-label="|<title>)Fiche (\d)', html)) == ["1", "2", "3"]
     assert "Carte de 3 fiches" in html
 
 
-def test_pins_never_hide_each_other_and_groups_count_the_rest(lyon: Territory, more_than_a_page: list[str]) -> None:
+def test_pins_stay_in_place_without_hiding_each_other(lyon: Territory, more_than_a_page: list[str]) -> None:
     drawn = static_map.build_list_map(page_of(lyon), listing.MAP_LABELS)
     assert drawn is not None
-    spots = [(pin.x, pin.y) for pin in drawn.pins]
-    assert len(spots) == 20
+    rows = page_of(lyon).rows
+    by_longitude = sorted(zip(rows, drawn.pins, strict=True), key=lambda pair: pair[0].lon)
+    assert [pin.x for _row, pin in by_longitude] == sorted(pin.x for pin in drawn.pins)
+    spots = [(pin.x, pin.y) for pin in drawn.pins if not pin.is_crowded]
     close = [
         (one, other)
         for rank, one in enumerate(spots)

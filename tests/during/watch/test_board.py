@@ -7,6 +7,7 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.during.watch.actions import take_seat
+from boucle.during.watch.board import places
 from boucle.during.watch.enums import EntryKind, Origin, Topic, VerificationLevel
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.actions.entries import EntryDraft
@@ -45,7 +46,7 @@ def test_the_wall_shows_unattended_items_and_the_latest_events(client: Client, c
     forgotten = page.partition('id="oublis"')[2].partition('id="fil"')[0]
     assert "coincée rue du Lavoir" in forgotten and "Rappeler la maison de repos" in forgotten
     assert forgotten.index("coincée") < forgotten.index("Rappeler"), "somebody in danger comes first"
-    assert 'class="spot-signal"' in page and 'data-lat="45.733"' in page
+    assert "Danger possible" in page.partition('aria-label="Légende"')[2]
     Signal.objects.filter(pk=signal.pk).update(
         holder=crew.checker,
         held_until=clock.now() + timedelta(minutes=5),
@@ -57,10 +58,24 @@ def test_the_wall_shows_unattended_items_and_the_latest_events(client: Client, c
         triage.assign_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
     part = read_board(client, crew, "?part=1")
     assert "action confiée" in part and "non commencée" in part, "a task that nobody took is not a rescue"
-    assert 'class="spot-road"' in part and "<html" not in part
+    assert 'class="spot-danger"' in part and "<html" not in part
     assert part.count('class="spot-task"') == 1
     with pytest.raises(ForbiddenError):
         triage.assign_task(signal=signal, user=crew.phone, title="Y aller", to="Police")
+
+
+def test_the_map_has_every_located_signal_where_it_is_and_the_emergency_on_top(crew: Crew) -> None:
+    drafts = [MessageDraft("Un arbre est tombé", Origin.PHONE, lat=45.733, lon=4.913)]
+    model = ingest_messages(room=crew.room, drafts=drafts)[0].signal
+    for lat, urgency in [*[(45.733, 0)] * 45, (45.733, 2), (45.9, 0)]:  # the last is outside the commune
+        model.pk, model.lat, model.urgency = None, lat, urgency
+        model.save(force_insert=True)
+    drawn = places.build_map(crew.room.situation.territory, places.list_places(crew.room, []), [])
+    assert drawn is not None and len(drawn.marks) == 48
+    spots = {(mark.x, mark.y) for mark in drawn.marks}
+    assert len(spots) == 2 and all(0 < x < drawn.width and 0 < y < drawn.height for x, y in spots)
+    assert (drawn.marks[-1].place.shape, drawn.marks[-1].count) == ("danger", 47)
+    assert [symbol.shape for symbol in drawn.symbols] == ["danger", "signal"]
 
 
 @pytest.mark.parametrize("count", [1, 40])

@@ -73,7 +73,7 @@ def list_names(people):
 
 
 def test_named_streets_are_published_and_ended_in_one_action_each_with_no_data(client, crew):
-    assert "Les rues ne sont pas chargées" in client.get(reverse("watch:board", args=[crew.room.pk])).text
+    assert "Les rues ne sont pas chargées" in client.get(reverse("watch:map", args=[crew.room.pk])).text
     for _attempt in range(2):
         page = post_zone(client, crew, kind="road", streets="12 rue du Moulin, quai Bas", publish=1).text
     zone = Zone.objects.get()

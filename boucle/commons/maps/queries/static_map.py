@@ -19,7 +19,6 @@ SMALL_WIDTH, SMALL_HEIGHT = 300, 170
 DETAIL_RADIUS_METRES = 1200  # around a contribution's pin
 STREET_RADIUS_METRES = 140  # replaces DETAIL_RADIUS_METRES when street tiles exist
 MIN_PIN_SPACING = 25  # drawing units
-CLUSTER_MARGIN = 30  # in drawing units; leaves room for the largest disc
 
 
 class MapLabels(NamedTuple):
@@ -36,6 +35,7 @@ class Pin:
     y: float
     label: str
     target: str  # link to the pin's row in the list, such as `#f3`
+    is_crowded: bool = False  # too close to an earlier pin, so drawn as a dot
 
     @property
     def y_text(self) -> float:
@@ -107,7 +107,12 @@ def _choose_box(search_filter: filters.Filter, points: Sequence[tuple[float | No
     territory_box = lists_clusters.find_territory_box(search_filter.search_territory)
     if search_filter.point is not None and placed:
         return background.compute_padded_box([*placed, search_filter.point])
-    return territory_box or (background.compute_padded_box(placed) if placed else None)
+    if territory_box is None:
+        return background.compute_padded_box(placed) if placed else None
+    if all(_box_contains(territory_box, *point) for point in placed):
+        return territory_box
+    corners = [(territory_box.south, territory_box.west), (territory_box.north, territory_box.east)]
+    return background.compute_padded_box([*placed, *corners])
 
 
 def _is_in_view(view: outlines.Viewport, x: float, y: float) -> bool:
@@ -131,15 +136,12 @@ def _place_pins(
     for (number, row, _), (x, y) in zip(located, placed, strict=True):
         if not _is_in_view(view, x, y):
             continue
-        pins.append(Pin(number, *_find_free_spot(view, pins, x, y), labels.pin(number, row.title), f"#f{number}"))
+        pins.append(Pin(number, x, y, labels.pin(number, row.title), f"#f{number}", _is_crowded(pins, x, y)))
     return pins
 
 
-def _find_free_spot(view: outlines.Viewport, pins: Sequence[Pin], x: float, y: float) -> Point:
-    x, y = min(max(x, 14), view.width - 14), min(max(y, 30), view.height - 4)
-    while any(abs(x - other.x) < MIN_PIN_SPACING and abs(y - other.y) < MIN_PIN_SPACING for other in pins):
-        x, y = (x + MIN_PIN_SPACING, y) if x + MIN_PIN_SPACING < view.width - 14 else (14, y - MIN_PIN_SPACING)
-    return round(x, 1), round(y, 1)
+def _is_crowded(pins: Sequence[Pin], x: float, y: float) -> bool:
+    return any(max(abs(x - pin.x), abs(y - pin.y)) < MIN_PIN_SPACING for pin in pins if not pin.is_crowded)
 
 
 def build_places_map(territory: Territory, places: Sequence[tuple[int, str, float, float]]) -> StaticMap | None:
@@ -151,7 +153,7 @@ def build_places_map(territory: Territory, places: Sequence[tuple[int, str, floa
     view = outlines.fit_viewport(box, WIDTH, HEIGHT)
     pins: list[Pin] = []
     for (number, title, _lat, _lon), (x, y) in zip(places, background.project_points(view, points), strict=True):
-        pins.append(Pin(number, *_find_free_spot(view, pins, x, y), f"{number}. {title}", f"#f{number}"))
+        pins.append(Pin(number, x, y, f"{number}. {title}", f"#f{number}", _is_crowded(pins, x, y)))
     backdrop = background.build_background(territory, box, WIDTH, HEIGHT)
     return StaticMap(WIDTH, HEIGHT, backdrop.borders, pins, towns=backdrop.towns, streets=streets.place_tiles(view))
 
@@ -174,11 +176,7 @@ def _place_clusters(
         if count > 0 and _is_in_view(view, x, y):
             count_text = f"{count}+" if cluster.is_more else str(count)
             url = search_filter.to_query(zone=_format_box(cluster.box))
-            x, y = (
-                min(max(x, CLUSTER_MARGIN), view.width - CLUSTER_MARGIN),
-                min(max(y, CLUSTER_MARGIN), view.height - CLUSTER_MARGIN),
-            )
-            radius = 13 + min(13, round(3 * math.log2(count + 1)))
+            radius = 11 + min(13, round(2 * math.log2(count + 1)))
             groups.append(ClusterMarker(count, count_text, labels.group(count), x, y, radius, url))
     return groups
 

@@ -109,7 +109,8 @@ def set_page_context(request: HttpRequest, contribution: Contribution) -> None:
     territory's current situation.
     """
     place = fiche.get_home_territory(contribution)
-    layout.set_page_context(request, place, contribution.situation or situations_queries.get_current_situation(place))
+    situation = contribution.situation or situations_queries.get_current_situation(place)
+    layout.set_page_context(request, place, situation, locality=contribution.territory)
 
 
 def _build_context(contribution: Contribution) -> dict[str, Any]:

@@ -38,9 +38,8 @@ def fiche_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     export_format = exports.parse_format(request) or _negotiate_format(request)
     if export_format:
         return exports.export_response(request, search_filter, export_format)
-    layout.set_page_context(
-        request, territory, search_filter.situation or situations_queries.get_current_situation(territory)
-    )
+    situation = search_filter.situation or situations_queries.get_current_situation(territory)
+    layout.set_page_context(request, territory, situation, locality=search_filter.place)
     context = build_list_context(search_filter, warnings, request.GET)
     if search_filter.q and not context["rows"]:
         counts_actions.record_empty_search(

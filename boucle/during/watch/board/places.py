@@ -1,20 +1,22 @@
 """Build the dashboard's map: a room's zones, signals (grouped reports of one event), tasks, shelters and needs."""
 
+import math
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 import shapely
-from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from boucle.commons.maps.queries import background, streets
 from boucle.commons.maps.queries.background import Background, Point
 from boucle.commons.search.lists import clusters
 from boucle.during.exchange.board import queries as board_queries
-from boucle.during.watch.enums import MessageCategory, Topic, VerificationLevel
+from boucle.during.watch.enums import Topic, Urgency, VerificationLevel
 from boucle.during.watch.models import Notice, Room, Signal, Zone
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.signals import queue
@@ -33,14 +35,38 @@ from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_within
 
 WIDTH, HEIGHT = 480, 400
-MAX_SIGNALS, MAX_HELP_POINTS = 40, 300
+MAX_HELP_POINTS = 300
 MAX_UNLOCATED, MAX_STREET_LABELS = 15, 12
-MARKER_SPACING = 24  # in map units
+OVERLAP = 12  # in map units; a marker this close to another hides it
+BOX_STEP = 0.002  # degrees; a box changes in steps, so that its streets stay cached
+
+
+class Symbol(NamedTuple):
+    shape: str
+    label: Any
+    icon: str
+
+
+# Gravest first: the order of the list and of the legend, and from top to bottom on the map.
+SYMBOLS = {
+    symbol.shape: symbol
+    for symbol in (
+        Symbol("danger", gettext_lazy("Possible danger"), "triangle-alert"),
+        Symbol("evacuated", gettext_lazy("evacuated zone"), "log-out"),
+        Symbol("flood", gettext_lazy("flooded zone"), "waves-horizontal"),
+        Symbol("outage", gettext_lazy("service down"), "zap-off"),
+        Symbol("road", gettext_lazy("closed road"), "ban"),
+        Symbol("shelter", gettext_lazy("shelter"), "house"),
+        Symbol("signal", gettext_lazy("Signal"), "message-square"),
+        Symbol("need", gettext_lazy("Needs of a commune"), "hand-helping"),
+        Symbol("task", gettext_lazy("Task"), "list-checks"),
+    )
+}
 
 
 @dataclass(frozen=True)
 class Place:
-    """An item on the map. `shape` selects its symbol, such as that of a task or a shelter."""
+    """An item on the map. `shape` is a key of `SYMBOLS`."""
 
     shape: str
     what: Any
@@ -66,10 +92,10 @@ class TracedStreets:
 
 @dataclass(frozen=True)
 class Marker:
-    number: int
     x: float
     y: float
     place: Place
+    count: int = 1  # with the markers that it hides
 
 
 @dataclass(frozen=True)
@@ -77,24 +103,33 @@ class Map:
     width: int
     height: int
     ground: Background
-    marks: list[Marker]
+    marks: list[Marker]  # in drawing order: the gravest is last
     help: list[Point]
+    help_points: list[Point]  # the same, in degrees
     view: str  # south, west, north, east
     tiles: list[streets.StreetTile]
     streets: TracedStreets
     zones: list[tuple[str, str]]  # kind and SVG path
     has_streets: bool
 
+    @property
+    def symbols(self) -> list[Symbol]:
+        shapes = {mark.place.shape for mark in self.marks}
+        return [symbol for shape, symbol in SYMBOLS.items() if shape in shapes]
+
 
 def list_places(room: Room, needs: list[board_queries.Shortage]) -> list[Place]:
+    """Return every located item, gravest first."""
     zones = [_locate_zone(zone) for zone in _select_zones(room)]
-    return [
+    places = [
         *filter(None, zones),
         *_list_signal_places(room),
         *_list_task_places(room),
         *_list_shelter_places(room),
         *_list_need_places(room, needs),
     ]
+    order = list(SYMBOLS)
+    return sorted(places, key=lambda place: order.index(place.shape))
 
 
 def _select_zones(room: Room) -> QuerySet[Zone]:
@@ -131,7 +166,9 @@ def list_unlocated(room: Room) -> list[UnlocatedItem]:
     signals = room.signals.filter(queue.OPEN, lat=None).order_by(*queue.build_order())
     for signal in signals[:MAX_UNLOCATED]:
         items.append(UnlocatedItem(_("Signal"), signal.title, reverse("watch:signal", args=[room.pk, signal.pk])))
-    tasks = _select_tasks(room).filter(point_lat=None)
+    # Most tasks of a plan, such as signing an order, happen nowhere in particular.
+    has_place = ~Q(place="") | Exists(Signal.objects.filter(tasks=OuterRef("pk")))
+    tasks = _select_tasks(room).filter(has_place, point_lat=None)
     for task in tasks[:MAX_UNLOCATED]:
         items.append(UnlocatedItem(_("open task"), task.title, reverse("tasks:task", args=[task.uid])))
     for rows, what, route in ((signals, _("Signals"), "watch:signals"), (tasks, _("Tasks"), "watch:tasks")):
@@ -145,13 +182,14 @@ def _list_signal_places(room: Room) -> list[Place]:
     is_published = Exists(Notice.objects.published().filter(signal=OuterRef("pk")))
     # A confirmed road closure stays on the map while its notice is public, even after its signal has ended.
     waiting = room.signals.filter(Q(ended_at=None) | (closed & is_published), merged_into=None, lat__isnull=False)
-    shown = waiting.exclude(Q(rung=VerificationLevel.DENIED) | Q(reading=MessageCategory.NOISE, is_sorted=True))
-    shown = shown.order_by(Case(When(closed, then=0), default=1), *queue.build_order())
+    shown = waiting.exclude(queue.DISMISSED).order_by(*queue.build_order())
     places = []
-    for signal in shown[:MAX_SIGNALS]:
+    for signal in shown.only("room", "title", "lat", "lon", "topic", "rung", "urgency", "ended_at"):
         assert signal.lat is not None and signal.lon is not None
         is_road = signal.topic == Topic.ROAD and signal.rung == VerificationLevel.CONFIRMED
-        shape, what = ("road", signal.get_topic_display()) if is_road else ("signal", signal.get_rung_display())
+        is_danger = signal.urgency == Urgency.HIGH and signal.ended_at is None
+        shape = "danger" if is_danger else "road" if is_road else "signal"
+        what = f"{SYMBOLS[shape].label} · {signal.get_rung_display()}"
         url = reverse("watch:signal", args=[room.pk, signal.pk])
         places.append(Place(shape, what, signal.title, url, signal.lat, signal.lon))
     return places
@@ -166,7 +204,7 @@ def _select_tasks(room: Room) -> QuerySet[Any]:
 
 def _list_task_places(room: Room) -> list[Place]:
     located = _select_tasks(room).filter(point_lat__isnull=False)
-    rows = located.values_list("uid", "title", "point_lat", "point_lon")[:MAX_SIGNALS]
+    rows = located.values_list("uid", "title", "point_lat", "point_lon")
     return [
         Place("task", _("open task"), title, reverse("tasks:task", args=[uid]), lat, lon)
         for uid, title, lat, lon in rows
@@ -207,17 +245,21 @@ def list_published_coordinates(room: Room) -> list[Point]:
 
 
 def build_map(territory: Territory, places: list[Place], help_points: list[Point]) -> Map | None:
-    """Build the map, shifting overlapping markers apart; None if there is nothing to draw.
+    """Build a map that frames every item, or the territory if there is none; None if there is nothing to draw.
 
     `help_points` are drawn small, under the markers.
     """
+    if points := [*(point for place in places for point in _list_corners(place)), *help_points]:
+        return _draw_map(territory, _round_outwards(background.compute_padded_box(points)), places, help_points)
     communes = background.list_largest_communes(territory)
-    box = territories_queries.get_outlines_box(communes)
-    if box is None and places:
-        centres = [(each.lat, each.lon) for each in communes if each.lat is not None and each.lon is not None]
-        box = background.compute_padded_box([*(point for place in places for point in _list_corners(place)), *centres])
-    box = box or clusters.find_territory_box(territory)
-    return _draw_map(territory, box, places, help_points) if box else None
+    box = territories_queries.get_outlines_box(communes) or clusters.find_territory_box(territory)
+    return _draw_map(territory, box, [], []) if box else None
+
+
+def _round_outwards(box: tiles.Box) -> tiles.Box:
+    south, west = (round(math.floor(side / BOX_STEP) * BOX_STEP, 3) for side in (box.south, box.west))
+    north, east = (round(math.ceil(side / BOX_STEP) * BOX_STEP, 3) for side in (box.north, box.east))
+    return tiles.Box(south, west, north, east)
 
 
 def build_zone_map(zone: Zone) -> Map | None:
@@ -245,6 +287,7 @@ def _draw_map(territory: Territory, box: tiles.Box, places: list[Place], help_po
         background.build_background(territory, box, WIDTH, HEIGHT),
         _place_markers(view, places),
         background.project_points(view, help_points),
+        help_points,
         f"{box.south},{box.west},{box.north},{box.east}",
         street_tiles,
         _trace_streets(territory, box) if has_addresses and not street_tiles else TracedStreets(),
@@ -274,17 +317,10 @@ def _trace_streets(territory: Territory, box: tiles.Box) -> TracedStreets:
 
 
 def _place_markers(view: outlines.Viewport, places: list[Place]) -> list[Marker]:
-    points = [(place.lat, place.lon) for place in places]
-    markers: list[Marker] = []
-    for number, (place, (x, y)) in enumerate(zip(places, background.project_points(view, points), strict=True), 1):
-        if not (0 <= x <= WIDTH and 0 <= y <= HEIGHT):
-            continue
-        x, y = min(max(x, MARKER_SPACING), WIDTH - MARKER_SPACING), min(max(y, MARKER_SPACING), HEIGHT - MARKER_SPACING)
-        while any(abs(x - other.x) < MARKER_SPACING and abs(y - other.y) < MARKER_SPACING for other in markers):
-            x, y = (
-                (x + MARKER_SPACING, y)
-                if x + MARKER_SPACING < WIDTH - MARKER_SPACING
-                else (float(MARKER_SPACING), y - MARKER_SPACING)
-            )
-        markers.append(Marker(number, round(x, 1), round(y, 1), place))
-    return markers
+    """Put each marker where its place is. One that hides others carries their number."""
+    points = background.project_points(view, [(place.lat, place.lon) for place in places])
+    counts: dict[int, int] = {}  # by the index of each marker that stays visible
+    for index, point in enumerate(points):
+        top = next((other for other in counts if math.dist(point, points[other]) < OVERLAP), index)
+        counts[top] = counts.get(top, 0) + 1
+    return [Marker(*points[index], place, counts.get(index, 1)) for index, place in enumerate(places)][::-1]

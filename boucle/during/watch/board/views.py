@@ -4,7 +4,6 @@ from typing import Any
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.template.loader import render_to_string
-from django.urls import reverse
 from django.utils.translation import get_language
 from django.views.decorators.http import require_safe
 
@@ -75,5 +74,4 @@ def _build_context(ctx: RoomContext) -> dict[str, Any]:
         "next_report": overview.get_next_report_time(room),
         "places": shown,
         "map": places.build_map(territory, shown, places.list_published_coordinates(room)),
-        "outline": reverse("maps:outline", args=[territory.slug]),
     }

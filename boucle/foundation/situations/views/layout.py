@@ -21,6 +21,7 @@ PUBLIC_LAYOUT, STAFF_LAYOUT = "site/base.html", "site/work.html"
 class PageRequest(HttpRequest):
     territory: Territory | None
     situation: Situation | None
+    locality: Territory | None  # what the page is about, such as a commune of the territory; it selects the banner
     home: Territory | None  # the territory that the layout's links lead to; looked up if no view set it
 
 
@@ -51,15 +52,17 @@ def find_covered_territory(slug: str) -> Territory | None:
     return place if place is not None and territories_queries.find_nearest_open(place).is_open else None
 
 
-def set_page_context(request: HttpRequest, place: Territory | None, situation: Situation | None) -> None:
+def set_page_context(
+    request: HttpRequest, place: Territory | None, situation: Situation | None, *, locality: Territory | None = None
+) -> None:
     page_request = cast(PageRequest, request)
-    page_request.territory, page_request.situation = place, situation
+    page_request.territory, page_request.situation, page_request.locality = place, situation, locality or place
 
 
 def set_nearest_page_context(request: HttpRequest, place: Territory) -> Territory:
     """Set the page's territory to the nearest open territory that contains `place`, and return that territory."""
     nearest = territories_queries.find_nearest_open(place)
-    set_page_context(request, nearest, queries.get_current_situation(nearest))
+    set_page_context(request, nearest, queries.get_current_situation(nearest), locality=place)
     cast(PageRequest, request).home = nearest if nearest.is_open else None
     return nearest
 

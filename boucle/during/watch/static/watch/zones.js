@@ -5,6 +5,7 @@
   const form = document.getElementById('zone-form');
   const data = holder.dataset;
   const LABEL_ZOOM = 16;
+  const OVERLAP = 16; // pixels
   window.boucleMap(holder, document.getElementById('zone-drawing'), show, () => {});
 
   function show(shown) {
@@ -16,19 +17,50 @@
       const style = { className: 'zone ' + kind + (geometry.type.endsWith('Polygon') ? ' area' : ''), interactive: false };
       L.geoJSON(geometry, { style, pointToLayer: (_, at) => L.circleMarker(at, { radius: 2, ...style }) }).addTo(map);
     }
-    holder.querySelectorAll('[data-lat]').forEach((row, index) => {
-      const link = row.querySelector('a');
-      const card = document.createElement('div');
-      card.className = 'map-popup';
-      card.append(link.cloneNode(true), document.createElement('br'), row.querySelector('td').textContent);
-      const icon = L.divIcon({ className: 'spot numbered ' + row.dataset.shape, html: `<span>${index + 1}</span>`, iconSize: [44, 44] });
-      shown.bindCard(L.marker([row.dataset.lat, row.dataset.lon], { title: link.textContent, icon }).addTo(map), card);
-    });
+    for (const at of JSON.parse(document.getElementById('help-points').textContent) || []) {
+      L.circleMarker(at, { radius: 5, className: 'spot-help', interactive: false }).addTo(map);
+    }
+    showPlaces(shown);
     if (!form) return;
     document.head.append(
       Object.assign(document.createElement('link'), { rel: 'stylesheet', href: data.pluginStyles }),
       Object.assign(document.createElement('script'), { src: data.plugin, onload: () => offerDrawing(shown) })
     );
+  }
+
+  // Rows come gravest first, and so do markers from the top. A marker counts those that it hides, and lists them.
+  function showPlaces({ L, map, bindCard }) {
+    const rows = [...holder.querySelectorAll('[data-lat]')];
+    const markers = rows.map((row, index) => {
+      const html = holder.querySelector(`.legend .spot-${row.dataset.shape}`).cloneNode(true);
+      const icon = L.divIcon({ className: 'spot place', html, iconSize: [36, 36] });
+      const options = { title: row.querySelector('a').textContent, icon, zIndexOffset: 5000 * (rows.length - index) };
+      const marker = L.marker([row.dataset.lat, row.dataset.lon], options).addTo(map);
+      return bindCard(marker, () => listAround(marker));
+    });
+    const project = marker => map.project(marker.getLatLng());
+
+    function listAround(marker) {
+      const card = Object.assign(document.createElement('div'), { className: 'map-popup' });
+      rows.filter((_, index) => project(markers[index]).distanceTo(project(marker)) < OVERLAP).forEach(row => {
+        const line = card.appendChild(document.createElement('p'));
+        line.append(row.querySelector('a').cloneNode(true), document.createElement('br'), row.querySelector('td').textContent);
+      });
+      return card;
+    }
+
+    function countHidden() {
+      const visible = [];
+      for (const marker of markers) {
+        const at = project(marker), key = marker.getElement().firstChild;
+        const top = visible.find(other => other.at.distanceTo(at) < OVERLAP);
+        delete key.dataset.count;
+        if (top) top.key.dataset.count = Number(top.key.dataset.count || 1) + 1;
+        else visible.push({ at, key });
+      }
+    }
+    map.on('zoomend', countHidden);
+    countHidden();
   }
 
   // Without a basemap, streets are traced from the address base.

@@ -74,7 +74,7 @@
 
     // Attach a popup to a marker.
     function bindCard(marker, card) {
-      return marker.unbindPopup().bindPopup(card, { minWidth: 220, maxWidth: 280, autoPanPaddingTopLeft: [8, 108] });
+      return marker.unbindPopup().bindPopup(card, { minWidth: 220, maxWidth: 280, maxHeight: 260, autoPanPaddingTopLeft: [8, 108] });
     }
 
     // Fetch a marker's popup from a URL and open it, adding the distance from the user if they are located.
