@@ -6,10 +6,12 @@ from django.urls import reverse
 from django.utils.safestring import SafeString
 
 from boucle.commons.search.lists import projection
+from boucle.during.watch.shelters.queries import PublicShelter, list_public_shelters
 from boucle.foundation.core.navigation import NavLink
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.enums import Nature
+from boucle.foundation.territories.models import Territory
 from boucle.site.registry import navigation
 from boucle.site.templatetags import components, icons
 
@@ -65,6 +67,12 @@ def list_url(context: Context) -> str:
 def propose_url(context: Context) -> str:
     territory = context.get("home_territory")
     return reverse("initiatives:propose", args=[territory.slug]) if territory else ""
+
+
+@register.simple_tag(takes_context=True)
+def open_shelters(context: Context, place: Territory) -> list[PublicShelter]:
+    """Return the open shelters of real crises, which the page of an exercise does not show."""
+    return [] if is_exercise_page(context) else list_public_shelters(place)
 
 
 @register.simple_tag

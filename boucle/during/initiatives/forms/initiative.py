@@ -43,14 +43,14 @@ PUBLIC_CONTACT_FIELDS = ("public_phone", "public_email", "public_url")
 class InitiativeForm(PlaceForm, HoursForm):
     title = LineField(
         label=gettext_lazy("A short title"),
-        help_text=gettext_lazy("What it is, and where. For example: hot soup, village hall."),
+        help_text=gettext_lazy("For example: hot soup, village hall."),
         max_length=120,
     )
     text = TextField(
         label=gettext_lazy("Description of the help"),
-        help_text=gettext_lazy("Keep it simple. Do not include names or phone numbers: this text is public."),
+        help_text=gettext_lazy("Public text: no names or phone numbers."),
         max_length=8000,
-        widget=textarea(5),
+        widget=textarea(4),
     )
     theme = ThemeField(label=gettext_lazy("Theme"))
     variety = forms.ChoiceField(

@@ -29,10 +29,17 @@ class NumberedRow:
         return str(self.row.value("k.public_phone"))
 
     @property
+    def where(self) -> str:
+        address, commune = str(self.row.value("c.address")), self.row.territory
+        return address if commune in address else ", ".join(filter(None, [address, commune]))
+
+    @property
     def cache_key(self) -> str:
         """Return a string that changes whenever a value shown by `row.html` changes."""
         row = self.row
-        shown = [row.value(name) for name in ("c.reference", "c.title", "c.text", "k.public_phone", "t.name")]
+        shown = [
+            row.value(name) for name in ("c.reference", "c.title", "c.text", "c.address", "k.public_phone", "t.name")
+        ]
         return repr((self.number, shown, row.distance_m, self.open, self.is_stale))
 
 
@@ -74,7 +81,8 @@ MAP_LABELS = static_map.MapLabels(_format_pin_label, _format_cluster_label)
 
 
 def format_heading(search_filter: filters.Filter) -> str:
-    what = search_filter.theme.name if search_filter.theme else _("Help and mutual aid")
+    what = _("Open now") if search_filter.is_open_now else _("Help and mutual aid")
+    what = search_filter.theme.name if search_filter.theme else what
     if search_filter.q:
         label = _("“%(words)s”") % {"words": search_filter.q}
         what = f"{what}, {label}" if search_filter.theme else label

@@ -61,11 +61,12 @@ def build_list_context(search_filter: filters.Filter, warnings: list[str], param
     has_map = page.rows and view != "tableau"
     map_drawing = static_map.build_list_map(page, listing.MAP_LABELS, numbered.first) if has_map else None
     return {
-        "search_filter": search_filter,
         "page": page,
-        "sentences": warnings,
+        "asked": search_filter,
+        "filter_errors": warnings,
         "search_terms": {"q": search_filter.q, "ou": search_filter.ou},
         "view": view,
+        "shows_shelters": not (search_filter.q or search_filter.theme or search_filter.after),
         "views": _list_display_mode_links(search_filter),
         "rows": listing.number_rows(page.rows, numbered.first),
         "drawing": map_drawing,
