@@ -8,7 +8,7 @@ from django.core.files import File
 from django.utils import dateparse, timezone
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import clock, images, phones, text
+from boucle.foundation.core import clock, images, params, phones, text
 
 
 def textarea(rows: int) -> forms.Textarea:
@@ -55,6 +55,29 @@ class TextField(forms.CharField):
 
     def to_python(self, value: Any) -> str:
         return text.clean(super().to_python(value) or "")
+
+
+class FlagField(forms.Field):
+    """Whether a button was pressed or a box ticked, whatever its value."""
+
+    def to_python(self, value: Any) -> bool:
+        return value is not None
+
+
+class IdField(forms.Field):
+    """A row's id or a version number: 0, which matches no row, if it is malformed, and None if it was not posted."""
+
+    def to_python(self, value: Any) -> int | None:
+        return None if value is None else params.parse_int(value, 0)
+
+
+class ListField(forms.Field):
+    """The values of the ticked boxes. The view matches them with what it offered."""
+
+    widget = forms.MultipleHiddenInput
+
+    def to_python(self, value: Any) -> list[str]:
+        return [text.clean_line(each) for each in value or ()]
 
 
 class EmailField(forms.EmailField):

@@ -1,9 +1,11 @@
-"""The base class of model forms."""
+"""The base classes of model forms and of buttons' forms."""
 
 from typing import Any
 
 from django import forms
+from django.core.exceptions import BadRequest
 from django.db import models
+from django.http import HttpRequest
 
 from boucle.foundation.core.fields import DateField, LineField, TextField
 
@@ -16,6 +18,23 @@ def _build_field(field: "models.Field[Any, Any]", **options: Any) -> forms.Field
     elif type(field) in FIELD_CLASSES:
         options["form_class"] = FIELD_CLASSES[type(field)]
     return field.formfield(**options)
+
+
+class ButtonForm(forms.Form):
+    """The parameters that a button posts. It is never displayed, and every field is optional."""
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        for field in self.fields.values():
+            field.required = False
+
+    @classmethod
+    def parse(cls, request: HttpRequest) -> dict[str, Any]:
+        """Return the cleaned parameters, which are empty on a GET. A value that no page posts is a bad request."""
+        form = cls(request.POST)
+        if not form.is_valid():
+            raise BadRequest
+        return form.cleaned_data
 
 
 class ModelForm(forms.ModelForm):  # type: ignore[type-arg]  # generic only in the stubs

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from django import template
+from django.core.paginator import Page
 from django.forms import BaseForm, BoundField
 from django.forms.utils import flatatt
 from django.template import Context
@@ -164,6 +165,22 @@ def pager(*, previous: str = "", following: str = "", summary: Text = "", label:
         summary,
         button_link(_("Previous"), previous, rel="prev") if previous else "",
         button_link(_("Next"), following, rel="next") if following else "",
+    )
+
+
+@register.simple_tag(takes_context=True)
+def paginator(context: Context, page: "Page[Any]", parameter: str = "page") -> SafeString:
+    """Render the pager of a Django `Page`. Its links keep the rest of the query string."""
+
+    def link(number: int) -> str:
+        query = context["request"].GET.copy()
+        query[parameter] = number
+        return f"?{query.urlencode()}"
+
+    return pager(
+        previous=link(page.number - 1) if page.has_previous() else "",
+        following=link(page.number + 1) if page.has_next() else "",
+        summary=f"{page.start_index()}–{page.end_index()} / {page.paginator.count}",
     )
 
 

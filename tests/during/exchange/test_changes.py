@@ -50,7 +50,7 @@ def test_a_volunteer_who_erases_stays_reportable_by_name(place: Territory, staff
     assert "pas encore effectué" in page and "Canaris" not in page
     page = read(Client(), f"/neighbours/need/{secret}/")
     assert "problème avec Kévin" in page and "problème avec Léa" in page
-    assert "le demandeur et Kévin" in read(staff, staff_path(need))
+    assert "le demandeur et Kévin" in read(staff, staff_path(need) + "?view=call")
     read(Client(), f"/neighbours/need/{secret}/match/", match=match.pk, do="report", text="Il a été grossier")
     assert list(Offer.objects.exclude(suspended_at=None)) == [kevin]
     assert "kevin@exemple.fr" in read(staff, staff_path(need))

@@ -76,7 +76,7 @@ def test_a_request_taken_for_spam_still_learns_that_it_is_overdue(place: Territo
 def test_taking_a_need_on_silences_it_until_its_deadline_nears(place: Territory, staff: Client) -> None:
     need, _ = exchange_factories.need(place)
     assert "Non prise en charge" in read(staff, staff_path(need)) and exchange_factories.items("need", unattended=True)
-    assert "Suivie par Nadia" in read(staff, f"{staff_path(need)}do/", do="claim")
+    assert "<dt>Suivie par</dt><dd>Nadia" in read(staff, f"{staff_path(need)}do/", do="claim")
     read(staff, f"{staff_path(need)}do/", do="deadline", due_on=clock.today() + timedelta(days=5), due_time="12:00")
     for days, is_unattended in ((4, False), (4.2, True)):
         with clock.freeze(clock.now() + timedelta(days=days)):
@@ -121,7 +121,7 @@ def test_a_landline_user_is_called_and_keeps_the_volunteer_meanwhile(place: Terr
     assert asked.called_at and exchange_factories.items("need", unattended=True)
     own = f"/neighbours/offer/{secret}/"
     assert "un agent doit appeler" in read(Client(), f"{own}match/", match=match.pk, do="write", text="Je viens à 18 h")
-    assert "Je viens à 18 h" in read(staff, f"/t/{place.slug}/neighbours/board/")
+    assert "Je viens à 18 h" in read(staff, f"/t/{place.slug}/neighbours/board/callbacks/")
     messages_jobs.send_due()
     assert len(exchange_factories.items("callback")) == 1, "one call passes on the agreement and the message"
     for each in Notification.objects.filter(is_for_helper=False):

@@ -19,6 +19,7 @@ def test_one_need_is_met_one_stays_unmet_and_half_of_the_calls_are_made(client: 
     assert campaign.callees.count() == 30 and campaign.callees.exclude(outcome=Outcome.WAITING).count() == 14
     client.force_login(User.objects.get(email="coordination@boucle.example"))
     place = Situation.objects.earliest("pk").territory
-    board = client.get(f"/t/{place.slug}/neighbours/board/").content.decode()
+    path = f"/t/{place.slug}/neighbours/board/"
+    board = "".join(client.get(path, {"view": view}).text for view in ("open", "closed", "shortages"))
     assert "Un repas chaud ce soir" in board and "chauffage d’appoint à prêter" in board
     assert "Canaris" not in board and "04 65 71 08" not in board

@@ -87,7 +87,8 @@ def test_a_revision_raises_urgency_and_never_lowers_it(place: Territory, client:
     assert "nouvelle information" in read(client, f"{staff_path(need)}do/?seen=0", do="lower")
     read(client, f"{staff_path(need)}do/", do="claim")
     assert "Un agent a lu" in read(Client(), f"/neighbours/need/{secret}/")
-    assert "Urgence levée" in read(client, f"{staff_path(need)}do/", do="lower")
+    read(client, f"{staff_path(need)}do/", do="lower")
+    assert "Urgence levée" in read(client, f"{staff_path(need)}?view=history")
     need.refresh_from_db()
     assert (need.is_urgent, need.urgency_lowered_by, need.is_open) == (False, dispatcher, True)
 

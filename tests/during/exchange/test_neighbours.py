@@ -212,7 +212,7 @@ def test_somebody_is_trusted_from_the_page_of_the_need(place: Territory, client:
     follow = f"/neighbours/{need.contribution.reference}/follow/"
     assert "À proximité, mais à vérifier" in read(client, follow)
     page = read(client, f"{follow}do/", do="trust", offer=helper.pk, trust=3)
-    assert "identité vérifiée par un service" in page and "Mettre en relation" in page
+    assert "Identité vérifiée par un service" in page and "Mettre en relation" in page
 
 
 def test_weekly_help_is_reconfirmed(place: Territory) -> None:

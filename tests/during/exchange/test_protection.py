@@ -221,7 +221,9 @@ def test_a_dispatcher_sets_the_categories_of_the_text_that_they_read(place: Terr
 
     first = Need.objects.get().contribution.number
     assert review("", first) == TrustLevel.CHECKED and review("none", first) == TrustLevel.NEW
-    assert Need.objects.get().cares_reviewed_by and "fixées par un agent" in read(staff, staff_path(need))
+    assert Need.objects.get().cares_reviewed_by and "fixées par un agent" in read(
+        staff, f"{staff_path(need)}?view=edit"
+    )
     match = exchange_factories.agreed(need, exchange_factories.offer(place)[0])
     assert review("money", first) == TrustLevel.VOUCHED and Match.objects.get(pk=match.pk).standing == MatchStatus.ENDED
     read(Client(), f"/neighbours/need/{secret}/revise/", text="Du lait", theme="manger", cares="none")

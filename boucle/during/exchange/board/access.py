@@ -1,9 +1,12 @@
-"""Sign-in and permission checks shared by the dispatchers' views."""
+"""The permission check and the page context shared by the dispatchers' views."""
 
 from django.http import HttpRequest
 
+from boucle.during.exchange.board import queries
+from boucle.during.exchange.board.callbacks import group_by_person
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
@@ -20,3 +23,14 @@ def get_board_territory(request: HttpRequest, slug: str) -> Territory:
     accounts_rules.check_right(request.user, Right.SEE, territory_id=territory.pk, theme_id=None)
     layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
     return territory
+
+
+def build_board_context(territory: Territory, user: User, view: str) -> dict[str, object]:
+    """Return what `board/base.html` needs: the territory, the current tab and the counts of the tabs."""
+    return {
+        "place": territory,
+        "view": view,
+        "current": {view: True},
+        "open_count": queries.select_board_needs(territory, user).count(),
+        "callback_count": len(group_by_person(queries.select_callbacks(territory, user))),
+    }

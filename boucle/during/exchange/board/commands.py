@@ -1,14 +1,17 @@
 """Handle the buttons that a dispatcher presses on the staff page of a need (a request for help)."""
 
 from collections.abc import Callable
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
 
-from django import forms
 from django.db import transaction
-from django.http import QueryDict
+from django.http import HttpRequest
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.actions import claim_need, lock_need, lower_urgency
-from boucle.during.exchange.enums import ACTIVE_STATUSES, NOT_SENSITIVE, Stage, TrustLevel
+from boucle.during.exchange.board import forms
+from boucle.during.exchange.enums import ACTIVE_STATUSES, NOT_SENSITIVE, Stage
 from boucle.during.exchange.matching import candidates
 from boucle.during.exchange.matching.actions import notes, notifications, reports, workflow
 from boucle.during.exchange.models import Match, Need, Offer
@@ -19,17 +22,41 @@ from boucle.during.exchange.volunteers.actions import set_trust
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views.form_actions import clean_or_refuse
 
 # These commands only record a fact. They do not show that the dispatcher has read the request.
 NON_ACKNOWLEDGING_COMMANDS = ("called", "unanswered", "report", "write", "read")
 
 
-class DeadlineForm(forms.Form):
-    due_on = forms.DateField()
-    due_time = forms.TimeField(required=False)
+@dataclass
+class Command:
+    request: HttpRequest
+    data: dict[str, Any]  # cleaned by `CommandForm`
+    need: Need
+    user: User
+
+    @cached_property
+    def offer(self) -> Offer:
+        offer = Offer.objects.filter(pk=self.data["offer"]).first()
+        if offer is None:
+            raise NotAllowedError(_("This offer was taken back: choose another one."))
+        return offer
+
+    @cached_property
+    def match(self) -> Match:
+        """The match that the page showed, which may no longer be the need's current match."""
+        pk = self.data["match"]
+        match = (self.need.matches.filter(pk=pk) if pk else self.need.matches.active()).first()
+        if match is None:
+            raise NotAllowedError(_("Nobody is asked at the moment."))
+        return match
+
+    @property
+    def is_helper(self) -> bool:
+        return bool(self.data["side"] == "helper")
 
 
-def run_command(name: str, data: QueryDict, need: Need, user: User, *, seen: str) -> None:
+def run_command(command: Command, *, seen: str) -> None:
     """Run a dispatcher's command on a need.
 
     Most commands also record that the need was read, and make the user its owner if it has none.
@@ -37,151 +64,128 @@ def run_command(name: str, data: QueryDict, need: Need, user: User, *, seen: str
     `seen` is the length of the need's `danger_text` when the page was loaded. If an urgent need's text has changed
     since, NotAllowedError is raised so that the dispatcher reads the new text first.
     """
+    name = command.data["do"]
     # A command with a `notification` comes from the callback list. That page does not show the request, so the command
     # does not acknowledge the need.
-    if name in NON_ACKNOWLEDGING_COMMANDS or "notification" in data:
-        COMMANDS[name](data, need, user)
+    if name in NON_ACKNOWLEDGING_COMMANDS or command.data["notification"]:
+        COMMANDS[name](command)
         if name not in NON_ACKNOWLEDGING_COMMANDS:
-            _record_call(data, need, user, is_reached=True)
+            _record_call(command, is_reached=True)
         return
     with transaction.atomic():
-        need = lock_need(need)
+        need = command.need = lock_need(command.need)
         if need.is_urgent and seen and seen != str(len(need.danger_text)):
             raise NotAllowedError(_("Nothing was saved: new information has arrived. Read it first."))
-        COMMANDS[name](data, need, user)
-        claim_need(need=need, user=need.owner or user)
+        COMMANDS[name](command)
+        claim_need(need=need, user=need.owner or command.user)
 
 
-def parse_trust(data: QueryDict) -> TrustLevel:
-    if data.get("trust", "") not in map(str, TrustLevel.values):
-        raise NotAllowedError(_("Choose a verification level."))
-    return TrustLevel(int(str(data["trust"])))
+def _answer_match(command: Command, *, agrees: bool) -> None:
+    workflow.answer_match(match=command.match, is_helper=command.is_helper, agrees=agrees)
 
 
-def _get_offer(data: QueryDict) -> Offer:
-    offer = Offer.objects.filter(pk=parse_int(data.get("offer"), 0)).first()
-    if offer is None:
-        raise NotAllowedError(_("This offer was taken back: choose another one."))
-    return offer
+def _record_outcome(command: Command, *, happened: bool) -> None:
+    workflow.record_outcome(match=command.match, is_helper=command.is_helper, happened=happened)
 
 
-def _get_match(data: QueryDict, need: Need) -> Match:
-    """Return the match that the page showed, which may no longer be the need's current match."""
-    pk = parse_int(data.get("match"), 0)
-    match = (need.matches.filter(pk=pk) if pk else need.matches.active()).first()
-    if match is None:
-        raise NotAllowedError(_("Nobody is asked at the moment."))
-    return match
+def _close_need(command: Command, stage: Stage) -> None:
+    workflow.close_need(
+        command.need, stage, service=command.data["service"], outcome=command.data["outcome"], user=command.user
+    )
 
 
-def _is_helper(data: QueryDict) -> bool:
-    return data.get("side") == "helper"
+def _decide_reports(command: Command, *, keeps_apart: bool) -> None:
+    for match in (
+        [command.match] if command.data["match"] is not None else command.need.matches.filter(is_reported=True)
+    ):
+        reports.decide_report(match=match, keeps_apart=keeps_apart, user=command.user)
 
 
-def _answer_match(data: QueryDict, need: Need, *, agrees: bool) -> None:
-    workflow.answer_match(match=_get_match(data, need), is_helper=_is_helper(data), agrees=agrees)
-
-
-def _record_outcome(data: QueryDict, need: Need, *, happened: bool) -> None:
-    workflow.record_outcome(match=_get_match(data, need), is_helper=_is_helper(data), happened=happened)
-
-
-def _close_need(data: QueryDict, need: Need, user: User, stage: Stage) -> None:
-    workflow.close_need(need, stage, service=data.get("service", ""), outcome=data.get("outcome", ""), user=user)
-
-
-def _decide_reports(data: QueryDict, need: Need, user: User, *, keeps_apart: bool) -> None:
-    for match in [_get_match(data, need)] if "match" in data else need.matches.filter(is_reported=True):
-        reports.decide_report(match=match, keeps_apart=keeps_apart, user=user)
-
-
-def _cancel_match(data: QueryDict, need: Need, user: User) -> None:
-    match = workflow.lock_match(_get_match(data, need))
+def _cancel_match(command: Command) -> None:
+    match = workflow.lock_match(command.match)
     if match.standing in ACTIVE_STATUSES:
         workflow.end_match(match, _("cancelled by a dispatcher"))
 
 
-def _record_call(data: QueryDict, need: Need, user: User, *, is_reached: bool) -> None:
+def _record_call(command: Command, *, is_reached: bool) -> None:
     notifications.record_call(
-        need=need,
-        ids=[parse_int(each, 0) for each in data.getlist("notification")],
-        user=user,
+        need=command.need,
+        ids=[parse_int(each, 0) for each in command.data["notification"]],
+        user=command.user,
         is_reached=is_reached,
-        attempts_seen=parse_int(data.get("attempts"), 0) if "attempts" in data else None,
+        attempts_seen=command.data["attempts"],
     )
 
 
-def _change_deadline(data: QueryDict, need: Need, user: User) -> None:
-    form = DeadlineForm(data)
-    if not form.is_valid():
-        raise NotAllowedError(_("Enter a date, such as 28/11/2026."))
-    needs_actions.change_deadline(need=need, day=form.cleaned_data["due_on"], time_of_day=form.cleaned_data["due_time"])
+def _change_deadline(command: Command) -> None:
+    data = clean_or_refuse(forms.DeadlineForm(command.request.POST))
+    needs_actions.change_deadline(need=command.need, day=data["due_on"], time_of_day=data["due_time"])
 
 
-def _check_revision(data: QueryDict, need: Need) -> None:
-    if parse_int(data.get("revision"), 0) != need.contribution.number:
+def _check_revision(command: Command) -> None:
+    if command.data["revision"] != command.need.contribution.number:
         raise NotAllowedError(_("Nothing was saved: new information has arrived. Read it first."))
 
 
-def _propose_match(data: QueryDict, need: Need, user: User) -> None:
+def _propose_match(command: Command) -> None:
     """Propose the chosen volunteer for the need.
 
     A need that no dispatcher has reviewed may be more sensitive than it seems. So the dispatcher must first confirm
     what the request involves, unless the volunteer's verification level is high enough for any request.
     """
-    offer = _get_offer(data)
-    if get_required_trust(need) <= offer.trust < get_safe_trust(need):
-        if not data.get("confirms_categories"):
+    offer = command.offer
+    if get_required_trust(command.need) <= offer.trust < get_safe_trust(command.need):
+        if not command.data["confirms_categories"]:
             raise workflow.ProposalFormError(
                 _("Nothing was sent. This volunteer is not fully verified: confirm what the request involves first.")
             )
-        _check_revision(data, need)
-        cares: list[str] = [*list_sensitivities(need)] or [NOT_SENSITIVE]
-        needs_actions.review_sensitivities(need=need, cares=cares, user=user)
-    workflow.propose_match(need=need, offer=offer, user=user, summary=data.get("summary", ""))
+        _check_revision(command)
+        cares: list[str] = [*list_sensitivities(command.need)] or [NOT_SENSITIVE]
+        needs_actions.review_sensitivities(need=command.need, cares=cares, user=command.user)
+    workflow.propose_match(need=command.need, offer=offer, user=command.user, summary=command.data["summary"])
 
 
-def _review_sensitivities(data: QueryDict, need: Need, user: User) -> None:
-    form = SensitivitiesForm(data)
-    _check_revision(data, need)
+def _review_sensitivities(command: Command) -> None:
+    form = SensitivitiesForm(command.request.POST)
+    _check_revision(command)
     if not form.is_valid() or not form.cleaned_data["cares"]:
         raise NotAllowedError(_("Tick what the help involves, or “none of these”."))
-    needs_actions.review_sensitivities(need=need, cares=form.cleaned_data["cares"], user=user)
+    needs_actions.review_sensitivities(need=command.need, cares=form.cleaned_data["cares"], user=command.user)
 
 
-def _set_volunteer_trust(data: QueryDict, need: Need, user: User) -> None:
+def _set_volunteer_trust(command: Command) -> None:
     """Set the verification level of a volunteer listed on this need's page, who may live outside the territory."""
-    offer = _get_offer(data)
-    if offer not in [candidate.offer for candidate in candidates.list_unverified_candidates(need)]:
+    offer = command.offer
+    if offer not in [candidate.offer for candidate in candidates.list_unverified_candidates(command.need)]:
         raise NotAllowedError(_("This offer was taken back: choose another one."))
-    set_trust(offer=offer, user=user, trust=parse_trust(data))
+    set_trust(offer=offer, user=command.user, trust=clean_or_refuse(forms.TrustForm(command.request.POST))["trust"])
 
 
-COMMANDS: dict[str, Callable[[QueryDict, Need, User], object]] = {
-    "claim": lambda data, need, user: claim_need(need=need, user=user),
-    "lower": lambda data, need, user: lower_urgency(need=need, user=user),
+COMMANDS: dict[str, Callable[[Command], object]] = {
+    "claim": lambda command: claim_need(need=command.need, user=command.user),
+    "lower": lambda command: lower_urgency(need=command.need, user=command.user),
     "cares": _review_sensitivities,
     "deadline": _change_deadline,
     "propose": _propose_match,
-    "yes": lambda data, need, user: _answer_match(data, need, agrees=True),
-    "no": lambda data, need, user: _answer_match(data, need, agrees=False),
-    "happened": lambda data, need, user: _record_outcome(data, need, happened=True),
-    "missed": lambda data, need, user: _record_outcome(data, need, happened=False),
-    "write": lambda data, need, user: notes.send_note(
-        match=_get_match(data, need), is_helper=_is_helper(data), text=data.get("text", ""), is_by_staff=True
+    "yes": lambda command: _answer_match(command, agrees=True),
+    "no": lambda command: _answer_match(command, agrees=False),
+    "happened": lambda command: _record_outcome(command, happened=True),
+    "missed": lambda command: _record_outcome(command, happened=False),
+    "write": lambda command: notes.send_note(
+        match=command.match, is_helper=command.is_helper, text=command.data["text"], is_by_staff=True
     ),
-    "read": lambda data, need, user: notes.mark_notes_read(need=need, last_id=parse_int(data.get("last_note"), 0)),
-    "report": lambda data, need, user: reports.report_match(
-        match=_get_match(data, need), is_helper=_is_helper(data), text=data.get("text", "")
+    "read": lambda command: notes.mark_notes_read(need=command.need, last_id=command.data["last_note"] or 0),
+    "report": lambda command: reports.report_match(
+        match=command.match, is_helper=command.is_helper, text=command.data["text"]
     ),
     "cancel": _cancel_match,
-    "called": lambda data, need, user: _record_call(data, need, user, is_reached=True),
-    "unanswered": lambda data, need, user: _record_call(data, need, user, is_reached=False),
-    "met": lambda data, need, user: _close_need(data, need, user, Stage.MET),
-    "refer": lambda data, need, user: _close_need(data, need, user, Stage.REFERRED),
-    "unmet": lambda data, need, user: _close_need(data, need, user, Stage.UNMET),
-    "reopen": lambda data, need, user: workflow.reopen_need(need=need),
-    "apart": lambda data, need, user: _decide_reports(data, need, user, keeps_apart=True),
-    "fine": lambda data, need, user: _decide_reports(data, need, user, keeps_apart=False),
+    "called": lambda command: _record_call(command, is_reached=True),
+    "unanswered": lambda command: _record_call(command, is_reached=False),
+    "met": lambda command: _close_need(command, Stage.MET),
+    "refer": lambda command: _close_need(command, Stage.REFERRED),
+    "unmet": lambda command: _close_need(command, Stage.UNMET),
+    "reopen": lambda command: workflow.reopen_need(need=command.need),
+    "apart": lambda command: _decide_reports(command, keeps_apart=True),
+    "fine": lambda command: _decide_reports(command, keeps_apart=False),
     "trust": _set_volunteer_trust,
 }

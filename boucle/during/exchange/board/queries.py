@@ -17,7 +17,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
-PAGE_SIZE = 50
+PAGE_SIZE = 20
 ACTIVE_STATES = (State.PROPOSED, State.PUBLISHED)
 
 
@@ -62,8 +62,8 @@ def select_callbacks(territory: Territory, user: accounts_queries.AnyUser) -> Qu
     return callbacks.select_related("need__contribution__territory", *wording.RELATED)
 
 
-def list_recently_closed(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Need]:
-    return _select_needs(territory, user).exclude(stage__in=OPEN_STAGES).order_by("-ended_at")[:30]
+def select_closed_needs(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Need]:
+    return _select_needs(territory, user).exclude(stage__in=OPEN_STAGES).order_by("-ended_at", "-pk")
 
 
 def list_shortages(place: Territory, user: accounts_queries.AnyUser) -> list[Shortage]:

@@ -1,5 +1,7 @@
 """Dispatcher views: the board, callbacks, needs taken by phone, and a need's detail page."""
 
+from typing import Any
+
 from django.contrib import messages
 from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest, HttpResponseBase
@@ -7,8 +9,8 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.board import commands, queries
-from boucle.during.exchange.board.access import get_board_territory
+from boucle.during.exchange.board import commands, forms, queries
+from boucle.during.exchange.board.access import build_board_context, get_board_territory
 from boucle.during.exchange.board.callbacks import group_by_person, list_callbacks_and_log_access
 from boucle.during.exchange.enums import ACTIVE_STATUSES, NOT_SENSITIVE, Sensitivity, Stage, TrustLevel
 from boucle.during.exchange.matching import candidates as matching_candidates
@@ -40,26 +42,21 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 
-CALLBACKS_ON_BOARD = 5
+QUEUE_SIZE = 8  # needs listed beside the open one
 
 
 @member_view("GET")
 def dispatch_board(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Show the dispatcher's board: open needs, callbacks, closed needs and shortages."""
-    territory = get_board_territory(request, slug)
-    context = {
-        "place": territory,
-        "page": Paginator(queries.select_board_needs(territory, request.user), queries.PAGE_SIZE).get_page(
-            request.GET.get("page")
-        ),
-        "callbacks": Paginator(
-            group_by_person(queries.select_callbacks(territory, request.user)), CALLBACKS_ON_BOARD
-        ).page(1),
-        "phone": find_help_phone(territory),
-        "closed_needs": queries.list_recently_closed(territory, request.user),
-        "shortages": queries.list_shortages(territory, request.user),
-        "offer_url": build_shared_url(request, reverse("exchange:offer_help", args=[territory.slug])),
-    }
+    territory, user = get_board_territory(request, slug), request.user
+    view = _get_view(request, "open", "closed", "shortages")
+    context = {**build_board_context(territory, user, view), "has_no_phone": not find_help_phone(territory)}
+    if view == "shortages":
+        context["shortages"] = queries.list_shortages(territory, user)
+        context["offer_url"] = build_shared_url(request, reverse("exchange:offer_help", args=[territory.slug]))
+    else:
+        select = queries.select_closed_needs if view == "closed" else queries.select_board_needs
+        context["page"] = Paginator(select(territory, user), queries.PAGE_SIZE).get_page(request.GET.get("page"))
     return render(request, "exchange/board/board.html", context)
 
 
@@ -69,7 +66,11 @@ def callback_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     territory, user = get_board_territory(request, slug), request.user
     people = group_by_person(queries.select_callbacks(territory, user))
     page = Paginator(people, queries.PAGE_SIZE).get_page(request.GET.get("page"))
-    context = {"place": territory, "page": page, "callbacks": list_callbacks_and_log_access(page, user)}
+    context = {
+        **build_board_context(territory, user, "callbacks"),
+        "page": page,
+        "callbacks": list_callbacks_and_log_access(page, user),
+    }
     return render(request, "exchange/board/callbacks.html", context)
 
 
@@ -78,34 +79,35 @@ def create_need_for_caller(request: MemberRequest, slug: str) -> HttpResponseBas
     """Record a need on somebody's behalf, from a phone call or a paper slip."""
     territory = get_board_territory(request, slug)
     form = PhoneRequestForm(form_actions.get_post_data(request), territory=territory)
-    results: list[lifecycle_actions.ProposalResult] = []
 
-    def save() -> None:
-        results.append(
-            needs_actions.submit_need(
-                territory=form.place,
-                content=form.content(),
-                contact=form.contact(),
-                user=request.user,
-                is_by_agent=True,
-                follow=PAGES.build_private_path,
-                alarm=form.alarm,
-            )
+    def save(data: dict[str, Any]) -> Contribution:
+        result = needs_actions.submit_need(
+            territory=form.place,
+            content=form.content(),
+            contact=form.contact(),
+            user=request.user,
+            is_by_agent=True,
+            follow=PAGES.build_private_path,
+            alarm=form.alarm,
         )
-
-    if form_actions.run_form_action(form, save):
-        if results[0].is_new:
+        if result.is_new:
             messages.success(request, _("The request is recorded."))
         else:
             messages.info(request, _("This person had asked for the same thing already: here it is."))
-        if (phone := form.cleaned_data["phone"]) and not phones.is_acceptable(phone, territory.country):
+        if data["phone"] and not phones.is_acceptable(data["phone"], territory.country):
             messages.warning(request, _("The phone number seems incomplete: check it with the caller."))
-        return redirect("exchange:dispatch", results[0].contribution.reference)
-    return render(
+        return result.contribution
+
+    return form_actions.form_page(
         request,
-        "exchange/board/new_need.html",
-        {"place": territory, "form": form},
-        status=form_actions.get_form_status(form),
+        form,
+        save=save,
+        next_url=lambda row: reverse("exchange:dispatch", args=[row.reference]),
+        template="exchange/board/new_need.html",
+        title=_("Enter a request"),
+        lede=_("From a call or a paper slip. Use the person’s own words."),
+        submit_label=_("Save the request"),
+        cancel_url=reverse("exchange:board", args=[slug]),
     )
 
 
@@ -149,6 +151,7 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
     notifications = list(need.notifications.select_related("letter", "sms", "contact", "called_by", "match"))
     undelivered = [each for each in notifications if each.is_callback]
     context: dict[str, object] = {
+        **_build_queue_context(request, user),
         "need": need,
         "row": need.contribution,
         "active_match": active_match,
@@ -156,6 +159,7 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
         "notes": sorted((note for match in matches for note in match.notes.all()), key=lambda note: note.pk),
         "has_unread_notes": any(note.review_by for match in matches for note in match.notes.all()),
         "past_matches": [match for match in matches if match.ended_at],
+        "callers": [match for match in matches if match == active_match or match.agreed_at],
         "notifications": notifications,
         "callbacks": list_callbacks_and_log_access(group_by_person(undelivered), user),
         "sensitivities": sensitivities,
@@ -174,6 +178,17 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
     if need.stage == Stage.WAITING and need.is_open:
         context |= _build_candidate_context(need, sensitivities)
     return context
+
+
+def _build_queue_context(request: HttpRequest, user: User) -> dict[str, object]:
+    """Return the tab to show, and the needs to list beside this one: those of its own board."""
+    view = _get_view(request, "follow", "call", "edit", "close", "history")
+    queue = queries.select_board_needs(layout.get_request_territory(request), user)[:QUEUE_SIZE]
+    return {"queue": queue, "view": view, "current": {view: True}}
+
+
+def _get_view(request: HttpRequest, default: str, *others: str) -> str:
+    return view if (view := request.GET.get("view", "")) in others else default
 
 
 def _build_candidate_context(need: Need, sensitivities: list[Sensitivity]) -> dict[str, object]:
@@ -212,29 +227,30 @@ def _set_helper_names(matches: list[Match], reader: User) -> None:
 def run_need_command(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Run a dispatcher's command on a need."""
     need, user = _get_need_and_user(request, reference)
-    row, name = need.contribution, request.POST.get("do", "")
+    row, data = need.contribution, forms.CommandForm.parse(request)
     accounts_rules.check_right(user, Right.DECIDE, territory_id=row.territory_id, theme_id=row.theme_id)
-    if name not in commands.COMMANDS:
+    if data["do"] not in commands.COMMANDS:
         raise Http404
     seen = request.GET.get("seen", "")
     try:
-        commands.run_command(name, request.POST, need, user, seen=seen)
+        commands.run_command(commands.Command(request, data, need, user), seen=seen)
     except ProposalFormError as error:
-        context = {
-            **_build_need_context(request, need, user),
-            "summary": request.POST.get("summary"),
-            "error": str(error),
-        }
+        context = {**_build_need_context(request, need, user), "summary": data["summary"], "error": str(error)}
         return render(request, "exchange/board/need.html", context, status=form_actions.STATUS_INVALID)
     except WithheldNoteError as error:
         messages.error(request, str(error))
-        context = {**_build_need_context(request, need, user), "draft": request.POST["text"]}
+        context = {
+            **_build_need_context(request, need, user),
+            "draft": data["text"],
+            "view": "call",
+            "current": {"call": True},
+        }
         return render(request, "exchange/board/need.html", context, status=form_actions.STATUS_INVALID)
     except NotAllowedError as error:
         messages.error(request, str(error))
     else:
         messages.success(request, _("Your changes are saved."))
-        if name == "propose" and need.is_past_due:
+        if data["do"] == "propose" and need.is_past_due:
             messages.warning(request, _format_past_due_warning(need))
-    territory = territories_queries.find_by_slug(request.POST.get("callbacks", ""))
+    territory = territories_queries.find_by_slug(data["callbacks"])
     return redirect("exchange:callbacks", territory.slug) if territory else redirect("exchange:dispatch", reference)

@@ -1,5 +1,6 @@
 """Views of circles: private groups of neighbours, whose members are recognised by a cookie instead of an account."""
 
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -7,7 +8,7 @@ from django import forms
 from django.core.paginator import Paginator
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
@@ -17,8 +18,8 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from boucle.during.exchange.circles import actions
 from boucle.during.exchange.models import Circle, CircleNote, Member
 from boucle.foundation.core import ids, page_cache, tokens
-from boucle.foundation.core.fields import LineField
-from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.fields import FlagField, IdField, LineField, TextField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
@@ -27,7 +28,7 @@ from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
-NOTES_PER_PAGE = 50
+NOTES_PER_PAGE = 20
 POSTER_TEMPLATE = Path(__file__).parents[1] / "templates" / "exchange" / "poster.typ"
 
 
@@ -48,6 +49,25 @@ class CreateCircleForm(JoinForm):
         error_messages={"required": gettext_lazy("Enter the building, street or village.")},
     )
     field_order = ("name", "nickname")
+
+
+class CodeForm(forms.Form):
+    code = LineField(
+        label=gettext_lazy("The code on the poster"),
+        widget=forms.TextInput(attrs={"autocomplete": "off", "autocapitalize": "characters", "spellcheck": "false"}),
+    )
+
+    def clean_code(self) -> str:
+        code = ids.normalize_code(self.cleaned_data["code"])
+        if not Circle.objects.filter(code=code).exists():
+            raise forms.ValidationError(_("No circle has this code: check it on the poster."))
+        return code
+
+
+class NoteForm(ButtonForm):
+    answers = IdField()
+    text = TextField()
+    danger = FlagField()
 
 
 def _get_circle_or_404(request: HttpRequest, code: str) -> Circle:
@@ -73,34 +93,50 @@ def _redirect_with_member_cookie(circle: Circle, secret: str) -> HttpResponse:
 def create_circle(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create a circle of neighbours."""
     territory = layout.enter_territory(request, slug)
-    form = CreateCircleForm(form_actions.get_post_data(request), visitor=guard_rules.get_visitor(request))
-    created: list[tuple[Circle, str]] = []
-
-    def create() -> None:
-        submitted = form.cleaned_data
-        created.append(
-            actions.create_circle(territory=territory, name=submitted["name"], nickname=submitted["nickname"])
-        )
-
-    if form_actions.run_form_action(form, create):
-        return _redirect_with_member_cookie(*created[0])
-    context = {"place": territory, "form": form, "title": _("Create a circle"), "button": _("Create the circle")}
-    context["must_prove"] = form.visitor.is_busy
-    return page_cache.mark_private(
-        layout.render_page(request, "exchange/circles/join.html", context, status=form_actions.get_form_status(form))
+    return _join_page(
+        request,
+        CreateCircleForm,
+        lambda data: actions.create_circle(territory=territory, name=data["name"], nickname=data["nickname"]),
+        place=territory,
+        title=_("Create a circle"),
+        button=_("Create the circle"),
     )
+
+
+def _join_page(
+    request: HttpRequest,
+    form_class: type[JoinForm],
+    save: Callable[[dict[str, Any]], tuple[Circle, str]],
+    **context: Any,
+) -> HttpResponseBase:
+    visitor = guard_rules.get_visitor(request)
+    response = form_actions.form_page(
+        request,
+        form_class,
+        form_options={"visitor": visitor},
+        save=save,
+        next_url=lambda joined: _redirect_with_member_cookie(*joined),
+        template="exchange/circles/join.html",
+        renderer=layout.render_page,
+        must_prove=visitor.is_busy,
+        **context,
+    )
+    return page_cache.mark_private(response)
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def enter_code(request: HttpRequest) -> HttpResponseBase:
     """Find a circle by the code on its poster."""
-    submitted = ids.normalize_code(request.POST.get("code", ""))
-    if submitted and Circle.objects.filter(code=submitted).exists():
-        return redirect("exchange:circle", submitted)
-    error = _("No circle has this code: check it on the poster.") if request.method == "POST" else ""
-    context = {"submitted_code": request.POST.get("code", "")[:20], "error_message": error}
-    return render(request, "exchange/circles/code.html", context, status=422 if error else 200)
+    return form_actions.form_page(
+        request,
+        CodeForm,
+        save=lambda data: data["code"],
+        next_url=lambda code: reverse("exchange:circle", args=[code]),
+        title=_("Join a circle"),
+        submit_label=_("Join the circle"),
+        base_template=layout.PUBLIC_LAYOUT,
+    )
 
 
 @never_cache
@@ -110,24 +146,14 @@ def circle_detail(request: HttpRequest, code: str) -> HttpResponseBase:
     circle = _get_circle_or_404(request, code)
     member = _find_member(request, circle)
     if member is None:
-        form = JoinForm(form_actions.get_post_data(request), visitor=guard_rules.get_visitor(request))
-        joined: list[str] = []
-        if form_actions.run_form_action(
-            form,
-            lambda: joined.append(actions.join_circle(circle=circle, nickname=form.cleaned_data["nickname"])),
-        ):
-            return _redirect_with_member_cookie(circle, joined[0])
-        context: dict[str, Any] = {
-            "place": circle.territory,
-            "form": form,
-            "title": circle.name,
-            "button": _("Join the circle"),
-        }
-        context["must_prove"] = form.visitor.is_busy
-        page = layout.render_page(
-            request, "exchange/circles/join.html", context, status=form_actions.get_form_status(form)
+        return _join_page(
+            request,
+            JoinForm,
+            lambda data: (circle, actions.join_circle(circle=circle, nickname=data["nickname"])),
+            place=circle.territory,
+            title=circle.name,
+            button=_("Join the circle"),
         )
-        return page_cache.mark_private(page)
     notes = _select_threads(member).select_related("member", "need").prefetch_related("replies__member")
     context = {
         "circle": circle,
@@ -158,8 +184,9 @@ def _get_member_or_404(request: HttpRequest, code: str) -> Member:
 def post_note(request: HttpRequest, code: str) -> HttpResponseBase:
     """Post a note or a reply in a circle."""
     member = _get_member_or_404(request, code)
-    answers = _select_threads(member).filter(pk=get_post_int(request, "answers")).first()
-    text, is_danger = request.POST.get("text", ""), "danger" in request.POST
+    data = NoteForm.parse(request)
+    answers = _select_threads(member).filter(pk=data["answers"]).first()
+    text, is_danger = data["text"], data["danger"]
     form_actions.run_with_message(
         request, "", lambda: actions.post_note(member=member, text=text, answers=answers, declares_danger=is_danger)
     )

@@ -6,6 +6,7 @@ from django import forms
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
@@ -58,6 +59,9 @@ class CallForm(forms.Form):
         label=gettext_lazy("Response deadline"), error_messages={"required": gettext_lazy("Select the deadline.")}
     )
 
+    def clean_criteria(self) -> list[str]:
+        return str(self.cleaned_data["criteria"]).splitlines()
+
 
 class ApplicationForm(GuardedForm):
     organisation = LineField(
@@ -86,22 +90,18 @@ class ApplicationForm(GuardedForm):
 def call_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's calls for interest, and create one."""
     place = get_board_territory(request, slug)
-    form = CallForm(form_actions.get_post_data(request))
-    assert isinstance(request.user, User)
-    user, created = request.user, []
-    if form.is_bound:
-        accounts_rules.check_right(user, Right.DECIDE, territory_id=place.pk, theme_id=None)
-
-    def create() -> None:
-        submitted = form.cleaned_data
-        criteria = submitted.pop("criteria").splitlines()
-        created.append(actions.create_call(territory=place, user=user, criteria=criteria, **submitted))
-
-    if form_actions.run_form_action(form, create):
-        messages.success(request, _("The call is published on the “Between neighbours” page."))
-        return redirect("exchange:interest_grid", created[0].pk)
-    context = {"place": place, "form": form, "calls": InterestCall.objects.filter(territory=place)[:50]}
-    return render(request, "exchange/interest/calls.html", context, status=form_actions.get_form_status(form))
+    if request.method == "POST":
+        accounts_rules.check_right(request.user, Right.DECIDE, territory_id=place.pk, theme_id=None)
+    return form_actions.form_page(
+        request,
+        CallForm,
+        save=lambda data: actions.create_call(territory=place, user=request.user, **data),
+        success=_("The call is published on the “Between neighbours” page."),
+        next_url=lambda call: reverse("exchange:interest_grid", args=[call.pk]),
+        template="exchange/interest/calls.html",
+        place=place,
+        calls=InterestCall.objects.filter(territory=place)[:50],
+    )
 
 
 def _get_call_or_404(request: HttpRequest, number: int) -> InterestCall:

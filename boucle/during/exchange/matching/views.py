@@ -1,6 +1,7 @@
 """Handle the match buttons on the requester's and the volunteer's private pages."""
 
 from collections.abc import Callable
+from typing import Any
 
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponseBase
@@ -12,7 +13,8 @@ from django.views.decorators.http import require_POST
 from boucle.during.exchange.matching.actions import notes, reports, workflow
 from boucle.during.exchange.models import Match
 from boucle.during.exchange.policy.queries import find_help_phone
-from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.fields import FlagField, IdField, LineField, TextField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.danger import detector
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries
@@ -20,40 +22,42 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
-Command = Callable[[HttpRequest, Match, bool], object]
+
+class MatchCommandForm(ButtonForm):
+    do = LineField()
+    match = IdField()
+    text = TextField()
+    danger = FlagField()
+
+
+Command = Callable[[dict[str, Any], Match, bool], object]
 COMMANDS: dict[str, Command] = {
-    "yes": lambda request, match, is_helper: workflow.answer_match(match=match, is_helper=is_helper, agrees=True),
-    "no": lambda request, match, is_helper: workflow.answer_match(match=match, is_helper=is_helper, agrees=False),
-    "happened": lambda request, match, is_helper: workflow.record_outcome(
-        match=match, is_helper=is_helper, happened=True
+    "yes": lambda data, match, is_helper: workflow.answer_match(match=match, is_helper=is_helper, agrees=True),
+    "no": lambda data, match, is_helper: workflow.answer_match(match=match, is_helper=is_helper, agrees=False),
+    "happened": lambda data, match, is_helper: workflow.record_outcome(match=match, is_helper=is_helper, happened=True),
+    "missed": lambda data, match, is_helper: workflow.record_outcome(match=match, is_helper=is_helper, happened=False),
+    "write": lambda data, match, is_helper: notes.send_note(
+        match=match, is_helper=is_helper, text=data["text"], declares_danger=data["danger"]
     ),
-    "missed": lambda request, match, is_helper: workflow.record_outcome(
-        match=match, is_helper=is_helper, happened=False
-    ),
-    "write": lambda request, match, is_helper: notes.send_note(
-        match=match, is_helper=is_helper, text=request.POST.get("text", ""), declares_danger="danger" in request.POST
-    ),
-    "report": lambda request, match, is_helper: reports.report_match(
-        match=match, is_helper=is_helper, text=request.POST.get("text", "")
-    ),
+    "report": lambda data, match, is_helper: reports.report_match(match=match, is_helper=is_helper, text=data["text"]),
 }
 
 
 def _run_match_command(request: HttpRequest, secret: str, kind: str) -> HttpResponseBase:
     contribution = queries.find_by_secret(secret)
-    number = get_post_int(request, "match")
+    data = MatchCommandForm.parse(request)
     if contribution is None or contribution.kind != kind:
         raise Http404
-    match = Match.objects.filter(pk=number, **{kind: contribution.pk}).select_related("need", "offer").first()
-    command = COMMANDS.get(request.POST.get("do", ""))
+    match = Match.objects.filter(pk=data["match"], **{kind: contribution.pk}).select_related("need", "offer").first()
+    command = COMMANDS.get(data["do"])
     if match is None or command is None:
         raise Http404
-    text = request.POST.get("text", "")
-    if "danger" in request.POST or detector.may_be_in_danger(text):
+    text = data["text"]
+    if data["danger"] or detector.may_be_in_danger(text):
         messages.warning(request, _("If anyone is in danger, call 112 now: your message may not be read in time."))
     path = request.path.removesuffix("match/")
     try:
-        command(request, match, kind == "offer")
+        command(data, match, kind == "offer")
     except notes.WithheldNoteError as error:
         layout.set_nearest_page_context(request, contribution.territory)
         context = {

@@ -124,7 +124,7 @@ def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
         )
 
     context = {
-        "title": _("I need a hand"),
+        "title": _("I need help"),
         "phone": find_help_phone(territory),
         "back": reverse("exchange:start", args=[territory.slug]),
         "back_label": _("Between neighbours"),

@@ -1,8 +1,7 @@
 """View for editing a territory's help rules."""
 
-from django.contrib import messages
 from django.http import HttpResponseBase
-from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.board.access import get_board_territory
@@ -20,9 +19,17 @@ def edit_rules(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Edit the required verification levels and the automatically matched themes."""
     territory = get_board_territory(request, slug)
     accounts_rules.check_right(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
-    form = RulesForm(form_actions.get_post_data(request), rules=find_rules(territory), country=territory.country)
-    if form_actions.run_form_action(form, lambda: save_rules(territory=territory, form_data=form.cleaned_data)):
-        messages.success(request, _("Your changes are saved."))
-        return redirect("exchange:board", territory.slug)
-    context = {"place": territory, "form": form}
-    return render(request, "exchange/policy/rules.html", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        RulesForm,
+        form_options={"rules": find_rules(territory), "country": territory.country},
+        save=lambda data: save_rules(territory=territory, form_data=data),
+        success=_("Your changes are saved."),
+        next_url=reverse("exchange:board", args=[slug]),
+        template="exchange/policy/rules.html",
+        title=_("Mutual aid rules"),
+        lede=_("They apply to %(name)s, and to each of its communes that has none of its own.")
+        % {"name": territory.name},
+        submit_label=_("Save the rules"),
+        cancel_url=reverse("exchange:board", args=[slug]),
+    )

@@ -2,25 +2,31 @@
 
 from django.core.paginator import Paginator
 from django.db.models import Count, F, Q
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import Http404, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.board import queries as board_queries
-from boucle.during.exchange.board.access import get_board_territory
-from boucle.during.exchange.board.commands import parse_trust
+from boucle.during.exchange.board.access import build_board_context, get_board_territory
+from boucle.during.exchange.board.forms import TrustForm
 from boucle.during.exchange.enums import MatchStatus, TrustLevel
 from boucle.during.exchange.models import Match, Offer
 from boucle.during.exchange.volunteers import actions
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
-from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
+
+
+class VolunteerCommandForm(ButtonForm):
+    do = LineField()
+    reason = TextField()
 
 
 @member_view("GET")
@@ -41,7 +47,9 @@ def volunteer_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     lifecycle_actions.log_contact_access(
         contacts=[each for offer in page for each in offer.contribution.contacts.all()], reader=user
     )
-    return render(request, "exchange/volunteers/list.html", {"place": territory, "page": page})
+    return render(
+        request, "exchange/volunteers/list.html", {**build_board_context(territory, user, "volunteers"), "page": page}
+    )
 
 
 @member_view("GET", "POST")
@@ -74,12 +82,15 @@ def volunteer_detail(request: MemberRequest, reference: str) -> HttpResponseBase
     return render(request, "exchange/volunteers/volunteer.html", context)
 
 
-def _run_command(request: HttpRequest, offer: Offer) -> None:
-    match request.POST.get("do"):
+def _run_command(request: MemberRequest, offer: Offer) -> None:
+    data = VolunteerCommandForm.parse(request)
+    match data["do"]:
         case "trust":
-            actions.set_trust(offer=offer, user=current_user.get_member(request), trust=parse_trust(request.POST))
+            actions.set_trust(
+                offer=offer, user=request.user, trust=form_actions.clean_or_refuse(TrustForm(request.POST))["trust"]
+            )
         case "suspend":
-            actions.suspend(offer=offer, user=current_user.get_member(request), reason=request.POST.get("reason", ""))
+            actions.suspend(offer=offer, user=request.user, reason=data["reason"])
         case "reinstate":
             actions.reinstate(offer=offer)
         case _:

@@ -1,7 +1,7 @@
 """Run an action from a view, turning its errors into form errors or flash messages."""
 
 from collections.abc import Callable, Mapping
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
@@ -12,10 +12,21 @@ from django.shortcuts import render
 from boucle.foundation.core import shortcuts
 from boucle.foundation.lifecycle.rules import NotAllowedError, StaleError
 
+if TYPE_CHECKING:
+    from django_stubs_ext import StrOrPromise
+
 STATUS_INVALID, STATUS_CONFLICT = 422, 409
 get_form_status = shortcuts.get_form_status  # defined in `core`, because `accounts` cannot import this package
 
 Result = TypeVar("Result")
+
+
+class Renderer(Protocol):
+    """`django.shortcuts.render`, or a package's wrapper that adds its tabs and layout."""
+
+    def __call__(
+        self, request: HttpRequest, template: str, context: dict[str, Any], /, *, status: int
+    ) -> HttpResponse: ...
 
 
 def get_post_data(request: HttpRequest) -> QueryDict | None:
@@ -24,29 +35,40 @@ def get_post_data(request: HttpRequest) -> QueryDict | None:
 
 def form_page(
     request: HttpRequest,
-    form_class: Callable[..., BaseForm],
+    form: BaseForm | Callable[..., BaseForm],
     *,
-    title: Any,
     save: Callable[[dict[str, Any]], Result],
-    next_url: str | Callable[[Result], str],
-    success: Any = "",
+    next_url: str | Callable[[Result], str | HttpResponse],
+    success: "StrOrPromise | Callable[[Result], str]" = "",
     form_options: Mapping[str, Any] | None = None,
     template: str = "site/form.html",
+    renderer: Renderer = render,
+    get_context: Callable[[], Mapping[str, Any]] = dict,
     **context: Any,
 ) -> HttpResponse:
     """Show a form. Once it is valid, call `save` with its cleaned data, flash `success` and redirect.
 
-    `next_url` may be a function of `save`'s result. The errors that `save` raises are shown on the form. The
-    template reads `lede`, `submit_label`, `cancel_url` and `guards_enter` from `context`.
+    `form` is a class, or an instance if `save` needs its methods. `success` and `next_url` may be functions of
+    `save`'s result, and `next_url` may return the redirect itself. The errors that `save` raises are shown on the form.
+    `get_context` is called only if the page is shown. The default template reads `title`, `lede`, `submit_label`,
+    `cancel_url` and `guards_enter` from `context`.
     """
     data = {"data": request.POST, "files": request.FILES} if request.method == "POST" else {}
-    form = form_class(**data, **(form_options or {}))
+    bound = form if isinstance(form, BaseForm) else form(**data, **(form_options or {}))
     results: list[Result] = []
-    if not run_form_action(form, lambda: results.append(save(form.cleaned_data))):
-        return render(request, template, {"form": form, "title": title, **context}, status=get_form_status(form))
-    if success:
-        messages.success(request, success)
-    return HttpResponseRedirect(next_url(results[0]) if callable(next_url) else next_url)
+    if not run_form_action(bound, lambda: results.append(save(bound.cleaned_data))):
+        return renderer(request, template, {"form": bound, **context, **get_context()}, status=get_form_status(bound))
+    if message := success(results[0]) if callable(success) else success:
+        messages.success(request, message)
+    target = next_url(results[0]) if callable(next_url) else next_url
+    return HttpResponseRedirect(target) if isinstance(target, str) else target
+
+
+def clean_or_refuse(form: BaseForm) -> dict[str, Any]:
+    """Return the cleaned data of a form that is not shown again, or raise its errors as NotAllowedError."""
+    if not form.is_valid():
+        raise NotAllowedError(" ".join(str(error) for errors in form.errors.values() for error in errors))
+    return form.cleaned_data
 
 
 def run_form_action(form: Any, action: Callable[[], object]) -> bool:

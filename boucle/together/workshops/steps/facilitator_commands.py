@@ -5,6 +5,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views.form_actions import clean_or_refuse
 from boucle.together.workshops.cards.actions import conversion
 from boucle.together.workshops.enums import Stage
 from boucle.together.workshops.formats.presets import FORMATS, TABLE_FORMATS
@@ -57,14 +58,12 @@ def _add_tables(command: commands.Command) -> None:
 
 
 def _add_photo(command: commands.Command) -> str:
-    form = forms.PhotoForm(command.request.POST, command.request.FILES)
-    if not form.is_valid():
-        raise NotAllowedError(" ".join(str(error) for errors in form.errors.values() for error in errors))
+    data = clean_or_refuse(forms.PhotoForm(command.request.POST, command.request.FILES))
     photos.add_photo(
         step=command.step,
         user=_get_user(command),
-        image=form.cleaned_data["photo"],
-        description=form.cleaned_data["description"],
+        image=data["photo"],
+        description=data["description"],
     )
     return _("The photo is added.")
 
