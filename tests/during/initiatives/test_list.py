@@ -121,7 +121,7 @@ def test_distances_and_the_map_show_their_origin(lyon: Territory, client: Client
         html = page(client, **query)
         assert re.search(rf"Bron, à [\d,]+ k?m {after}<", html), after
         assert name in read_main(html).names("listitem")
-        assert any(after in cell for cell in read_main(page(client, **query, vue="tableau")).names("cell"))
+        assert any(after in row for row in read_main(page(client, **query, vue="tableau")).names("row"))
 
 
 def test_the_map_mentions_the_fiches_that_are_only_in_the_list(lyon: Territory, client: Client) -> None:
