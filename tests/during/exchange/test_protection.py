@@ -176,6 +176,20 @@ def test_a_dismissed_report_lifts_only_its_own_suspension(place: Territory) -> N
         assert (Offer.objects.get().suspended_at is not None) == is_suspended
 
 
+@pytest.mark.parametrize("is_helper", [False, True])
+def test_dismissing_a_report_asks_the_volunteer_again_once_the_date_has_passed(
+    place: Territory, is_helper: bool
+) -> None:
+    match = exchange_factories.agreed(exchange_factories.need(place)[0], exchange_factories.offer(place)[0])
+    reports.report_match(match=match, is_helper=is_helper)
+    with clock.freeze(match.need.due_at + timedelta(days=2)):
+        reports.decide_report(match=match, keeps_apart=False)
+        match.refresh_from_db()
+        assert (match.standing, match.helper_agrees) == (MatchStatus.ASKED, None)
+        assert match.notifications.filter(is_for_helper=True).latest("pk").event == "asked"
+        assert workflow.answer_match(match=match, is_helper=True, agrees=True).standing == MatchStatus.AGREED
+
+
 def test_erasing_an_offer_removes_neither_report_nor_suspension(place: Territory) -> None:
     helper, secret = exchange_factories.offer(place, email="sami@exemple.fr")
     match = reports.report_match(

@@ -109,7 +109,7 @@ def test_a_scam_goes_to_staff_and_the_requester_is_warned(place: Territory, clie
 def test_a_new_time_or_place_needs_consent_again(place: Territory, change: dict[str, str]) -> None:
     (need, secret), (offer, helper_secret) = exchange_factories.need(place), exchange_factories.offer(place)
     match, path = exchange_factories.agreed(need, offer), f"/neighbours/offer/{helper_secret}/"
-    assert "pas encore accepté" in read(Client(), f"/neighbours/need/{secret}/revise/", **CALM, **change)
+    assert "doit accepter à nouveau" in read(Client(), f"/neighbours/need/{secret}/revise/", **CALM, **change)
     page = read(Client(), path)
     assert "accepté à nouveau" in page and "rue des" not in page and Need.objects.get().stage == Stage.PROPOSED
     assert "rue des" in read(Client(), f"{path}match/", match=match.pk, do="yes")

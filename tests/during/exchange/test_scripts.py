@@ -77,10 +77,13 @@ def test_after_a_hold_the_warning_is_lifted_and_the_follow_up_is_still_made(plac
         volunteers.suspend_pending_review(offer=match.offer)
         select_callbacks().update(called_at=clock.now())
         volunteers.reinstate(offer=match.offer)
+        if is_asked_first:  # the date has passed
+            workflow.answer_match(match=match, is_helper=True, agrees=True)
+        lifting = select_callbacks().get(is_for_helper=False)
     with clock.freeze(Match.objects.get().check_at + timedelta(minutes=2)):
         periodic.process_matches()
-    lifting, question = select_callbacks().filter(is_for_helper=False).order_by("pk")
-    assert "est levé" in lifting.text and question.event == Event.CHECK
+    assert ("a accepté" if is_asked_first else "est levé") in lifting.text
+    assert select_callbacks().filter(is_for_helper=False).latest("pk").event == Event.CHECK
 
 
 def test_the_answer_given_when_a_request_is_met_reaches_its_requester(place, staff):

@@ -72,7 +72,8 @@ def _format_for_helper(match: Match, event: Event) -> str:
         Event.ENDED: ended,
     }[event]
     if event == Event.ASKED and match.awaits_new_consent:
-        template = f"{_('The date, time or address has changed. Do not go unless you accept again.')} {template}"
+        warning = _("The date has passed, or the time or address has changed. Do not go unless you accept again.")
+        template = f"{warning} {template}"
     if event in (Event.CHECK, Event.PAUSED, Event.ENDED):  # a volunteer may have several matches at once
         template = f"{template} {_('Request: %(subject)s, proposed to you on %(proposed)s.')}"
     subject = _format_subject(match.need)
@@ -105,7 +106,7 @@ def _list_requester_sentences(match: Match, event: Event) -> list[str]:
         Event.AGREED: agreed
         if match.need.announced_due_at
         else _("%(name)s has agreed to help you as soon as possible."),
-        Event.CHANGED: _("The date, time or address has changed. The volunteer has not yet accepted this change."),
+        Event.CHANGED: _("The date has passed, or the time or address has changed. The volunteer must accept again."),
         Event.CHECK: _("Did you get the help that you asked for? If not, we will look for somebody else."),
     }[event]
     return [sentence]

@@ -104,8 +104,14 @@ def can_reinstate_automatically(offer: Offer) -> bool:
 
 
 def resume_match(match: Match) -> None:
-    """Restart a paused match's deadlines, and notify both sides if they had agreed. Call `lock_match` first."""
-    if match.standing == MatchStatus.ASKED:
+    """Restart a paused match's deadlines, and notify both sides if they had agreed. Call `lock_match` first.
+
+    If the visit's date has passed without the help being given, the volunteer must agree again.
+    """
+    if match.standing == MatchStatus.AGREED and match.need.is_past_due and not match.helper_says:
+        notifications.supersede_pause_warnings(match)
+        workflow.reset_consent(match)
+    elif match.standing == MatchStatus.ASKED:
         Match.objects.filter(pk=match.pk).update(proposed_at=clock.now())
         if match.agreed_at:
             notifications.supersede_pause_warnings(match)

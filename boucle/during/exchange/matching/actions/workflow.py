@@ -230,7 +230,7 @@ def update_match_after_revision(*, need: Need, has_new_terms: bool) -> None:
     if end_if_untrusted(locked):
         return
     if has_new_terms:
-        _reset_consent(locked)
+        reset_consent(locked)
         return
     if locked.checked_at and clock.now() < locked.check_at:
         locked.checked_at = None
@@ -241,7 +241,7 @@ def update_match_after_revision(*, need: Need, has_new_terms: bool) -> None:
         notifications.notify_match(locked, Event.CHANGED, to_helper=True, mark=str(need.notifications.count()))
 
 
-def _reset_consent(match: Match) -> None:
+def reset_consent(match: Match) -> None:
     """Ask the volunteer to agree to the match again.
 
     `agreed_at` is kept, because the two sides already know each other's details and may still report each other.
