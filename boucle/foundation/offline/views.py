@@ -26,7 +26,11 @@ def serve_worker(request: HttpRequest) -> HttpResponse:
     labels = {}
     for code, _name in settings.LANGUAGES:
         with translation.override(code):
-            labels[code] = {"copy": _("No connection. Copy saved on {time}."), "reload": _("Refresh")}
+            labels[code] = {
+                "copy": _("No connection. Copy saved on {time}."),
+                "slow": _("The site is slow. This copy of {time} may lack the latest alerts."),
+                "reload": _("Refresh"),
+            }
     urls = {"fallback": reverse("offline:saved"), "token": reverse("offline:token")}
     config = {"labels": labels, "timeZone": settings.TIME_ZONE, **urls}
     script = WORKER_PATH.read_bytes() + b"const CONFIG = " + orjson.dumps(config) + b";\n"

@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from boucle.before.plans.activation.instructions import list_first_instructions
+from boucle.commons.moderation.actions.situation import open_situation
 from boucle.during.watch.alerts.actions import publication
 from boucle.during.watch.alerts.engine import responses
 from boucle.during.watch.enums import AlertChannel, CapMessageType, ZoneKind
@@ -20,9 +21,11 @@ from boucle.during.watch.workspace.actions import start
 from boucle.foundation.core import clock
 from boucle.foundation.situations.actions.situation import invalidate_pages
 from boucle.foundation.situations.enums import Hazard, Nature
+from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories.models import Within
 from tests import scenes
 from tests.during.watch.subscribers.helpers import subscribe, work
-from tests.factories import watch
+from tests.factories import accounts, contributions, watch
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main, read_page
 
@@ -186,3 +189,20 @@ def test_a_wildfire_starts_with_its_instructions(crew):
     draft = start.CrisisDraft("Feu de forêt", Nature.REAL, uuid4(), distinct_from=crew.room.pk)
     situation = start.start_crisis(territory=crew.room.situation.territory, user=crew.mayor, draft=draft)
     assert "Abritez-vous" in situation.instructions[1]
+
+
+def test_the_log_of_a_situation_opened_without_a_plan_begins_with_its_opening(crew):
+    fields = {"name": "Orage", "nature": Nature.REAL, "end_review_on": clock.today() + timedelta(days=9)}
+    fields |= {"territory": crew.room.situation.territory, "by": crew.mayor, "guests": [], "form_key": uuid4()}
+    situation, _replay = open_situation(**fields), open_situation(**fields)
+    assert "Orage" in situation.room.entries.get().text
+
+
+def test_a_commune_of_a_wider_open_territory_shows_its_own_crisis(db):
+    commune = contributions.commune()
+    wider = Within.objects.get(inside=commune, distance=1).outside
+    territories_actions.open_territory(territory=wider)
+    draft = start.CrisisDraft("Feu de forêt", Nature.REAL, uuid4())
+    start.start_crisis(territory=commune, user=accounts.coordinator(wider), draft=draft)
+    page = read_main(Client().get(f"/t/{commune.slug}/", follow=True))
+    assert page.all("link", "J’ai besoin d’aide") and "Abritez-vous" in page.text

@@ -118,6 +118,7 @@ def test_a_resident_reads_dated_pages_and_is_told_that_nobody_has_their_request(
     proxy.fault = "hang"
     phone.goto("/t/bron/alerts/")
     expect(phone.locator(".saved-copy")).to_contain_text(str(clock.today().year))
+    expect(phone.locator(".saved-copy")).to_contain_text("Le site est lent")
     proxy.fault = "redirect"
     proxy.released.set()
     phone.goto("/about/")

@@ -53,6 +53,24 @@ def activate(
     return situation
 
 
+@transaction.atomic
+def open_situation(
+    *,
+    territory: Territory,
+    by: User,
+    guests: Sequence[Invitee],
+    form_key: UUID | None,
+    **fields: Unpack[queries.SituationFields],
+) -> Situation:
+    """Activate a situation without a plan, and begin its log with the opening."""
+    is_replay = form_key is not None and Situation.objects.filter(form_key=form_key).exists()
+    situation = activate(territory=territory, by=by, guests=guests, form_key=form_key, **fields)
+    if not is_replay:
+        text = _("“%(name)s” is open.") % {"name": situation.name}
+        action_recorded.send(sender=None, situation=situation, text=text, user=by)
+    return situation
+
+
 def _invite(by: User, territory: Territory, invitee: Invitee) -> None:
     try:
         accounts_actions.invite(by=by, email=invitee.email, offer=accounts_rules.ScopeOffer(territory, invitee.theme))

@@ -51,7 +51,7 @@ def create_situation(request: MemberRequest, slug: str) -> HttpResponse:
         guests, key = form.cleaned_data["guests"], form.cleaned_data["form_key"]
         fields = form.get_situation_fields()
         try:
-            situation = moderation_situation.activate(
+            situation = moderation_situation.open_situation(
                 territory=territory, by=user, guests=guests, form_key=key, **fields
             )
         except ValidationError as error:

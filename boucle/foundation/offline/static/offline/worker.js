@@ -66,9 +66,11 @@ async function servePage(event, url) {
   const path = url.pathname + url.search, fetched = fetchPage(path, event.request).catch(() => null), { signal } = saving;
   event.waitUntil(fetched.then(response => response && !url.search && updateCopy(path, response.clone(), signal)).catch(() => {}));
   const copy = await findCopy(url).catch(() => null);
+  let isSlow = navigator.onLine; // until the request succeeds or fails
+  fetched.then(() => { isSlow = false; });
   const response = await Promise.race([fetched, ...(copy || !url.search ? [giveUpAfter(copy ? SLOW : SLOW_WITHOUT_COPY)] : [])]);
   if (response && response.status < 500) return response;
-  if (copy) return addOutageBanner(copy);
+  if (copy) return addOutageBanner(copy, isSlow);
   if ([500, 503].includes(response?.status)) return response; // the site's own error page says more
   const list = await findUnexpired(CONFIG.fallback);
   return list ? addOutageBanner(list) : await fetched || Response.error();
@@ -101,12 +103,12 @@ async function findUnexpired(path) {
   return null;
 }
 
-async function addOutageBanner(copy) {
+async function addOutageBanner(copy, isSlow = false) {
   const html = await copy.text(), lang = /<html lang="(\w+)/.exec(html)?.[1];
   const labels = CONFIG.labels[lang] || CONFIG.labels.fr;
   const time = new Date(Date.parse(copy.headers.get("Date")) || getSavedAt(copy))
     .toLocaleString(lang, { timeZone: CONFIG.timeZone, dateStyle: "long", timeStyle: "short" });
-  const notice = `<p class="outage saved-copy" role="alert">${labels.copy.replace("{time}", time)} <a href="">${labels.reload}</a></p>`;
+  const notice = `<p class="outage saved-copy" role="alert">${(isSlow ? labels.slow : labels.copy).replace("{time}", time)} <a href="">${labels.reload}</a></p>`;
   return new Response(html.replace(/<body[^>]*>(\s*<a class="skip".*?<\/a>)?/, tag => tag + notice), { headers: copy.headers });
 }
 
