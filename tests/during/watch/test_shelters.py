@@ -24,6 +24,7 @@ from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import figures, people
 from boucle.during.watch.reports.actions import drafts, emails
 from boucle.during.watch.reports.exports import edxl, pdf
+from boucle.during.watch.resources.queries import list_stocks
 from boucle.during.watch.shelters.actions import register
 from boucle.during.watch.shelters.queries import count_received, list_public_shelters
 from boucle.foundation.core import clock
@@ -155,7 +156,8 @@ def test_the_paper_register_is_entered_whole_then_searched_and_purged(crew, mayo
     lines = "Martin Léa 3\n\nDiallo; 2; 0639981234; 3 rue Basse; lait; couches\nRoux 1; fauteuil roulant"
     page = mayor.post(url, {"lines": f"{lines}\nSans nombre"})
     assert page.status_code == 422 and "« Sans nombre »" in page.text and not Household.objects.exists()
-    mayor.post(url, {"lines": lines, "has_left": "on"})
+    checked = mayor.post(url, {"lines": lines}).context["paper"].digest
+    mayor.post(url, {"lines": lines, "has_left": "on", "checked": checked})
     assert [each.needs for each in Household.objects.all()] == ["fauteuil roulant", "lait; couches", ""]
     assert "Diallo" in mayor.post(search, {"query": "+33 6 39 98 12 34"}).text
     assert "Martin Léa" in mayor.post(search, {"query": "lea"}).text
@@ -205,6 +207,25 @@ def test_a_resource_is_committed_once_across_real_crises_and_released_after_its_
     mayor.post(f"/tasks/{task.uid}/move/", {"do": "finish"})
     (idle,) = mayor.get(page).context["idle"]
     assert "2 sur 3" in mayor.post(page, {"release": idle.pk}, follow=True).text
+
+
+@pytest.mark.parametrize(
+    ("name", "quantity", "available"),
+    [
+        ("Pompe · 1 HS", 3, 2),
+        ("Groupe électrogène (en panne)", 2, 0),
+        ("Camion · 3,5 t, hors service", None, 0),
+        ("Remorque (fermée)", 1, 1),
+    ],
+)
+def test_equipment_listed_as_out_of_service_is_not_available_until_repaired(crew, mayor, name, quantity, available):
+    entry, page = add_entry(crew, Content.MEANS, name=name, quantity=quantity), f"/room/{crew.room.pk}/resources/"
+    assert list_stocks(crew.room)[0].available == available
+    assert mayor.post(f"{page}?resource=means-{entry.pk}", {"quantity": available + 1}).status_code == 422
+    assert bool(read_main(mayor.get(page)).all("button", "Remettre en service")) == (available != quantity)
+    for _retry in range(2):
+        mayor.post(page, {"repaired": f"means-{entry.pk}"})
+    assert list_stocks(crew.room)[0].available == quantity
 
 
 def test_a_resource_is_added_without_a_plan(crew, mayor):

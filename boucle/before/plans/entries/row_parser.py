@@ -31,7 +31,6 @@ AMOUNT_WITH_UNIT = re.compile(
 )
 COUNT_UNITS = frozenset("u unite unites piece pieces pce pces pc pcs nb nombre ex".split())
 NONE_LEFT = re.compile(r"(neant|aucune?|epuisee?s?|stock epuise|rupture( de stock)?|zero|rien|non|none)\.?")
-PARTIAL_STATE = re.compile(r"\b(\d+) (?:sont |est )?(\D+)")
 WORKING_STATE = re.compile(r"(en )?(tres )?bon(ne)?( etat)?|ok|neu(f|ve)|reparee?|en service|operationnel(le)?")
 AREA = re.compile(r"(?<![^\W\d])(m[2²]|ha\b)")
 LIVESTOCK = re.compile(
@@ -261,14 +260,6 @@ def _has_own_unit(cells: Sequence[str]) -> bool:
     return len(cells) == 2 and cells[0].isdigit() and not COUNT_UNITS.issuperset(text.tokenize(cells[1]))
 
 
-def _find_condition(remark: str) -> str:
-    """Return the part of a remark that says a resource is out of order, such as “en panne” or “1 HS”."""
-    for count, words in PARTIAL_STATE.findall(remark):
-        if (state := statuses.find_closure(words)) and words.startswith(state):
-            return f"{count} {state}"
-    return statuses.find_closure(remark)
-
-
 def _parse_duration(column: str, name: str, cell: str, notes: list[str]) -> str:
     """Convert a duration to minutes for the `minutes` field, and to hours for any other field.
 
@@ -301,7 +292,7 @@ def _append_to_name(parsed: ParsedRow) -> None:
     """
     amount = parsed.data.pop("quantity") if any(map(str.isalpha, parsed.data.get("quantity", ""))) else ""
     remark, name = parsed.data.pop("remark", ""), parsed.data.get("name", "")
-    state = _find_condition(remark)
+    state = statuses.find_condition(remark)
     parsed.amount, parsed.condition = amount, state or ("" if WORKING_STATE.fullmatch(text.fold(remark)) else None)
     if name and (added := ", ".join(filter(None, [amount, state]))):
         parsed.data["name"] = f"{name}{REMARK_SEPARATOR}{added}"[:MAX_NAME_LENGTH]
@@ -322,7 +313,7 @@ def revise_name(stored: str, parsed: ParsedRow) -> str:
     """
     name, _separator, suffix = stored.partition(REMARK_SEPARATOR)
     parts = list(filter(None, suffix.split(", ")))
-    conditions = [part for part in parts if _find_condition(part)]
+    conditions = [part for part in parts if statuses.find_condition(part)]
     amounts = [part for part in parts if part[0].isdigit() and part not in conditions]
     others = [part for part in parts if part not in (*conditions, *amounts)]
     amounts = [parsed.amount] if parsed.amount or parsed.data.get("quantity") else amounts

@@ -95,6 +95,28 @@ def commit(*, room: Room, user: User, stock: Stock, draft: CommitmentDraft) -> l
     ]
 
 
+@transaction.atomic
+def repair(*, room: Room, user: User, stock: Stock) -> None:
+    """Put back in service a resource whose name says that it is out of order."""
+    rules.check_enter(room, user)
+    room, now = actions.lock_room(room), clock.now()
+    stock = _lock_stock(room, stock)
+    assert stock.resource is not None
+    if not stock.fault:
+        return
+    Commitment.objects.create(
+        resource=stock.resource,
+        room=room,
+        quantity=0,
+        is_out_of_service=True,
+        since=now,
+        released_at=now,
+        form_key=stock.repair_key,
+    )
+    line = _("Back in service: %(name)s") % {"name": stock.source.name}
+    entries.create_entry(room=room, draft=entries.EntryDraft(line), user=user)
+
+
 def can_release(commitment: Commitment, room: Room, user: User) -> bool:
     """Return whether the user may release a commitment from this room.
 

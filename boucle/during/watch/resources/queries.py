@@ -1,6 +1,8 @@
 """The resources that a room may use, with their commitments in every overlapping crisis."""
 
 from dataclasses import dataclass
+from functools import cached_property
+from uuid import NAMESPACE_URL, UUID, uuid5
 
 from django.db.models import Prefetch, Q, QuerySet
 from django.urls import reverse
@@ -11,6 +13,7 @@ from boucle.before.plans.models import Means, Reserve
 from boucle.during.watch.models import Commitment, Resource, Room
 from boucle.during.watch.queries import is_exercise
 from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.files.cells import statuses
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks.enums import OPEN_STATUSES
 from boucle.foundation.territories.queries import match_containing, match_within
@@ -48,9 +51,26 @@ class Stock:
 
     @property
     def available(self) -> int | None:
-        return (
-            None if self.quantity is None else max(0, self.quantity - sum(each.quantity for each in self.commitments))
-        )
+        if self.fault and not self.fault[0].isdigit():
+            return 0
+        if self.quantity is None:
+            return None
+        faulty = int(self.fault.split()[0]) if self.fault else 0
+        return max(0, self.quantity - faulty - sum(each.quantity for each in self.commitments))
+
+    @cached_property
+    def fault(self) -> str:
+        """The words of the name that say it is out of order (“en panne”, “1 HS”), unless it was repaired since."""
+        found = "" if self.is_team else statuses.find_condition(self.source.name.replace(" · ", ", "))
+        if not found or found.lower().startswith("fermé"):  # a closed trailer works
+            return ""
+        return "" if self.resource and Commitment.objects.filter(form_key=self.repair_key).exists() else found
+
+    @property
+    def repair_key(self) -> UUID:
+        """The key of the released commitment that records the repair of the fault that the name states."""
+        assert self.resource is not None
+        return uuid5(NAMESPACE_URL, f"repair {self.resource.pk} {self.source.name}")
 
 
 def select_current() -> QuerySet[Commitment]:

@@ -25,6 +25,9 @@ def resource_list(request: HttpRequest, number: int) -> HttpResponseBase:
     if "release" in post or "broken" in post:
         _release(request, ctx, stocks)
         return redirect("watch:resources", number)
+    if "repaired" in post:
+        _repair(request, ctx, stocks)
+        return redirect("watch:resources", number)
     chosen = next((each for each in stocks if each.key == request.GET.get("resource")), None)
     if "resource" in request.GET and chosen is None:
         messages.error(request, _("This resource is no longer listed."))
@@ -84,3 +87,13 @@ def _release(request: HttpRequest, ctx: RoomContext, stocks: list[Stock]) -> Non
         )
     else:
         messages.warning(request, _("This resource was already released."))
+
+
+def _repair(request: HttpRequest, ctx: RoomContext, stocks: list[Stock]) -> None:
+    if stock := next((each for each in stocks if each.key == request.POST["repaired"]), None):
+        updated = _("“%(name)s” is updated.") % {"name": stock.source.name}
+        form_actions.run_with_message(
+            request, updated, lambda: actions.repair(room=ctx.room, user=ctx.user, stock=stock)
+        )
+    else:
+        messages.error(request, _("This resource is no longer listed."))

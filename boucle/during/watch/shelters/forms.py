@@ -1,28 +1,26 @@
 """Forms for shelters and their registers."""
 
-import re
+import hashlib
+from functools import cached_property
 from typing import Any
 
 from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.exchange.engine.access import STREET_TYPES
 from boucle.during.watch.models import Shelter
+from boucle.during.watch.shelters import paper
 from boucle.during.watch.shelters.actions.opening import ShelterDraft
 from boucle.during.watch.shelters.actions.register import HouseholdDraft
 from boucle.during.watch.workspace.forms import CountryPhoneForm, KeyedForm
-from boucle.foundation.core import phones, text
+from boucle.foundation.core import phones
 from boucle.foundation.core.fields import LineField, PhoneField, TextField, textarea
 from boucle.foundation.territories.engine import points
 
 MAX_HOUSEHOLD_SIZE = 500  # high, because a care home is checked in as one household
 MAX_PAPER_LINES = 200
-PAPER_LINE = re.compile(
-    r"(?P<name>[^;\t]+?)[\s,;]+\(?(?P<size>[0-9]+) *(?:p(?:ers\w*)?\.?)?\)? *(?:[;,\t](?P<rest>.*))?"
-)
-PHONE_NUMBER = re.compile(r"\+?\d[\d ./]{7,}\d")
-ADDRESS = re.compile(rf"^(?:\d+\w*[\s,]+(?:bis |ter )?)?(?:{STREET_TYPES})\b")
+MAX_NOTE_LENGTH = 4000
+MAX_NAME_WORDS = 4  # a longer name may be a sentence
 NO_AUTOCOMPLETE = {"autocomplete": "off"}  # staff's own phones must not store residents' details
 
 
@@ -86,7 +84,7 @@ class HouseholdForm(CountryPhoneForm, KeyedForm):
     )
     needs = TextField(
         label=gettext_lazy("Needs: medicines, baby, animal, missing relative"),
-        max_length=4000,
+        max_length=MAX_NOTE_LENGTH,
         required=False,
         widget=textarea(2),
     )
@@ -110,35 +108,44 @@ class PaperForm(CountryPhoneForm, KeyedForm):
         widget=textarea(6),
     )
     has_left = forms.BooleanField(label=gettext_lazy("These households have already left"), required=False)
+    checked = forms.CharField(widget=forms.HiddenInput, required=False)  # the `digest` of the lines last previewed
+
+    @cached_property
+    def rows(self) -> list[tuple[str, HouseholdForm]]:
+        lines = paper.split_lines(self["lines"].data or "")[:MAX_PAPER_LINES]
+        return [(line, HouseholdForm(paper.parse_line(line), country=self.phone_country)) for line in lines]
+
+    @property
+    def digest(self) -> str:
+        return hashlib.sha256("\n".join(line for line, _row in self.rows).encode()).hexdigest()
+
+    @property
+    def is_checked(self) -> bool:
+        return self["checked"].data == self.digest
 
     def clean_lines(self) -> list[HouseholdDraft]:
-        lines = [line.strip() for line in self.cleaned_data["lines"].splitlines() if line.strip()]
-        if len(lines) > MAX_PAPER_LINES:
+        if len(paper.split_lines(self.cleaned_data["lines"])) > MAX_PAPER_LINES:
             raise forms.ValidationError(_("Enter at most %(count)d lines at a time.") % {"count": MAX_PAPER_LINES})
-        rows = [HouseholdForm(_parse_line(line), country=self.phone_country) for line in lines]
+        question = _("How many people? Write the number just after the name.")
         errors = [
             f"« {line[:60]} » – {row[name].label} : {row.errors[name][0]}"
-            for line, row in zip(lines, rows, strict=True)
-            for name in row.errors
+            if row["size"].data
+            else f"« {line[:60]} » – {question}"
+            for line, row in self.rows
+            for name in list(row.errors)[:1]
         ]
-        if errors:
-            raise forms.ValidationError(errors)
-        return [row.build_draft() for row in rows]
+        if errors or not self.rows:
+            raise forms.ValidationError(errors or self.fields["lines"].error_messages["required"])
+        return [row.build_draft() for _line, row in self.rows]
 
-
-def _parse_line(line: str) -> dict[str, str]:
-    match = PAPER_LINE.fullmatch(line) if len(line) < 5000 else None
-    if match is None:
-        return {"name": line}
-    phone, address, needs = [*(cell.strip() for cell in re.split(r"[;\t]", match["rest"] or "", maxsplit=2)), "", ""][
-        :3
-    ]
-    if any(map(str.isalpha, phone)):  # the line does not follow the expected columns, so somebody must read it all
-        number = PHONE_NUMBER.search(phone)
-        phone, address, needs = number[0] if number else "", "", match["rest"].strip()
-    elif address and not needs and not ADDRESS.search(text.fold(address)):
-        address, needs = "", address
-    return {"name": match["name"], "size": match["size"], "phone": phone, "address": address, "needs": needs}
+    def list_unsaved_drafts(self) -> list[HouseholdDraft]:
+        """Return what to check for danger before saving: each household, or the whole of a line not understood."""
+        return [
+            row.build_draft()
+            if row.is_valid() and len(row.cleaned_data["name"].split()) <= MAX_NAME_WORDS
+            else HouseholdDraft("", 0, needs=line[:MAX_NOTE_LENGTH])
+            for line, row in self.rows
+        ]
 
 
 class SearchForm(forms.Form):

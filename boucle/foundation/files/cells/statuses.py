@@ -12,6 +12,7 @@ CLOSURE = re.compile(
     re.IGNORECASE,
 )
 CAPITALS = re.compile(r"\b(FERMÉE?|ANNUL[ÉE]E?|REPORTÉE?)\b(?! (?:LES?|EN|DU|SI|le|les|en|du|si)\b)")
+PARTIAL_STATE = re.compile(r"\b(\d+) (?:sont |est )?(\D+)")
 DEATH = re.compile(r"\b(?:d[ée]c[ée]d[ée]e?|dcd)\b|†|✝", re.IGNORECASE)
 DEPARTURE = re.compile(
     r"\b(?:retraitée?|(?:en|[àa] la) retraite|retraite depuis|a (?:quitt|d[ée]missionn)[ée]|mutée?"
@@ -24,6 +25,14 @@ def find_closure(cell: str) -> str:
     """Return the words that say a place is closed, an event cancelled or a thing unusable, or ""."""
     found = CLOSURE.search(cell) or CAPITALS.search(cell)
     return found[1] if found else ""
+
+
+def find_condition(remark: str) -> str:
+    """Return the part of a remark that says a resource is out of order, such as “en panne” or “1 HS”."""
+    for count, words in PARTIAL_STATE.findall(remark):
+        if (state := find_closure(words)) and words.startswith(state):
+            return f"{count} {state}"
+    return find_closure(remark)
 
 
 def mentions_death(cell: str) -> bool:

@@ -20,7 +20,7 @@ from boucle.during.watch.models import Household, Shelter
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters import exports, queries, vulnerable
 from boucle.during.watch.shelters.actions import register
-from boucle.during.watch.shelters.forms import MAX_PAPER_LINES, HouseholdForm, PaperForm, SearchForm
+from boucle.during.watch.shelters.forms import MAX_NOTE_LENGTH, HouseholdForm, PaperForm, SearchForm
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
@@ -31,7 +31,6 @@ from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.queries import match_within
 
 PAGE_SIZE = 30
-MAX_NOTE_LENGTH = 4000
 MAX_SUGGESTED_NAMES = 500
 
 Renderer = Callable[[dict[str, Any], int], HttpResponse]
@@ -85,25 +84,28 @@ def _serve_register(
     paper = PaperForm(post if "lines" in post else None, country=country, auto_id="paper_%s")
     if form_actions.run_form_action(form, lambda: _save_household(request, shelter, household, user, form)):
         return redirect(request.path)
-    if form_actions.run_form_action(paper, lambda: _save_paper(request, shelter, user, paper)):
+    if paper.is_checked and form_actions.run_form_action(paper, lambda: _save_paper(request, shelter, user, paper)):
         return redirect(request.path)
-    if (form.is_bound or paper.is_bound) and register.report_unsaved_danger(
-        shelter=shelter, drafts=_build_unvalidated_drafts(post)
-    ):
+    unsaved = [*([_build_unvalidated_draft(post)] if form.is_bound else []), *paper.list_unsaved_drafts()]
+    if unsaved and register.report_unsaved_danger(shelter=shelter, drafts=unsaved):
         _flash_danger(request)
     context = {"shelter": shelter, "form": form, "paper": paper, "edited": household}
-    status = form_actions.get_form_status(paper if paper.is_bound else form)
-    return render_page(context | _build_listing(request, shelter, user), status)
+    if paper.is_bound:
+        return render_page(
+            context | _build_preview(paper), form_actions.get_form_status(paper) if paper.errors else 200
+        )
+    return render_page(context | _build_listing(request, shelter, user), form_actions.get_form_status(form))
 
 
-def _build_unvalidated_drafts(post: QueryDict) -> list[register.HouseholdDraft]:
-    """Build drafts from the raw input of an invalid form, so that its notes can still be checked for danger."""
+def _build_unvalidated_draft(post: QueryDict) -> register.HouseholdDraft:
+    """Build a draft from the raw input of an invalid form, so that its note can still be checked for danger."""
     raw = {name: text.clean(post.get(name, ""))[:MAX_NOTE_LENGTH] for name in ("name", "phone", "address", "needs")}
-    lines = text.clean(post.get("lines", "")).splitlines()[:MAX_PAPER_LINES]
-    return [
-        register.HouseholdDraft(raw["name"], 0, raw["phone"], raw["address"], raw["needs"], "is_urgent" in post),
-        *(register.HouseholdDraft("", 0, needs=line[:MAX_NOTE_LENGTH]) for line in lines),
-    ]
+    return register.HouseholdDraft(raw["name"], 0, raw["phone"], raw["address"], raw["needs"], "is_urgent" in post)
+
+
+def _build_preview(paper: PaperForm) -> dict[str, Any]:
+    drafts = paper.cleaned_data["lines"] if paper.is_valid() else []
+    return {"understood": drafts, "total": sum(draft.size for draft in drafts)}
 
 
 def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) -> dict[str, Any]:
