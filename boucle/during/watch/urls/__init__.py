@@ -9,6 +9,7 @@ from boucle.during.watch.urls import (
     handover,
     log,
     neighbour_sites,
+    orders,
     reports,
     shelters,
     signals,
@@ -35,6 +36,7 @@ patterns = [  # staff routes
     *verification.patterns,
     *sources.patterns,
     *reports.patterns,
+    *orders.patterns,
     *alerts.patterns,
     *subscribers.patterns,
 ]

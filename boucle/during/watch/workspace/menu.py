@@ -132,6 +132,7 @@ SECTIONS = (
         "megaphone",
         (
             Page(_("Alerts"), "watch:alerts", (f"{WATCH}.alerts.views.staff",)),
+            Page(_("Municipal orders"), "watch:orders", (f"{WATCH}.orders",)),
             Page(_("Situation reports"), "watch:reports", (f"{WATCH}.reports.views",)),
             Page(
                 _("Public instructions"),

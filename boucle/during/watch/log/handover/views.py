@@ -1,11 +1,11 @@
 """The shift handover page."""
 
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.watch.log.handover import actions, queries
+from boucle.during.watch.log.handover import actions, briefing, exports, queries
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.views import form_actions
@@ -14,13 +14,16 @@ from boucle.foundation.lifecycle.views import form_actions
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def handover_detail(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Show open items and who holds each role, and take over a role."""
+    """Show open items and who holds each role, and take over a role. `?pdf` returns two pages to print."""
     ctx = get_room_context(request, number)
     if request.method == "POST":
         _take_over_role(request, ctx)
         return redirect("watch:board" if request.GET.get("back") == "overview" else "watch:handover", number)
-    places = queries.list_role_seats(ctx.room)
-    context = {"handover": queries.load_handover(ctx.room), "places": places}
+    handover = queries.load_handover(ctx.room)
+    state = briefing.load_briefing(ctx.room, ctx.user, handover)
+    if "pdf" in request.GET:
+        return HttpResponse(exports.render_handover_pdf(ctx.room, handover, state), content_type="application/pdf")
+    context = {"handover": handover, "briefing": state, "places": queries.list_role_seats(ctx.room)}
     return render_room(request, ctx, "watch/handover/handover.html", context)
 
 

@@ -1,0 +1,87 @@
+"""Render the handover as a PDF of at most two pages."""
+
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+from django.utils.text import Truncator
+from django.utils.translation import get_language
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.log.handover import queries
+from boucle.during.watch.log.handover.briefing import Briefing, Line, format_time
+from boucle.during.watch.models import LogEntry, Room
+from boucle.during.watch.open_items import ranking
+from boucle.during.watch.queries import is_exercise
+from boucle.foundation.documents import exports
+
+TEMPLATE = Path(__file__).parents[2] / "templates" / "watch" / "handover" / "handover.typ"
+MAX_LINES, MAX_TITLE_LENGTH, MAX_DETAIL_LENGTH = 30, 200, 400
+
+
+def render_handover_pdf(room: Room, handover: queries.Handover, briefing: Briefing) -> bytes:
+    situation = room.situation
+    content = {
+        "language": (get_language() or "fr")[:2],
+        "title": f"{_('Handover')} · {situation.name}",
+        "subtitle": f"{situation.territory.name} · {format_time(handover.now)}",
+        "trial": _("THIS IS AN EXERCISE. None of it is real.") if is_exercise(room) else "",
+        "people": [(each.label, each.value) for each in briefing.people],
+        "summary": _("Open: %(open)s.") % {"open": handover.summary},
+        "sections": [each for each in _list_sections(room, handover, briefing) if each["total"]],
+        "more": _("Not printed, see the site:"),
+        "signatures": [_("Handed over by"), _("Taken over by")],
+        "privacy": _("Confidential. For the crisis team only."),
+    }
+    return exports.render_pdf(TEMPLATE, content)
+
+
+def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing) -> list[dict[str, Any]]:
+    rows = ranking.rank_items(handover.groups)
+    urgent_count = sum(group.urgent_count for group in handover.groups)
+    other_count = sum(group.count for group in handover.groups) - urgent_count
+    urgent = [_describe_item(row) for row in rows if row.item.is_urgent]
+    others = [_describe_item(row) for row in rows if not row.item.is_urgent]
+    entries = [*handover.urgent, *handover.decisions, *handover.promises, *handover.questions]
+    entries += [each.line for each in handover.asked if each.line not in entries]
+    seats = [f"{seat.user} ({each.role})" for each in queries.list_role_seats(room) for seat in each.seats]
+    return [
+        _build_section(_("Emergencies"), urgent, urgent_count, weight=3),
+        _build_section(_("Alerts, orders and notices in force"), briefing.in_force, weight=2),
+        _build_section(_("Shelters and last report"), [briefing.report, *briefing.shelters]),
+        _build_section(_("Log entries to follow up"), [_describe_entry(each) for each in entries], weight=2),
+        _build_section(_("Open items"), others, other_count),
+        _build_section(
+            _("Notes on the tasks done in the last twelve hours"),
+            [Line(task.title, task.evidence) for task in handover.done_tasks],
+        ),
+        _build_section(_("Who is here"), [Line("", ", ".join(seats))] if seats else []),
+    ]
+
+
+def _build_section(title: str, lines: Sequence[Line], total: int = 0, *, weight: int = 1) -> dict[str, Any]:
+    """Build a section. When the pages are full, each section keeps a number of lines in proportion to its `weight`."""
+    shown = [
+        (_shorten(each.title, MAX_TITLE_LENGTH), _shorten(each.detail, MAX_DETAIL_LENGTH)) for each in lines[:MAX_LINES]
+    ]
+    return {"title": title, "lines": shown, "total": max(total, len(lines)), "weight": weight}
+
+
+def _shorten(text: str, length: int) -> str:
+    return Truncator(" ".join(text.split())).chars(length)
+
+
+def _describe_item(row: ranking.RankedItem) -> Line:
+    item = row.item
+    due = _("due %(when)s") % {"when": format_time(item.due_at)} if item.due_at else format_time(item.since)
+    elsewhere = _("attached to another crisis") if row.is_elsewhere else ""
+    parts = [row.group.label, item.status, item.owner or _("unassigned"), due, elsewhere]
+    return Line(str(item.title), " · ".join(str(each) for each in parts if each))
+
+
+def _describe_entry(entry: LogEntry) -> Line:
+    due = _("due %(when)s") % {"when": format_time(entry.due_at)} if entry.due_at else ""
+    number = _("entry %(number)s") % {"number": entry.number}
+    return Line(
+        entry.text, " · ".join(filter(None, [entry.get_kind_display(), due, number, format_time(entry.happened_at)]))
+    )

@@ -1,0 +1,1 @@
+"""Municipal orders (arrêtés): evacuations, road closures, requisitions, and the orders that lift them."""
