@@ -18,7 +18,8 @@ LEAD = re.compile(r"(?:Article \w+\.|Arrête\s:)?")
 
 def split_paragraphs(order: MunicipalOrder) -> list[tuple[str, str]]:
     """Return each paragraph as its opening words in bold, if any, and the rest."""
-    matches = (LEAD.match(line) for line in order.text.splitlines() if line.strip())
+    text = re.sub(r" (?=[:;])", "\u00a0", order.text)
+    matches = (LEAD.match(line) for line in text.splitlines() if line.strip())
     return [(each[0], each.string[each.end() :]) for each in matches if each]
 
 

@@ -73,7 +73,8 @@ class Handover:
         return ", ".join(label for _count, label in self.tally) or _("nothing")
 
 
-def load_handover(room: Room) -> Handover:
+def load_handover(room: Room, *, limit: int = 10) -> Handover:
+    """Load the handover, with at most `limit` open items of each kind."""
     now = clock.now()
     entries = list(select_open_entries(room))
     by_kind = {kind: [entry for entry in entries if entry.kind == kind] for kind in OPEN_ENTRY_KINDS}
@@ -84,7 +85,7 @@ def load_handover(room: Room) -> Handover:
         questions=by_kind[EntryKind.QUESTION],
         asked=_list_pending_acknowledgements(room),
         urgent=_list_recent_urgent(room, now, exclude=entries),
-        groups=[group for group in list_open_items(situation=room.situation, limit=10) if group.kind != "log_entry"],
+        groups=[group for group in list_open_items(situation=room.situation, limit=limit) if group.kind != "log_entry"],
         alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_shown(alert)],
         notices=list(notices_queries.select_in_force().filter(Q(signal__room=room) | Q(zone__room=room))),
         done_tasks=list(done.exclude(evidence="").order_by("-ended_at")),
