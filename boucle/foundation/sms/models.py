@@ -93,6 +93,9 @@ class GatewayState(models.Model):
     # Why replies cannot be fetched. This never pauses the queue.
     reply_error = models.CharField(max_length=9, choices=ErrorType.choices, blank=True)
     reply_detail = models.CharField(max_length=60, blank=True)
+    # Why the gateway did not register the webhook. This never pauses the queue either.
+    webhook_error = models.CharField(max_length=9, choices=ErrorType.choices, blank=True)
+    webhook_detail = models.CharField(max_length=60, blank=True)
     webhook_accepted_at = models.DateTimeField(null=True, blank=True)
     webhook_refused_at = models.DateTimeField(null=True, blank=True)
 

@@ -59,10 +59,16 @@ def can_send_links() -> bool:
 def can_receive_replies() -> bool:
     """Return whether a reply to this site's SMS would reach it. If not, no text may ask for one."""
     capabilities = backends.get_capabilities()
+    if capabilities.replies and capabilities.registered_replies:
+        return not get_gateway_state().webhook_error
     if not capabilities.replies or not capabilities.rights:
         return capabilities.replies
     state = get_gateway_state()
     return not (state.reply_error == ErrorType.RIGHT and state.reply_detail.startswith("GET "))
+
+
+def can_receive_receipts() -> bool:
+    return backends.get_capabilities().receipts and not get_gateway_state().webhook_error
 
 
 def can_mention_stop() -> bool:
@@ -74,6 +80,14 @@ def get_reply_error() -> GatewayError | None:
     """Return why replies cannot be fetched from the gateway, for display to staff."""
     state = get_gateway_state()
     return GatewayError(ErrorType(state.reply_error), state.reply_detail) if state.reply_error else None
+
+
+def get_webhook_error() -> GatewayError | None:
+    """Return why a gateway that could report to this site did not register its webhook, for display to staff."""
+    state = get_gateway_state()
+    if not state.webhook_error or not backends.get_capabilities().receipts:
+        return None
+    return GatewayError(ErrorType(state.webhook_error), state.webhook_detail)
 
 
 def get_gateway_state() -> GatewayState:

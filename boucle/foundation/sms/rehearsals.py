@@ -11,7 +11,7 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock
-from boucle.foundation.sms import backends, queries
+from boucle.foundation.sms import queries
 from boucle.foundation.sms.backends.base import GatewayError
 from boucle.foundation.sms.enums import ErrorType, Status, StepState
 from boucle.foundation.sms.models import MAX_PENDING, OutgoingSms
@@ -92,7 +92,9 @@ def _check_receipt(message: OutgoingSms, pending: StepState) -> tuple[StepState,
         return StepState.PASSED, ""
     if message.status == Status.FAILED and has_left(message):
         return StepState.FAILED, message.get_error_display()
-    return pending if backends.get_capabilities().receipts else StepState.UNSUPPORTED, ""
+    if not queries.can_receive_receipts():
+        return StepState.UNSUPPORTED, str(queries.get_webhook_error() or "")
+    return pending, ""
 
 
 def _check_link(message: OutgoingSms, pending: StepState) -> tuple[StepState, str]:

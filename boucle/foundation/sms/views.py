@@ -1,5 +1,6 @@
 """The gateway's webhook, and the page where coordinators check the gateway and send a test."""
 
+from contextlib import suppress
 from typing import Any
 
 from django import forms
@@ -17,11 +18,16 @@ from django.views.decorators.http import require_http_methods
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import phones
-from boucle.foundation.core.fields import PhoneField
+from boucle.foundation.core.fields import LineField, PhoneField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.sms import backends, queries, rehearsals
 from boucle.foundation.sms.actions import outcome, receive, rehearse
 from boucle.foundation.sms.backends.base import ForgedWebhookError, GatewayError
 from boucle.foundation.sms.models import IncomingSms
+
+
+class CommandForm(ButtonForm):
+    do = LineField()
 
 
 class TestSmsForm(forms.Form):
@@ -68,12 +74,16 @@ def gateway_status(request: MemberRequest) -> HttpResponse:
     territory = accounts_queries.list_coordinated_territories(user).first()
     if territory is None:
         raise PermissionDenied(_("This page is for coordinators only."))
-    action = request.POST.get("do")
+    action = CommandForm.parse(request)["do"]
     form = TestSmsForm(
         request.POST if action == "test" else None, country=territory.country, initial={"number": user.phone}
     )
     if action in ("retry", "lift"):
         outcome.resume_sending(lifts_limit=action == "lift")
+        return redirect("sms:status")
+    if action == "connect":
+        with suppress(GatewayError):  # the page shows it
+            receive.register_webhook()
         return redirect("sms:status")
     if form.is_valid():
         rehearse.start_rehearsal(number=form.cleaned_data["number"], territory=territory)
@@ -85,8 +95,9 @@ def gateway_status(request: MemberRequest) -> HttpResponse:
         "state": queries.get_gateway_state(),
         "error": queries.get_blocking_error(),
         "reply_error": queries.get_reply_error(),
+        "webhook_error": queries.get_webhook_error(),
         "usage": queries.get_usage(),
-        "counts": queries.count_by_status(),
+        "counts": {status: count for status, count in queries.count_by_status().items() if count},
         "last_test": last_test,
         "steps": rehearsals.list_steps(last_test) if last_test else [],
         "unread_count": IncomingSms.objects.filter(next_at__isnull=False).count(),

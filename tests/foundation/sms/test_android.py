@@ -94,3 +94,13 @@ def test_call_outs_skip_the_slow_rate_and_the_phones_backlog(gateway, monkeypatc
     enqueue.enqueue_many(batch="c", numbers=numbers, text="Venez", territory=None, priority=Priority.CALL_OUT)
     sending.send_due()
     assert (gateway.priorities, round(backends.get_rate() * 3600)) == ([100, 100, 0], 180)
+
+
+def test_no_reply_is_asked_for_while_the_phone_refuses_the_webhook(gateway):
+    gateway.failure = (401, {})
+    with pytest.raises(CommandError):
+        call_command("sms", webhook=True)
+    assert (queries.can_receive_replies(), queries.can_receive_receipts()) == (False, False)
+    gateway.failure = None
+    call_command("sms", webhook=True)
+    assert (queries.can_receive_replies(), queries.can_receive_receipts()) == (True, True)

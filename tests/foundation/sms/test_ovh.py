@@ -2,6 +2,7 @@
 
 import pytest
 from django.conf import settings
+from django.core.management import CommandError, call_command
 
 from boucle.foundation.sms import backends, queries
 from boucle.foundation.sms.actions import receive
@@ -10,6 +11,7 @@ from boucle.foundation.sms.models import IncomingSms
 from tests import gateways
 from tests.factories import accounts, contributions
 from tests.foundation.sms.helpers import NUMBER, call_webhook, send
+from tests.roles import read_main
 
 pytestmark = [pytest.mark.django_db, pytest.mark.parametrize("gateway", ["ovh"], indirect=True)]
 ACCOUNT = f"/sms/{gateways.ACCOUNT}"
@@ -89,3 +91,22 @@ def test_a_job_without_credit_is_not_blamed_on_the_number(gateway, monkeypatch):
     answer = 200, {"ids": [], "invalidReceivers": [], "creditsLeft": 0}
     monkeypatch.setattr(gateways.Handler, "answer_ovh_job", lambda self: answer)
     assert (send().status, queries.get_blocking_error()) == ("queued", "credit")
+
+
+@pytest.mark.parametrize("repair", ["button", "call"])
+def test_no_receipt_is_promised_while_the_gateway_refuses_the_webhook(gateway, client, repair):
+    gateway.rights = gateways.GUIDE_RIGHTS
+    with pytest.raises(CommandError):
+        call_command("sms", webhook=True)
+    client.force_login(accounts.coordinator(contributions.commune()))
+    client.post("/state/sms/", {"do": "connect"})
+    page = read_main(client.post("/state/sms/", {"do": "test", "number": NUMBER}, follow=True))
+    assert f"PUT {ACCOUNT}" in page.get("alert", "accusés de réception").text
+    assert "ne peut pas confirmer" in page.text and f"PUT {ACCOUNT}" in page.get("listitem", "Accusé").text
+    if repair == "button":
+        gateway.rights = ["*"]
+        client.post("/state/sms/", {"do": "connect"})
+    else:
+        call_webhook(None, "?id=1&dlr=1")
+    page = read_main(client.get("/state/sms/"))
+    assert not page.all("alert") and "La passerelle peut confirmer" in page.text

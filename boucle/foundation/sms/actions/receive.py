@@ -86,13 +86,34 @@ def _record_incoming(incoming: Incoming) -> None:
     wakeup.wake_workers()
 
 
+def register_webhook() -> bool:
+    """Give the gateway our webhook URL; return False if that must be done by hand. A refusal is stored, then raised."""
+    try:
+        is_registered = backends.get_backend().register_webhook()
+    except GatewayError as error:
+        _save_webhook_error(error)
+        raise
+    _save_webhook_error(None)
+    return is_registered
+
+
+@transaction.atomic
+def _save_webhook_error(error: GatewayError | None) -> None:
+    state = outcome.lock_gateway_state()
+    state.webhook_error, state.webhook_detail = (error.error_type, error.detail[:60]) if error else ("", "")
+    state.save()
+
+
 def record_webhook_call(*, is_accepted: bool) -> None:
     """Record the time of a call to the webhook.
 
     Writes are limited to one a minute, because anybody can call the webhook with a wrong token.
     """
     field = "webhook_accepted_at" if is_accepted else "webhook_refused_at"
-    last = getattr(queries.get_gateway_state(), field)
+    state = queries.get_gateway_state()
+    if is_accepted and state.webhook_error:  # it was registered earlier, or by hand
+        _save_webhook_error(None)
+    last = getattr(state, field)
     if last is None or abs(clock.now() - last) > WEBHOOK_RECORD_INTERVAL:
         with transaction.atomic():
             state = outcome.lock_gateway_state()

@@ -38,7 +38,7 @@ class AndroidBackend(Backend):
     def get_capabilities(self) -> Capabilities:
         """SMS leave from the phone's own number, whatever the sender setting. The phone only calls HTTPS URLs."""
         can_report = self.config.webhook_url.startswith("https://")
-        return Capabilities(replies=can_report, receipts=can_report, late_errors=can_report)
+        return Capabilities(replies=can_report, receipts=can_report, registered_replies=True, late_errors=can_report)
 
     def send(self, message: OutgoingSms) -> str:
         body = {

@@ -57,6 +57,7 @@ class Capabilities:
     calling_code: str = ""  # such as "+33", if the sender reaches only one country
     max_length: int = 0  # characters; 0 if the gateway has no limit
     stop_wording: bool = True  # False: a text that mentions STOP counts as advertising, and is held back at night
+    registered_replies: bool = False  # True: replies arrive only through the webhook that `register_webhook` sets
     late_errors: bool = False  # True: the gateway may report its own failure after accepting a message
 
 

@@ -18,6 +18,7 @@ def sms_capabilities() -> dict[str, Any]:
     return {
         "capabilities": backends.get_capabilities(),
         "can_receive_replies": queries.can_receive_replies(),
+        "can_receive_receipts": queries.can_receive_receipts(),
         "hourly_rate": round(rate * 3600),
         "backlog_minutes": math.floor(queries.select_queued().count() / rate / 60),
     }

@@ -26,7 +26,7 @@ from boucle.foundation.running.backups import archive, sqlite, staging
 from boucle.foundation.running.models import StoredSetting
 from boucle.foundation.running.queries import stored_settings
 from boucle.foundation.sms import backends
-from boucle.foundation.sms.actions import enqueue, outcome
+from boucle.foundation.sms.actions import enqueue, outcome, receive
 from boucle.foundation.sms.backends.base import GatewayError
 from boucle.foundation.sms.enums import ErrorType, Status
 from boucle.foundation.sms.models import OutgoingSms
@@ -93,7 +93,7 @@ def connect_gateway() -> str:
     try:
         if backends.get_backend_name():
             outcome.resume_sending()
-            backends.get_backend().register_webhook()
+            receive.register_webhook()
     except GatewayError as error:
         return str(error)
     return ""

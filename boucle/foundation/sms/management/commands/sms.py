@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.core import phones
 from boucle.foundation.sms import backends
-from boucle.foundation.sms.actions import send
+from boucle.foundation.sms.actions import receive, send
 from boucle.foundation.sms.backends.base import GatewayError
 from boucle.foundation.territories import queries as territories_queries
 
@@ -31,7 +31,7 @@ class Command(BaseCommand):
 
 
 def _register_webhook() -> str:
-    is_registered = backends.get_backend().register_webhook()
+    is_registered = receive.register_webhook()
     note = _("The gateway now reports to this URL.") if is_registered else _("Give this URL to the gateway.")
     return f"{backends.build_webhook_url()}\n{note} {_('Keep it secret.')}"
 
