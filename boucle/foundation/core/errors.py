@@ -1,4 +1,10 @@
-"""Translatable errors for engines, which cannot import Django."""
+"""Errors whose message is for the user. Engines may raise them: this module does not import Django."""
+
+
+class NotAllowedError(Exception):
+    """The current state does not allow the action, whoever asks. The message is user-facing."""
+
+    status = 422  # of the page that shows the form again
 
 
 class TranslatableError(ValueError):

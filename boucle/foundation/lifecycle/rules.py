@@ -12,6 +12,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.errors import NotAllowedError as NotAllowedError
 from boucle.foundation.lifecycle import queries, registry, transitions
 from boucle.foundation.lifecycle.enums import KINDS_SURVIVING_CLOSURE, Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
@@ -38,12 +39,10 @@ class ForbiddenError(PermissionDenied):
     """The principal lacks permission. The message is user-facing."""
 
 
-class NotAllowedError(Exception):
-    """The current state does not allow the action, whoever asks. The message is user-facing."""
-
-
 class StaleError(NotAllowedError):
     """The contribution changed since the form was opened; `transition` is the latest change."""
+
+    status = 409
 
     def __init__(self, message: str, transition: Transition) -> None:
         super().__init__(message)

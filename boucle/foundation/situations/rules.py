@@ -5,11 +5,8 @@ from datetime import date
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock
+from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.situations.models import Situation
-
-
-class NotAllowedError(Exception):
-    """The situation's state does not allow the action. The message is user-facing."""
 
 
 def check_situation_open(situation: Situation) -> None:

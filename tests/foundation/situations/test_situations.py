@@ -10,6 +10,7 @@ from django.db import IntegrityError, transaction
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.foundation.core import clock
+from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.situations import actions, queries, rules
 from boucle.foundation.situations.enums import Nature, Phase
 from boucle.foundation.situations.models import ArchiveRow, Situation, Template, Theme
@@ -187,7 +188,7 @@ def test_editing_the_texts_invalidates_the_pages(made: Situation) -> None:
 def test_a_stale_form_is_rejected(made: Situation) -> None:
     seen = rules.get_version(made)
     actions.update_texts(situation=made, banner="Premier.", seen=seen)
-    with pytest.raises(rules.NotAllowedError):
+    with pytest.raises(NotAllowedError):
         actions.update_texts(situation=made, banner="Second.", seen=seen)
     assert Situation.objects.get(pk=made.pk).banner == "Premier."
 
@@ -204,7 +205,7 @@ def test_the_phase_moves_once(made: Situation) -> None:
 def test_the_end_review_is_postponed_but_not_to_the_past(made: Situation) -> None:
     tomorrow = clock.today() + timedelta(days=1)
     assert actions.postpone_end_review(situation=made, day=tomorrow).end_review_on == tomorrow
-    with pytest.raises(rules.NotAllowedError):
+    with pytest.raises(NotAllowedError):
         actions.postpone_end_review(situation=made, day=clock.today() - timedelta(days=1))
 
 
@@ -223,11 +224,11 @@ def test_a_reminder_is_due_once_for_each_date() -> None:
 
 def test_a_closed_situation_changes_no_more() -> None:
     made = situations.closed()
-    with pytest.raises(rules.NotAllowedError):
+    with pytest.raises(NotAllowedError):
         actions.update_texts(situation=made, banner="Trop tard.")
-    with pytest.raises(rules.NotAllowedError):
+    with pytest.raises(NotAllowedError):
         actions.change_phase(situation=made, phase=Phase.BEFORE)
-    with pytest.raises(rules.NotAllowedError):
+    with pytest.raises(NotAllowedError):
         actions.postpone_end_review(situation=made, day=clock.today())
     again = actions.close(situation=made, by=accounts.coordinator(made.territory), report={"published": 4})
     assert (again.closed_by_id, again.report) == (made.closed_by_id, {})

@@ -7,6 +7,7 @@ from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.commons.moderation.actions import situation as moderation_situation
@@ -21,6 +22,8 @@ from boucle.commons.moderation.forms.situation import (
 from boucle.commons.moderation.views import situation_context
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
+from boucle.foundation.core.errors import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries, rules
 from boucle.foundation.situations.enums import Phase
 from boucle.foundation.situations.models import Situation
@@ -45,22 +48,23 @@ def create_situation(request: MemberRequest, slug: str) -> HttpResponse:
     if template is None and "template" not in request.GET and request.method != "POST":
         return render(request, "moderation/situation_templates.html", {"templates": queries.list_templates()})
     form = ActivateForm(
-        request.POST or None, initial=_build_initial(queries.build_template_fields(template, territory))
+        form_actions.get_post_data(request), initial=_build_initial(queries.build_template_fields(template, territory))
     )
-    if form.is_valid():
-        guests, key = form.cleaned_data["guests"], form.cleaned_data["form_key"]
-        fields = form.get_situation_fields()
-        try:
-            situation = moderation_situation.open_situation(
-                territory=territory, by=user, guests=guests, form_key=key, **fields
-            )
-        except ValidationError as error:
-            form.add_error(None, error.messages)
-        else:
-            messages.success(request, _("“%(name)s” is open.") % {"name": situation.name})
-            return redirect("moderation:situation", territory.slug, situation.slug)
-    status = 422 if form.is_bound else 200
-    return render(request, "moderation/situation_new.html", {"form": form, "template": template}, status=status)
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: moderation_situation.open_situation(
+            territory=territory,
+            by=user,
+            guests=data["guests"],
+            form_key=data["form_key"],
+            **form.get_situation_fields(),
+        ),
+        success=lambda situation: _("“%(name)s” is open.") % {"name": situation.name},
+        next_url=lambda situation: reverse("moderation:situation", args=[territory.slug, situation.slug]),
+        template="moderation/situation_new.html",
+        get_context=lambda: {"template": template},
+    )
 
 
 def _build_initial(fields: Any) -> dict[str, Any]:
@@ -75,7 +79,7 @@ def edit_situation(request: MemberRequest, slug: str, name: str) -> HttpResponse
     if situation.is_closed:
         return redirect("moderation:situation_public", territory.slug, situation.slug)
     form = TranslatedTextsForm(
-        request.POST or None,
+        form_actions.get_post_data(request),
         situation=situation,
         initial=build_initial_texts(situation) | {"seen": rules.get_version(situation)},
     )
@@ -90,7 +94,7 @@ def _save_texts(request: HttpRequest, form: TextsForm, situation: Situation, use
         moderation_situation.update_texts(
             situation=situation, by=user, seen=form.cleaned_data["seen"], **form.get_situation_fields()
         )
-    except rules.NotAllowedError as error:
+    except NotAllowedError as error:
         form.add_error(None, str(error))
         form_data = request.POST.copy()
         form_data["seen"] = rules.get_version(Situation.objects.get(pk=situation.pk))
@@ -118,8 +122,9 @@ def change_phase(request: MemberRequest, slug: str, name: str) -> HttpResponseRe
     situation = situation_context.get_own_situation_or_404(territory, name)
     form = PhaseForm(request.POST)
     if form.is_valid():
-        _run_with_message(
+        form_actions.run_with_message(
             request,
+            _("Done."),
             lambda: moderation_situation.change_phase(
                 situation=situation, by=user, phase=Phase(form.cleaned_data["phase"])
             ),
@@ -137,19 +142,9 @@ def postpone_end_review(request: MemberRequest, slug: str, name: str) -> HttpRes
     form = EndReviewForm(request.POST)
     if form.is_valid():
         day = form.cleaned_data["day"]
-        _run_with_message(
-            request, lambda: moderation_situation.postpone_end_review(situation=situation, by=user, day=day)
+        form_actions.run_with_message(
+            request, _("Done."), lambda: moderation_situation.postpone_end_review(situation=situation, by=user, day=day)
         )
     else:
         messages.error(request, _("Enter the end review date, for example 31/01/2027."))
     return redirect("moderation:situation", territory.slug, situation.slug)
-
-
-def _run_with_message(request: HttpRequest, action: Any) -> None:
-    # `form_actions.run_with_message` does not catch the NotAllowedError of `situations`, which is another class.
-    try:
-        action()
-    except rules.NotAllowedError as error:
-        messages.error(request, str(error))
-    else:
-        messages.success(request, _("Done."))

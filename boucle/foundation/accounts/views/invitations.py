@@ -5,6 +5,7 @@ from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
@@ -14,7 +15,7 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core.shortcuts import get_form_status
+from boucle.foundation.core.form_pages import get_form_status, get_post_data
 
 
 @member_view("GET", "POST")
@@ -25,14 +26,23 @@ def create_invitation(request: MemberRequest) -> HttpResponse:
     own = queries.list_scopes(user).filter(post="coordinator").first()
     if own is None:
         raise PermissionDenied(_("Only a coordinator can invite."))
-    form = forms.InviteForm(request.POST or None, user=user, initial={"territory": own.territory.name})
+    form = forms.InviteForm(get_post_data(request), user=user, initial={"territory": own.territory.name})
     if form.is_valid() and _submit_invitation(request, form):
         messages.success(
             request,
             _("The invitation for %(email)s is created. Check below that its email is sent.") % form.cleaned_data,
         )
         return redirect("accounts:people")
-    context: dict[str, object] = {"form": form, "places": places.order_by("name", "code")[: forms.MAX_SUGGESTED_PLACES]}
+    context: dict[str, object] = {
+        "form": form,
+        "places": places.order_by("name", "code")[: forms.MAX_SUGGESTED_PLACES],
+        "title": _("Invite somebody"),
+        "lede": _(
+            "They get a link that works once, for seven days. If the site cannot email it, you pass it on yourself."
+        ),
+        "submit_label": _("Send the invitation"),
+        "cancel_url": reverse("accounts:people"),
+    }
     if rules.can(user, Right.SEE, territory_id=own.territory_id, theme_id=None):
         context |= {"territory": own.territory, "candidates": queries.list_uninvited(own.territory, user)}
     return render(request, "accounts/invite.html", context, status=get_form_status(form))
@@ -72,7 +82,7 @@ def invitation_detail(request: HttpRequest, secret: str) -> HttpResponse:
 def _accept_as_member(request: HttpRequest, invitation: Invitation) -> HttpResponse:
     user = current_user.get_member(request)
     phone = user.phone or queries.get_invitee_details(invitation)["phone"]
-    form = forms.PhoneForm(request.POST if request.method == "POST" else None, initial={"phone": phone})
+    form = forms.PhoneForm(get_post_data(request), initial={"phone": phone})
     if form.is_valid():
         actions.update_profile(user=user, name=user.name, phone=form.cleaned_data["phone"] or phone)
         actions.accept_invitation(invitation_id=invitation.pk, user=user)
@@ -84,9 +94,8 @@ def _accept_as_member(request: HttpRequest, invitation: Invitation) -> HttpRespo
 
 
 def sign_up(request: HttpRequest, invitation: Invitation, *, needs_password: bool) -> HttpResponse:
-    form_data = request.POST if request.method == "POST" else None
     known = queries.get_invitee_details(invitation)
-    form = forms.JoinForm(form_data, email=invitation.email, needs_password=needs_password, initial=known)
+    form = forms.JoinForm(get_post_data(request), email=invitation.email, needs_password=needs_password, initial=known)
     if form.is_valid():
         data = form.cleaned_data
         user = actions.sign_up_with_invitation(

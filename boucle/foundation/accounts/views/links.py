@@ -8,7 +8,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts import actions, forms, rules
-from boucle.foundation.core.shortcuts import get_form_status
+from boucle.foundation.core.form_pages import get_form_status, get_post_data
 
 
 @never_cache
@@ -18,10 +18,9 @@ def sign_in_by_link(request: HttpRequest, secret: str) -> HttpResponse:
     link_user = rules.find_link_user(secret)
     if link_user is None:
         return render(request, "accounts/link_closed.html", status=410)
-    form_data = request.POST if request.method == "POST" else None
     is_first_administrator = link_user.is_staff and link_user.last_login is None
     form = forms.JoinForm(
-        form_data,
+        get_post_data(request),
         email=link_user.email,
         needs_password=is_first_administrator and not link_user.has_usable_password(),  # email is not set up yet
         initial={"name": link_user.name, "phone": link_user.phone},

@@ -12,7 +12,7 @@ from boucle.foundation.accounts.models import Invitation, Scope
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
-from boucle.foundation.core.shortcuts import get_form_status
+from boucle.foundation.core.form_pages import get_form_status, get_post_data
 
 PAGE_SIZE = 100
 
@@ -45,7 +45,7 @@ def edit_scope(request: MemberRequest, number: int) -> HttpResponse:
         actions.remove_scope(by=user, scope=scope)
         messages.success(request, _("The scope has been removed."))
         return redirect("accounts:people")
-    form = forms.RightsForm(request.POST or None, initial=forms.RightsForm.build_initial(scope))
+    form = forms.RightsForm(get_post_data(request), initial=forms.RightsForm.build_initial(scope))
     if form.is_valid() and _submit_rights(request, scope, form):
         messages.success(request, _("The rights have changed."))
         return redirect("accounts:people")

@@ -1,17 +1,19 @@
 """The user's own account: profile, scopes, absence and deletion."""
 
+from typing import Any
+
 from allauth.mfa.utils import is_mfa_enabled
-from django.contrib import messages
 from django.contrib.auth import logout
 from django.http import HttpResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import actions, forms, queries
 from boucle.foundation.accounts.views import sign_in
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
-from boucle.foundation.core.shortcuts import get_form_status
+from boucle.foundation.core.form_pages import form_page
 
 
 @member_view("GET")
@@ -34,12 +36,16 @@ def account_detail(request: MemberRequest) -> HttpResponse:
 def edit_profile(request: MemberRequest) -> HttpResponse:
     """Edit the user's name and phone number."""
     user = request.user
-    form = forms.ProfileForm(request.POST or None, initial={"name": user.name, "phone": user.phone})
-    if form.is_valid():
-        actions.update_profile(user=user, **form.cleaned_data)
-        messages.success(request, _("Your name and phone number are saved."))
-        return redirect("accounts:space")
-    return render(request, "accounts/name.html", {"form": form}, status=get_form_status(form))
+    return form_page(
+        request,
+        forms.ProfileForm,
+        form_options={"initial": {"name": user.name, "phone": user.phone}},
+        save=lambda data: actions.update_profile(user=user, **data),
+        success=_("Your name and phone number are saved."),
+        next_url=reverse("accounts:space"),
+        title=_("My name and phone number"),
+        cancel_url=reverse("accounts:space"),
+    )
 
 
 @member_view("GET", "POST")
@@ -47,29 +53,39 @@ def edit_absence(request: MemberRequest) -> HttpResponse:
     """Set or end the user's absence."""
     user = request.user
     held = queries.list_scopes(user).filter(absent_until__gte=clock.today()).first()
-    form_data = request.POST if request.method == "POST" else None
-    form = forms.AbsenceForm(form_data, initial={"until": held and held.absent_until})
-    if form.is_valid():
-        actions.set_absence(user=user, until=form.cleaned_data["until"])
-        messages.success(
-            request,
-            _("Your absence has been recorded.")
-            if form.cleaned_data["until"]
-            else _("Your absence has been cancelled."),
-        )
-        return redirect("accounts:space")
-    return render(request, "accounts/absence.html", {"form": form}, status=get_form_status(form))
+
+    def save(data: dict[str, Any]) -> str:
+        actions.set_absence(user=user, until=data["until"])
+        return _("Your absence has been recorded.") if data["until"] else _("Your absence has been cancelled.")
+
+    return form_page(
+        request,
+        forms.AbsenceForm,
+        form_options={"initial": {"until": held and held.absent_until}},
+        save=save,
+        success=str,
+        next_url=reverse("accounts:space"),
+        title=_("My absence"),
+        cancel_url=reverse("accounts:space"),
+    )
 
 
 @member_view("GET", "POST")
 def delete_account(request: MemberRequest) -> HttpResponse:
     """Erase the user's account after confirmation."""
-    user = request.user
-    form_data = request.POST if request.method == "POST" else None
-    form = forms.DeleteAccountForm(form_data)
-    if form.is_valid():
-        actions.erase_account(user=user)
+
+    def sign_out(_result: object) -> HttpResponse:
         logout(request)
         return sign_in.clear_site_data(request, render(request, "accounts/deleted.html"))
-    context = {"form": form, "orphans": queries.list_solely_coordinated(user)}
-    return render(request, "accounts/delete.html", context, status=get_form_status(form))
+
+    return form_page(
+        request,
+        forms.DeleteAccountForm,
+        save=lambda data: actions.erase_account(user=request.user),
+        next_url=sign_out,
+        template="accounts/delete.html",
+        title=_("Delete my account"),
+        cancel_url=reverse("accounts:space"),
+        guards_enter=True,
+        orphans=queries.list_solely_coordinated(request.user),
+    )

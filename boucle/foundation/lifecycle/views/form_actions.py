@@ -1,67 +1,20 @@
 """Run an action from a view, turning its errors into form errors or flash messages."""
 
-from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Any, Protocol, TypeVar
+from collections.abc import Callable
+from typing import Any
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.forms import BaseForm
-from django.http import HttpRequest, HttpResponse, HttpResponseRedirect, QueryDict
-from django.shortcuts import render
+from django.http import HttpRequest
 
-from boucle.foundation.core import shortcuts
-from boucle.foundation.lifecycle.rules import NotAllowedError, StaleError
+from boucle.foundation.core import form_pages
+from boucle.foundation.core.errors import NotAllowedError
 
-if TYPE_CHECKING:
-    from django_stubs_ext import StrOrPromise
-
-STATUS_INVALID, STATUS_CONFLICT = 422, 409
-get_form_status = shortcuts.get_form_status  # defined in `core`, because `accounts` cannot import this package
-
-Result = TypeVar("Result")
-
-
-class Renderer(Protocol):
-    """`django.shortcuts.render`, or a package's wrapper that adds its tabs and layout."""
-
-    def __call__(
-        self, request: HttpRequest, template: str, context: dict[str, Any], /, *, status: int
-    ) -> HttpResponse: ...
-
-
-def get_post_data(request: HttpRequest) -> QueryDict | None:
-    return request.POST if request.method == "POST" else None
-
-
-def form_page(
-    request: HttpRequest,
-    form: BaseForm | Callable[..., BaseForm],
-    *,
-    save: Callable[[dict[str, Any]], Result],
-    next_url: str | Callable[[Result], str | HttpResponse],
-    success: "StrOrPromise | Callable[[Result], str]" = "",
-    form_options: Mapping[str, Any] | None = None,
-    template: str = "site/form.html",
-    renderer: Renderer = render,
-    get_context: Callable[[], Mapping[str, Any]] = dict,
-    **context: Any,
-) -> HttpResponse:
-    """Show a form. Once it is valid, call `save` with its cleaned data, flash `success` and redirect.
-
-    `form` is a class, or an instance if `save` needs its methods. `success` and `next_url` may be functions of
-    `save`'s result, and `next_url` may return the redirect itself. The errors that `save` raises are shown on the form.
-    `get_context` is called only if the page is shown. The default template reads `title`, `lede`, `submit_label`,
-    `cancel_url` and `guards_enter` from `context`.
-    """
-    data = {"data": request.POST, "files": request.FILES} if request.method == "POST" else {}
-    bound = form if isinstance(form, BaseForm) else form(**data, **(form_options or {}))
-    results: list[Result] = []
-    if not run_form_action(bound, lambda: results.append(save(bound.cleaned_data))):
-        return renderer(request, template, {"form": bound, **context, **get_context()}, status=get_form_status(bound))
-    if message := success(results[0]) if callable(success) else success:
-        messages.success(request, message)
-    target = next_url(results[0]) if callable(next_url) else next_url
-    return HttpResponseRedirect(target) if isinstance(target, str) else target
+# Defined in `core`, because `accounts` cannot import this package.
+STATUS_INVALID, STATUS_CONFLICT = form_pages.STATUS_INVALID, form_pages.STATUS_CONFLICT
+form_page, run_form_action = form_pages.form_page, form_pages.run_form_action
+get_post_data, get_form_status = form_pages.get_post_data, form_pages.get_form_status
 
 
 def clean_or_refuse(form: BaseForm) -> dict[str, Any]:
@@ -69,25 +22,6 @@ def clean_or_refuse(form: BaseForm) -> dict[str, Any]:
     if not form.is_valid():
         raise NotAllowedError(" ".join(str(error) for errors in form.errors.values() for error in errors))
     return form.cleaned_data
-
-
-def run_form_action(form: Any, action: Callable[[], object]) -> bool:
-    """Run the action if the form is valid, and return whether it succeeded.
-
-    The action's errors are added to the form.
-    """
-    if not form.is_valid():
-        return False
-    try:
-        action()
-    except NotAllowedError as error:
-        form.status = STATUS_CONFLICT if isinstance(error, StaleError) else STATUS_INVALID
-        form.add_error(None, str(error))
-        return False
-    except ValidationError as error:
-        form.add_error(None, error.messages)
-        return False
-    return True
 
 
 def run_with_message(request: HttpRequest, success_message: str, action: Callable[[], object]) -> bool:

@@ -7,10 +7,17 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.views import administrator
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.fields import LineField, ListField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.enums import Dataset
 from boucle.site.setup.datasets import queries
 from boucle.site.setup.datasets.actions import queue
+
+
+class LoadForm(ButtonForm):
+    download = ListField()
+    upload = LineField()
 
 
 @member_view("GET", "POST")
@@ -25,15 +32,16 @@ def dataset_list(request: MemberRequest) -> HttpResponse:
             "missing": [state.dataset for state in states if not (state.is_present or state.is_busy)],
         }
         return render(request, "site/setup/datasets.html", context)
+    data = LoadForm.parse(request)
     for dataset in (state.dataset for state in states):
-        if dataset in request.POST.getlist("download") or dataset == request.POST.get("upload"):
-            _request_load(request, dataset)
+        if dataset in data["download"] or dataset == data["upload"]:
+            _request_load(request, dataset, is_upload=bool(data["upload"]))
     return redirect("site:datasets")
 
 
-def _request_load(request: HttpRequest, dataset: Dataset) -> None:
+def _request_load(request: HttpRequest, dataset: Dataset, *, is_upload: bool) -> None:
     file = request.FILES.get("file")
-    if "upload" in request.POST and not (file and file.size):
+    if is_upload and not (file and file.size):
         messages.error(request, _("Choose a file."))
     elif file and (file.size or 0) > queue.MAX_FILE_BYTES:
         messages.error(request, _("The file is larger than %(size)d MB.") % {"size": queue.MAX_FILE_BYTES // 10**6})

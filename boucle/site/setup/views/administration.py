@@ -9,9 +9,15 @@ from django.views.decorators.http import require_http_methods, require_safe
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.administrator import administrator_required
-from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.fields import FlagField, IdField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.running.backups import archive, dump, retention
+
+
+class RoleForm(ButtonForm):
+    member = IdField()
+    grant = FlagField()
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -47,7 +53,8 @@ def administrator_list(request: HttpRequest) -> HttpResponse:
     """Grant or revoke the administrator role. Users cannot change their own role, so one administrator remains."""
     others = User.objects.filter(is_active=True).exclude(pk=request.user.pk or 0).order_by("-is_staff", "name", "email")
     if request.method == "POST":
-        member = or_404(others.filter(pk=get_post_int(request, "member")).first())
-        accounts_actions.set_administrator(user=member, is_administrator="grant" in request.POST)
+        data = RoleForm.parse(request)
+        member = or_404(others.filter(pk=data["member"]).first())
+        accounts_actions.set_administrator(user=member, is_administrator=data["grant"])
         return redirect("site:administrators")
     return render(request, "site/setup/administrators.html", {"members": others})

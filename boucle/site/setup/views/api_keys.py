@@ -12,9 +12,14 @@ from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.models import ApiKey
 from boucle.commons.opendata.rules import ImportRefusedError
 from boucle.foundation.accounts.views.administrator import administrator_required
-from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
+
+
+class RevokeForm(ButtonForm):
+    revoke = TextField()
 
 
 class KeyForm(forms.Form):
@@ -34,9 +39,9 @@ class KeyForm(forms.Form):
 @administrator_required
 def key_list(request: HttpRequest) -> HttpResponse:
     """List the API keys, revoke one, or create one and show its secret once."""
-    if "revoke" in request.POST:
+    if name := RevokeForm.parse(request)["revoke"]:
         with suppress(ImportRefusedError):  # already revoked
-            keys.revoke_key(name=request.POST["revoke"])
+            keys.revoke_key(name=name)
         return redirect("site:api_keys")
     form, secret = KeyForm(form_actions.get_post_data(request)), ""
     if form.is_valid():

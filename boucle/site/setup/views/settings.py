@@ -7,7 +7,8 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.http.request import split_domain_port
-from django.shortcuts import redirect, render
+from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.debug import sensitive_post_parameters
@@ -25,7 +26,7 @@ from boucle.foundation.running.queries import stored_settings
 from boucle.foundation.running.queries.mail_server import MailServerError, get_password_warning
 from boucle.foundation.running.views import TEST_EMAIL_TIMEOUT_SECONDS
 from boucle.foundation.sms import backends
-from boucle.foundation.sms.actions import outcome, rehearse
+from boucle.foundation.sms.actions import outcome, receive, rehearse
 from boucle.foundation.sms.backends.base import GatewayError
 from boucle.site.setup import forms, queries
 
@@ -74,7 +75,7 @@ def _connect_gateway(request: HttpRequest, form: forms.SettingsForm) -> str:
     if not set(form.changed_data) <= SMS_COST_FIELDS:
         rehearse.forget_gateway()
     try:
-        backends.get_backend().register_webhook()
+        receive.register_webhook()
     except GatewayError as error:
         message = _("The gateway will not report deliveries or replies: %(reason)s.")
         messages.warning(request, message % {"reason": form.replace_variables_with_labels(str(error))})
@@ -107,10 +108,16 @@ def edit_settings(request: HttpRequest, key: str) -> HttpResponse:
     """Edit one group of site-wide settings."""
     page = or_404(PAGES.get(key))
     form = page.form_class(form_actions.get_post_data(request), request.FILES or None)
-    if form.is_valid():
-        save_settings(values=form.get_values())
-        return redirect(page.after_save(request, form))
     is_generic = key == "sms" and backends.get_backend_name() in ("generic", "kannel")
-    webhook = backends.build_webhook_url() if is_generic else ""
-    context = {"page": page, "form": form, "webhook": webhook, "is_sms": key == "sms"}
-    return render(request, "site/setup/settings.html", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: save_settings(values=form.get_values()),
+        next_url=lambda _saved: redirect(page.after_save(request, form)),
+        template="site/setup/settings.html",
+        title=page.title,
+        submit_label=page.button,
+        cancel_url=reverse("site:setup"),
+        webhook=backends.build_webhook_url() if is_generic else "",
+        is_sms=key == "sms",
+    )

@@ -4,7 +4,8 @@ from typing import Any
 
 from django import forms
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods
@@ -55,8 +56,12 @@ def edit_themes(request: HttpRequest, slug: str = "") -> HttpResponse:
         form_actions.run_with_message(request, _("The theme is deleted."), lambda: themes.delete_theme(theme=theme))
         return redirect("site:themes")
     form = ThemeForm(form_actions.get_post_data(request), instance=theme)
-    if form_actions.run_form_action(form, lambda: themes.save_theme(theme=form.instance)):
-        return redirect("site:themes")
-    roots = [] if theme else Theme.objects.filter(parent=None).prefetch_related("children")
-    context = {"form": form, "theme": theme, "roots": roots}
-    return render(request, "site/setup/themes.html", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: themes.save_theme(theme=form.instance),
+        next_url=reverse("site:themes"),
+        template="site/setup/themes.html",
+        theme=theme,
+        roots=Theme.objects.filter(parent=None).prefetch_related("children"),
+    )
