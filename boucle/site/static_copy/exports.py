@@ -99,7 +99,7 @@ class _SiteCopy:
         engine.replace_forms(page, "", "")
         home_main = page.find(".//main")
         home_main.getparent().replace(home_main, main)
-        page.find(".//title").text = f"{engine.get_text(main.find('h1'))} · {self.territory.name}"
+        page.find(".//title").text = f"{engine.get_text(main.find('.//h1'))} · {self.territory.name}"
         return self._convert_to_static(page, url, self.home, has_own_forms=True)
 
     def _convert_to_static(self, page: Any, url: str, live_url: str, *, has_own_forms: bool = False) -> bytes:

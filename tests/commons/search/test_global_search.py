@@ -21,9 +21,11 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
+from boucle.site import queries as site_queries
 from config.translations import insert_no_break_spaces
 from tests import scenes
 from tests.factories import contributions, library, search
+from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
 ATOM = "{http://www.w3.org/2005/Atom}"
@@ -237,7 +239,9 @@ def test_query_count_does_not_grow_with_kinds(some: Territory, django_assert_max
     for number in range(8):
         library.article(territory=some, title=f"Eau {number}")
     search.work()
-    banner.list_banner_alerts(Territory.objects.get(pk=some.pk))  # the layout loads them once per revision
+    home = Territory.objects.get(pk=some.pk)
+    banner.list_banner_alerts(home)  # the layout loads alerts and crises once per revision
+    site_queries.rank_situations(home, home)
     by_words = {"?q=eau": 12, "?q=eau&vue=dates&tri=pertinence": 10, "?q=eau+clé+introuvable": 15}
     of_one_kind = {"?q=eau&quoi=sheet": 13, "?q=eau+clé+introuvable&quoi=sheet": 18}
     for query, most in {"": 7, "?vue=dates": 10, **by_words, **of_one_kind}.items():
@@ -298,3 +302,11 @@ def test_an_export_resumes_where_a_long_scan_ended(place: Territory, monkeypatch
         monkeypatch.setattr(records, size, 1)
     table = b"".join(Client().get(f"/t/{place.slug}/search/?moment=after&format=csv"))
     assert [row["title"] for row in csv.DictReader(io.StringIO(table.decode()))] == ["La plus ancienne"]
+
+
+def test_an_empty_search_offers_to_drop_its_filters_only_if_it_has_some(some: Territory) -> None:
+    def links(query: str) -> list[str]:
+        return read_main(Client().get(f"/t/{some.slug}/search/?q=zzzz{query}")).names("link")
+
+    assert "Même recherche, sans filtre" in links("&quoi=sheet")
+    assert "Même recherche, sans filtre" not in links("")

@@ -163,11 +163,11 @@ def test_an_ambiguous_place_shows_the_candidates(client: Client) -> None:
 
 def test_row_numbers_continue_across_pages(more_than_a_page: list[str], client: Client) -> None:
     first = page(client)
-    assert "1 à 20 sur 21" in first
+    assert "1 à 12 sur 21" in first
     following = re.search(r'href="(\?[^"]+)" rel="next">Suivante</a>', first)
     assert following is not None
     second = client.get(LIST + following[1].replace("&amp;", "&"), headers={"accept-language": "fr"}).content.decode()
-    assert "21 à 21 sur 21" in second.replace("\xa0", " ")
+    assert "13 à 21 sur 21" in second.replace("\xa0", " ")
     assert '<li id="f21">' in second
     assert "Précédente" in second
     assert set(titles(first)) | set(titles(second)) == set(more_than_a_page)
@@ -280,7 +280,7 @@ def test_a_list_takes_a_fixed_number_of_queries(
         page(client)
     initiatives_factories.several(lyon, 15)
     with django_assert_max_num_queries(17):
-        assert len(titles(page(client))) == 17
+        assert len(titles(page(client))) == 12
 
 
 def test_the_heading_states_what_and_where_in_plain_words(lyon: Territory) -> None:

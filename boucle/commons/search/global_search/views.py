@@ -71,10 +71,12 @@ def _build_search_context(search_filter: GlobalFilter, warnings: list[str]) -> d
     months = histogram.build_histogram(search_filter, text_matches) if by_date else None
     is_public = search_filter.situation is None or search_filter.situation.nature in PUBLIC_NATURES
     return {
-        "search_filter": search_filter,
+        "asked": search_filter,
         "place": search_filter.territory,
-        "warnings": warnings,
+        "filter_errors": warnings,
         "page": page,
+        "rows": page.rows,
+        "has_filters": search_filter.changed(q="").is_narrowed,
         "facets": facets,
         "total": _count_total(search_filter, facets, page.batch),
         "order": _("most relevant first") if search_filter.sort == Sort.RELEVANCE else _("most recently checked first"),

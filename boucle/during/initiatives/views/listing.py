@@ -23,6 +23,7 @@ from boucle.foundation.situations.views import layout
 
 KIND = "initiative"
 MAP_ROUTES = maps_views.MapRoutes("initiatives:clusters", "initiatives:fiche", "initiatives:card")
+PAGE_SIZE = 12  # about five phone screens
 DISPLAY_MODES = {"liste": _("List"), "tableau": _("Table"), "carte": _("Map")}
 EXPORT_FORMATS = (("csv", _("CSV (spreadsheet)")), ("geojson", _("GeoJSON (map)")), ("atom", _("Atom (follow)")))
 
@@ -55,7 +56,7 @@ def _negotiate_format(request: HttpRequest) -> str:
 
 
 def build_list_context(search_filter: filters.Filter, warnings: list[str], params: QueryDict) -> dict[str, Any]:
-    page = pagination.get_page(search_filter)
+    page = pagination.get_page(search_filter.changed(size=PAGE_SIZE))
     numbered = pagination.number_page(page, params)
     view = search_filter.view or "liste"
     has_map = page.rows and view != "tableau"
