@@ -6,6 +6,19 @@ from django import forms
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.fields import IdField, LineField, TextField
+from boucle.foundation.core.forms import ButtonForm
+
+
+class CommandForm(ButtonForm):
+    """What any button of a task posts. A note is read here too, to look for danger in it even if it is refused."""
+
+    do = LineField()
+    task = IdField()
+    seen = LineField()
+    next = LineField()
+    evidence = TextField()
+    reason = TextField()
 
 
 class EvidenceForm(forms.Form):

@@ -19,7 +19,6 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import attachments, clock, page_cache
-from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contact
@@ -29,7 +28,7 @@ from boucle.foundation.live import views as live_views
 from boucle.foundation.situations.views import layout
 from boucle.foundation.tasks import actions, queries, rules
 from boucle.foundation.tasks.enums import TaskStatus
-from boucle.foundation.tasks.forms import AssignForm, EvidenceForm, ReasonForm
+from boucle.foundation.tasks.forms import AssignForm, CommandForm, EvidenceForm, ReasonForm
 from boucle.foundation.tasks.models import Task
 
 RECENT_PERIOD = timedelta(days=14)
@@ -70,12 +69,12 @@ def task_detail(request: MemberRequest, uid: UUID) -> HttpResponse:
 @member_view("POST")
 def update_task(request: MemberRequest, uid: UUID) -> HttpResponseBase:
     """Start, finish, drop, reopen or assign a task, then redirect back."""
-    task = _get_visible_task_or_404(request, uid)
-    _forward_alarming_note(request, task)
-    action = request.POST.get("do", "")
+    task, command = _get_visible_task_or_404(request, uid), CommandForm.parse(request)
+    _forward_alarming_note(request, task, command)
+    action, next_url = command["do"], _get_redirect_url(request, task, command["next"])
     if action not in TASK_ACTIONS:
         messages.error(request, _("Unknown command: go back to the task and try again."))
-        return redirect(_get_redirect_url(request, task))
+        return redirect(next_url)
     form = _build_action_form(action, task, request.POST)
     if form is not None and not form.is_valid():
         return _render_task(request, task, form)
@@ -83,8 +82,8 @@ def update_task(request: MemberRequest, uid: UUID) -> HttpResponseBase:
     try:
         with transaction.atomic():
             # On an ended task, check the version only to reopen it. Other actions cannot change its status.
-            if "seen" in request.POST and (task.is_open or action == "reopen"):
-                actions.check_unchanged(task=task, by=user, seen=request.POST["seen"])
+            if command["seen"] and (task.is_open or action == "reopen"):
+                actions.check_unchanged(task=task, by=user, seen=command["seen"])
             TASK_ACTIONS[action](task, user, form.cleaned_data if form else {})
     except rules.TaskChangedError as error:
         messages.error(request, str(error))
@@ -95,11 +94,7 @@ def update_task(request: MemberRequest, uid: UUID) -> HttpResponseBase:
         if live_views.is_background_write(request):
             return live_views.acknowledge(str(error))
         messages.error(request, str(error))
-    return (
-        live_views.acknowledge()
-        if live_views.is_background_write(request)
-        else redirect(_get_redirect_url(request, task))
-    )
+    return live_views.acknowledge() if live_views.is_background_write(request) else redirect(next_url)
 
 
 @member_view("POST")
@@ -143,15 +138,16 @@ def contact_task_list(request: HttpRequest, token: str) -> HttpResponseBase:
 
 
 def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
-    task = queries.list_contact_tasks(contact).filter(pk=get_post_int(request, "task")).first()
-    action, note = request.POST.get("do"), request.POST.get("evidence", "")
+    command = CommandForm.parse(request)
+    task = queries.list_contact_tasks(contact).filter(pk=command["task"]).first()
+    action, note = command["do"], command["evidence"]
     target = TaskStatus.DONE if action == "finish" else TaskStatus.UNDER_WAY
     error = ""
     try:
         if task is None:
             raise NotAllowedError(_("Unknown command: go back to the task and try again."))
         if action != "fail" or not task.is_open:  # `report_failure` forwards the note itself
-            _forward_alarming_note(request, task)
+            _forward_alarming_note(request, task, command)
         if action == "fail":
             actions.report_failure(task=task, contact=contact, note=note)
         else:
@@ -171,8 +167,8 @@ def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
     return redirect(request.path)
 
 
-def _forward_alarming_note(request: HttpRequest, task: Task) -> None:
-    if actions.forward_alarming_note(task=task, note=request.POST.get("evidence") or request.POST.get("reason", "")):
+def _forward_alarming_note(request: HttpRequest, task: Task, command: dict[str, Any]) -> None:
+    if actions.forward_alarming_note(task=task, note=command["evidence"] or command["reason"]):
         messages.warning(request, _("If anyone is in danger, call 112 now. Your note is passed to the crisis room."))
 
 
@@ -218,7 +214,6 @@ def _get_visible_task_or_404(request: HttpRequest, uid: UUID) -> Task:
     return task
 
 
-def _get_redirect_url(request: HttpRequest, task: Task) -> str:
-    url = request.POST.get("next", "")
+def _get_redirect_url(request: HttpRequest, task: Task, url: str) -> str:
     is_safe = url_has_allowed_host_and_scheme(url, {request.get_host()}, require_https=request.is_secure())
     return url if url and is_safe else reverse("tasks:task", args=[task.uid])

@@ -12,7 +12,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from boucle.during.watch.enums import Origin
 from boucle.during.watch.log import display, views
 from boucle.during.watch.log.actions import annotations, submission
-from boucle.during.watch.log.forms import EntryForm
+from boucle.during.watch.log.forms import AcknowledgeForm, EntryForm, StrikeForm
 from boucle.during.watch.models import LogEntry, LogFile
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import attachments as core_attachments
@@ -65,13 +65,12 @@ def entry_detail(request: HttpRequest, number: int, line: int) -> HttpResponseBa
 
 
 def _strike_and_correct(request: HttpRequest, ctx: RoomContext, entry: LogEntry, form: EntryForm) -> None:
-    correction = None
-    if "corrected" in request.POST:
+    data, correction = StrikeForm.parse(request), None
+    if data["corrected"]:
         if not form.is_valid():
             raise NotAllowedError(form.format_errors())
         correction = form.build_draft()
-    reason = request.POST.get("why", "")
-    annotations.strike_entry(entry=entry, user=ctx.user, role=ctx.role, reason=reason, correction=correction)
+    annotations.strike_entry(entry=entry, user=ctx.user, role=ctx.role, reason=data["why"], correction=correction)
 
 
 def _build_correction_initial(entry: LogEntry) -> dict[str, Any]:
@@ -99,7 +98,7 @@ def _render_entry(
         .values_list("signal", flat=True)
         .first(),
         "error_message": error_message,
-        "why": request.POST.get("why", ""),
+        "why": StrikeForm.parse(request)["why"],
     }
     return render_room(request, ctx, "watch/log/entry.html", context, status=status)
 
@@ -109,14 +108,14 @@ def _render_entry(
 def acknowledge_entry(request: HttpRequest, number: int) -> HttpResponseBase:
     """Acknowledge the log entry numbered `line`, then redirect to it in the filtered log."""
     ctx = get_room_context(request, number)
-    value = request.POST.get("line", "")
-    if not value:
+    data = AcknowledgeForm.parse(request)
+    if not data["line"]:
         return redirect("watch:log", number)
-    entry = _get_entry_or_404(ctx, parse_int(value, 0))
+    entry = _get_entry_or_404(ctx, parse_int(data["line"], 0))
     form_actions.run_with_message(
         request, "", lambda: annotations.acknowledge_entry(entry=entry, user=ctx.user, role=ctx.role)
     )
-    query = request.POST.get("query", "")
+    query = data["query"]
     return redirect(reverse("watch:log", args=[number]) + (f"?{query}" if query else "") + f"#ligne-{entry.number}")
 
 

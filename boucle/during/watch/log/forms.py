@@ -12,7 +12,8 @@ from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import LogEntry, Room, Signal
 from boucle.foundation.core import ids, text
 from boucle.foundation.core.attachments import Attachment
-from boucle.foundation.core.fields import DateTimeField, LineField, TextField
+from boucle.foundation.core.fields import DateTimeField, FlagField, LineField, TextField
+from boucle.foundation.core.forms import ButtonForm
 
 MAX_ROLES = 20
 MAX_LENGTH_ERROR = gettext_lazy("This is too long: %(limit_value)d characters at most.")
@@ -103,3 +104,13 @@ class EntryForm(forms.Form):
     def format_errors(self) -> str:
         errors: Iterable[Any] = self.errors.values()
         return " ".join(dict.fromkeys(str(message) for each in errors for message in each))
+
+
+class StrikeForm(ButtonForm):
+    why = LineField()
+    corrected = FlagField()
+
+
+class AcknowledgeForm(ButtonForm):
+    line = LineField()
+    query = LineField()  # the log's filters, to return to

@@ -12,7 +12,8 @@ from boucle.during.watch.neighbour_sites import engine
 from boucle.during.watch.resources.forms import MAX_QUANTITY
 from boucle.during.watch.workspace.forms import KeyedForm
 from boucle.foundation.core import http_client
-from boucle.foundation.core.fields import LineField, PhoneField
+from boucle.foundation.core.fields import IdField, LineField, PhoneField
+from boucle.foundation.core.forms import ButtonForm
 
 
 class SiteForm(forms.Form):
@@ -55,6 +56,10 @@ class AskForm(KeyedForm):
         field = self.fields["neighbour"]
         assert isinstance(field, forms.ModelChoiceField)
         field.queryset = NeighbourSite.objects.filter(territory=territory_id, is_on=True).only("name")
+
+
+class AnswerForm(ButtonForm):
+    request = IdField()
 
 
 class StepForm(forms.Form):

@@ -18,12 +18,11 @@ from boucle.during.watch.neighbour_sites import forms, queries
 from boucle.during.watch.neighbour_sites.actions import requests, sites
 from boucle.during.watch.sources import coverage
 from boucle.during.watch.sources.actions.sources import check_manage_sources
-from boucle.during.watch.views import get_room_context, render_room, room_view
+from boucle.during.watch.views import build_page_context, get_room_context, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -48,22 +47,24 @@ def room_site_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show the neighbouring sites in a crisis; POST requests a resource or answers a request."""
     ctx = get_room_context(request, number)
     territory = ctx.room.situation.territory
-    if "request" in request.POST:
+    if forms.AnswerForm.parse(request)["request"] is not None:
         return _take_step(request, territory, ctx.room)
-    form = forms.AskForm(form_actions.get_post_data(request), territory_id=territory.pk)
-    if form_actions.run_form_action(
-        form, lambda: requests.create_request(room=ctx.room, user=ctx.user, **form.cleaned_data)
-    ):
-        return redirect(request.path)
-    context = {**_build_context(request, territory, ctx.room), "form": form}
-    status = form_actions.get_form_status(form)
-    return render_room(request, ctx, "watch/neighbour_sites/room.html", context, status=status)
+    return form_actions.form_page(
+        request,
+        forms.AskForm,
+        form_options={"territory_id": territory.pk},
+        save=lambda data: requests.create_request(room=ctx.room, user=ctx.user, **data),
+        next_url=request.path,
+        template="watch/neighbour_sites/room.html",
+        get_context=lambda: _build_context(request, territory, ctx.room),
+        **build_page_context(ctx),
+    )
 
 
 def _take_step(request: HttpRequest, territory: Territory, room: Room | None) -> HttpResponseBase:
     user, form = request.user, forms.StepForm(request.POST)
     assert isinstance(user, User)
-    found = get_object_or_404(queries.select_requests(territory, room), pk=get_post_int(request, "request"))
+    found = get_object_or_404(queries.select_requests(territory, room), pk=forms.AnswerForm.parse(request)["request"])
     if form.is_valid():
         form_actions.run_with_message(
             request, "", lambda: requests.take_step(request=found, room=room, user=user, **form.cleaned_data)
@@ -113,16 +114,25 @@ def edit_site(request: HttpRequest, slug: str, number: int | None = None) -> Htt
     own = NeighbourSite.objects.filter(territory=territory)
     site = NeighbourSite(territory=territory) if number is None else get_object_or_404(own, pk=number)
     initial = {name: getattr(site, name) for name in forms.SiteForm.base_fields}
-    form = forms.SiteForm(form_actions.get_post_data(request), initial=initial)
-    if form.is_valid():
-        for name, value in form.cleaned_data.items():
+
+    def save(data: dict[str, Any]) -> None:
+        for name, value in data.items():
             setattr(site, name, value)
-    if form_actions.run_form_action(form, lambda: sites.save_site(site=site, user=user)):
-        messages.success(request, _("“%(name)s” is updated.") % {"name": site.name})
-        return redirect("watch:neighbour_site", slug, site.pk)
-    own_url = str(settings.ORIGIN).rstrip("/") + reverse("site:territory", args=[slug])
-    context = {"place": territory, "form": form, "own_url": own_url, "key": initial["key"]}
-    return render(request, "watch/neighbour_sites/form.html", context, status=form_actions.get_form_status(form))
+        sites.save_site(site=site, user=user)
+
+    return form_actions.form_page(
+        request,
+        forms.SiteForm,
+        form_options={"initial": initial},
+        save=save,
+        success=lambda _saved: _("“%(name)s” is updated.") % {"name": site.name},
+        next_url=lambda _saved: reverse("watch:neighbour_site", args=[slug, site.pk]),
+        template="watch/neighbour_sites/form.html",
+        title=_("Neighbouring site"),
+        cancel_url=reverse("watch:neighbour_sites", args=[slug]),
+        own_url=str(settings.ORIGIN).rstrip("/") + reverse("site:territory", args=[slug]),
+        key=initial["key"],
+    )
 
 
 @csrf_exempt  # the shared key authenticates, and no cookie is read

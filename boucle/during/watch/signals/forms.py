@@ -1,11 +1,14 @@
-"""Form for a phone call or a field report entered by an agent."""
+"""Forms to enter a phone call or a field report, and to triage a signal."""
+
+from typing import Any
 
 from django import forms
 from django.utils.translation import gettext_lazy
 
 from boucle.during.watch.enums import Origin
 from boucle.foundation.core import ids
-from boucle.foundation.core.fields import LineField, TextField, UncheckedPhoneField
+from boucle.foundation.core.fields import FlagField, IdField, LineField, TextField, UncheckedPhoneField
+from boucle.foundation.core.forms import ButtonForm
 
 
 class CallForm(forms.Form):
@@ -26,3 +29,32 @@ class CallForm(forms.Form):
     )
     is_urgent = forms.BooleanField(label=gettext_lazy("Somebody is, or may be, in danger"), required=False)
     key = forms.UUIDField(widget=forms.HiddenInput, initial=ids.uuid7, required=False)
+    log = FlagField(widget=forms.HiddenInput, required=False)
+
+
+class TriageForm(ButtonForm):
+    """Corrections to a signal, and `back`, the query string of the queue. Only posted fields are returned."""
+
+    reading = LineField()
+    topic = LineField()
+    urgency = LineField()
+    title = LineField()
+    place = LineField()
+    point = LineField()
+    back = LineField()
+
+    def clean(self) -> dict[str, Any]:
+        return {name: value for name, value in self.cleaned_data.items() if name in self.data}
+
+
+class CommandForm(ButtonForm):
+    do = LineField()
+    message = IdField()
+    other = IdField()
+    key = LineField()
+    text = TextField()
+    title = LineField()
+    to = LineField()
+    place = LineField()
+    at = LineField()
+    outcome = LineField()

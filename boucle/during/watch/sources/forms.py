@@ -7,7 +7,8 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from boucle.during.watch.enums import SourceType
-from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.fields import FlagField, IdField, LineField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -33,7 +34,9 @@ class SourceForm(forms.Form):
         label=pgettext_lazy("source", "Name"), max_length=120, error_messages={"required": _("Enter a name.")}
     )
     address = forms.URLField(max_length=500, assume_scheme="https", widget=forms.HiddenInput)
-    variety = forms.ChoiceField(choices=[(each.value, each.label) for each in PASTED_TYPES], widget=forms.HiddenInput)
+    variety = forms.TypedChoiceField(
+        coerce=SourceType, choices=[(each.value, each.label) for each in PASTED_TYPES], widget=forms.HiddenInput
+    )
     query = LineField(max_length=120, required=False, widget=forms.HiddenInput)
 
 
@@ -58,3 +61,14 @@ class MessageImportForm(forms.Form):
         field = self.fields["situation"]
         assert isinstance(field, forms.ModelChoiceField)
         field.queryset = situations_queries.list_own_situations(territory).filter(closed_at=None)
+
+
+class CommandForm(ButtonForm):
+    """The buttons of the pages of sources, gauges and triggers."""
+
+    do = LineField()
+    worsening = IdField()
+    trigger = IdField()
+    preset = LineField()
+    api_key = LineField()
+    search = FlagField()

@@ -5,6 +5,7 @@ from typing import Any
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST
@@ -17,7 +18,7 @@ from boucle.during.watch.sources import coverage, discovery, error_messages, foo
 from boucle.during.watch.sources.actions import file_import
 from boucle.during.watch.sources.actions import sources as sources_actions
 from boucle.during.watch.sources.fetchers import FetchError
-from boucle.during.watch.sources.forms import MessageImportForm, SourceForm, SourceUrlForm
+from boucle.during.watch.sources.forms import CommandForm, MessageImportForm, SourceForm, SourceUrlForm
 from boucle.during.watch.sources.proposals import actions as proposals_actions
 from boucle.during.watch.sources.proposals import queries as proposals_queries
 from boucle.during.watch.sources.rooms import list_open_situations
@@ -25,7 +26,6 @@ from boucle.during.watch.views import room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -53,7 +53,7 @@ def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     territory, user = get_territory_and_user(request, slug)
     if request.method == "POST":
         proposals_actions.acknowledge_worsening(
-            territory=territory, worsening_id=get_post_int(request, "worsening"), user=user
+            territory=territory, worsening_id=CommandForm.parse(request)["worsening"], user=user
         )
         return redirect("watch:sources", slug)
     sources = queries.list_sources(territory)
@@ -106,17 +106,16 @@ def create_source(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Add a previewed source."""
     territory, user = get_territory_and_user(request, slug)
     form = SourceForm(request.POST)
-
-    def add() -> None:
-        cleaned = form.cleaned_data
-        variety = SourceType(cleaned.pop("variety"))
-        sources_actions.add_source(territory=territory, user=user, variety=variety, **cleaned)
-
-    if form_actions.run_form_action(form, add):
-        messages.success(request, _("It is now being followed."))
-        return redirect("watch:sources", territory.slug)
-    context = {"place": territory, "form": SourceUrlForm(), "source_form": form, "found": None}
-    return render(request, "watch/sources/preview.html", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: sources_actions.add_source(territory=territory, user=user, **data),
+        success=_("It is now being followed."),
+        next_url=reverse("watch:sources", args=[territory.slug]),
+        template="watch/sources/preview.html",
+        get_context=lambda: {"form": SourceUrlForm(), "source_form": form},
+        place=territory,
+    )
 
 
 @sensitive_post_parameters("api_key")
@@ -125,15 +124,12 @@ def create_source(request: HttpRequest, slug: str) -> HttpResponseBase:
 def enable_preset(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Switch on one of the official sources offered to the territory, named by `preset`."""
     territory, user = get_territory_and_user(request, slug)
-    preset = or_404(
-        next((each for each in presets.list_presets(territory) if each.key == request.POST.get("preset")), None)
-    )
+    data = CommandForm.parse(request)
+    preset = or_404(next((each for each in presets.list_presets(territory) if each.key == data["preset"]), None))
     form_actions.run_with_message(
         request,
         _("It is now being followed."),
-        lambda: sources_actions.add_preset(
-            territory=territory, user=user, preset=preset, api_key=request.POST.get("api_key", "")
-        ),
+        lambda: sources_actions.add_preset(territory=territory, user=user, preset=preset, api_key=data["api_key"]),
     )
     return redirect("watch:sources", territory.slug)
 
@@ -146,7 +142,7 @@ def update_source(request: HttpRequest, number: int) -> HttpResponseBase:
     if source is None:
         raise Http404
     territory, user = get_territory_and_user(request, source.territory.slug)
-    action = request.POST.get("do", "")
+    action = CommandForm.parse(request)["do"]
     if action == "remove":
         sources_actions.delete_source(source=source, user=user)
         messages.success(request, _("It is no longer followed. Messages already received are kept."))
@@ -163,20 +159,19 @@ def update_source(request: HttpRequest, number: int) -> HttpResponseBase:
 def import_messages(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Import messages from a file, and report what was imported and skipped."""
     territory, user = get_territory_and_user(request, slug)
-    form = MessageImportForm(territory, form_actions.get_post_data(request), request.FILES or None)
-    result: dict[str, Any] = {}
-    if form_actions.run_form_action(form, lambda: result.update(_import_upload(form, user))):
-        return render(request, "watch/sources/import_result.html", {"place": territory, **result})
-    return render(
+    return form_actions.form_page(
         request,
-        "watch/sources/file.html",
-        {"place": territory, "form": form},
-        status=form_actions.get_form_status(form),
+        MessageImportForm,
+        form_options={"territory": territory},
+        save=lambda data: _import_upload(data, user),
+        next_url=lambda result: render(request, "watch/sources/import_result.html", {"place": territory, **result}),
+        template="watch/sources/file.html",
+        place=territory,
     )
 
 
-def _import_upload(form: MessageImportForm, user: User) -> dict[str, Any]:
-    file, situation = form.cleaned_data["file"], form.cleaned_data["situation"]
+def _import_upload(data: dict[str, Any], user: User) -> dict[str, Any]:
+    file, situation = data["file"], data["situation"]
     if file.size > MAX_UPLOAD_BYTES:
         raise NotAllowedError(
             _("The file weighs more than %(limit)s MB: cut it in several.") % {"limit": MAX_UPLOAD_BYTES // 1024**2}

@@ -1,4 +1,4 @@
-"""Form for the evidence with which staff confirm or deny a signal (a reported event)."""
+"""Forms to claim a signal (a reported event), to confirm or deny it with evidence, and to retract that."""
 
 from typing import Any
 
@@ -10,7 +10,8 @@ from boucle.during.watch.models import Notice
 from boucle.during.watch.verification import notifications
 from boucle.during.watch.verification.actions import MAX_NOTE_LENGTH, Evidence
 from boucle.during.watch.verification.queries import MessageOption
-from boucle.foundation.core.fields import LineField, TextField, textarea
+from boucle.foundation.core.fields import FlagField, LineField, TextField, textarea
+from boucle.foundation.core.forms import ButtonForm
 
 
 class DecisionForm(forms.Form):
@@ -88,3 +89,11 @@ class DecisionForm(forms.Form):
         data = self.cleaned_data
         ids = [int(id_) for id_ in data["messages"]]
         return Evidence(ids, data["first_hand"], data["note"], data.get("fact", ""), self.list_contradicted())
+
+
+class ClaimForm(ButtonForm):
+    over = FlagField()
+
+
+class RetractionForm(ButtonForm):
+    reason = LineField()

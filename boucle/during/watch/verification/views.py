@@ -5,6 +5,7 @@ from typing import Any
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
@@ -14,11 +15,11 @@ from boucle.during.watch.models import Signal
 from boucle.during.watch.signals import queue
 from boucle.during.watch.signals.views.pages import get_signal_or_404
 from boucle.during.watch.verification import actions, engine, notifications, queries, rules
-from boucle.during.watch.verification.forms import DecisionForm
+from boucle.during.watch.verification.forms import ClaimForm, DecisionForm, RetractionForm
 from boucle.during.watch.verification.notices import actions as notices_actions
 from boucle.during.watch.verification.notices import contradictions
 from boucle.during.watch.verification.notices.forms import NoticeForm
-from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.watch.views import RoomContext, build_page_context, get_room_context, room_view
 from boucle.foundation.lifecycle.views import form_actions
 
 
@@ -27,11 +28,11 @@ from boucle.foundation.lifecycle.views import form_actions
 def claim_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """Claim a signal, to show that the user is verifying it. The POST field `over` takes over a colleague's claim."""
     ctx = get_room_context(request, number)
-    found = get_signal_or_404(request, ctx, signal)
+    found, data = get_signal_or_404(request, ctx, signal), ClaimForm.parse(request)
     form_actions.run_with_message(
         request,
         _("You are checking it: the whole room can see this."),
-        lambda: actions.claim_signal(signal=found, user=ctx.user, role=ctx.role, is_taking_over="over" in request.POST),
+        lambda: actions.claim_signal(signal=found, user=ctx.user, role=ctx.role, is_taking_over=data["over"]),
     )
     return redirect("watch:signal", number, signal)
 
@@ -53,7 +54,7 @@ def release_signal(request: HttpRequest, number: int, signal: int) -> HttpRespon
 def retract_decision(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """Retract the decision on a signal, giving a reason."""
     ctx = get_room_context(request, number)
-    found, reason = get_signal_or_404(request, ctx, signal), request.POST.get("reason", "")
+    found, reason = get_signal_or_404(request, ctx, signal), RetractionForm.parse(request)["reason"]
     form_actions.run_with_message(
         request,
         _("Decision reversed. The check is assigned to you."),
@@ -82,27 +83,28 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
     )
     action = actions.confirm_signal if rung == VerificationLevel.CONFIRMED else actions.deny_signal
 
-    def save() -> None:
-        data = form.cleaned_data
+    def save(data: dict[str, Any]) -> None:
         evidence, answer = form.build_evidence(), data.get("answer", "")
         action(signal=found, user=ctx.user, role=ctx.role, evidence=evidence, answer=answer, seen=data["seen"])
 
-    if form_actions.run_form_action(form, save):
-        return _redirect_after_decision(ctx, found, rung)
-    context: dict[str, Any] = {
-        "signal": found,
-        "form": form,
-        "message_options": message_options,
-        "last_message": last_message,
-        "is_true": rung == VerificationLevel.CONFIRMED,
-        "is_held": queries.is_claimed(found) and found.holder_id != ctx.user.pk,
-        "ticked": set(form["messages"].value() or ()),
-    }
-    return render_room(request, ctx, "watch/checking/decide.html", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        form,
+        save=save,
+        next_url=lambda _saved: _build_url_after_decision(ctx, found, rung),
+        template="watch/checking/decide.html",
+        signal=found,
+        message_options=message_options,
+        last_message=last_message,
+        is_true=rung == VerificationLevel.CONFIRMED,
+        is_held=queries.is_claimed(found) and found.holder_id != ctx.user.pk,
+        ticked=set(form["messages"].value() or ()),
+        **build_page_context(ctx),
+    )
 
 
-def _redirect_after_decision(ctx: RoomContext, signal: Signal, level: str) -> HttpResponseBase:
-    """Redirect to the form for a public notice if one is needed and the user may publish, otherwise to the signal.
+def _build_url_after_decision(ctx: RoomContext, signal: Signal, level: str) -> str:
+    """Return the URL of the form for a public notice if one is needed and the user may publish, else the signal's.
 
     A notice is needed if the signal is or was denied, or if an existing notice says the opposite.
     """
@@ -113,7 +115,7 @@ def _redirect_after_decision(ctx: RoomContext, signal: Signal, level: str) -> Ht
         opposite[each] or contradictions.was_suspended_by(each, signal) for each in opposite
     )
     can_publish = needs_notice and watch_rules.can_publish(ctx.room, ctx.user)
-    return redirect("watch:write_notice" if can_publish else "watch:signal", ctx.room.pk, signal.pk)
+    return reverse("watch:write_notice" if can_publish else "watch:signal", args=[ctx.room.pk, signal.pk])
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -132,17 +134,19 @@ def publish_notice(request: HttpRequest, number: int, signal: int) -> HttpRespon
         return redirect("watch:signal", number, signal)
     opposite = contradictions.list_opposite_notices(found, ctx.user)
     form = NoticeForm(form_actions.get_post_data(request), signal=found, notice=notice, opposite=opposite)
-
-    def save() -> None:
-        actions.publish_replacing_notices(
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda _data: actions.publish_replacing_notices(
             signal=found, user=ctx.user, role=ctx.role, content=form.content(), replaced=form.list_replaced()
-        )
-
-    if form_actions.run_form_action(form, save):
-        messages.success(request, _("The information has been published."))
-        return redirect("watch:signal", number, signal)
-    context = {"signal": found, "form": form, "notice": notice}
-    return render_room(request, ctx, "watch/notices/form.html", context, status=form_actions.get_form_status(form))
+        ),
+        success=_("The information has been published."),
+        next_url=reverse("watch:signal", args=[number, signal]),
+        template="watch/notices/form.html",
+        signal=found,
+        notice=notice,
+        **build_page_context(ctx),
+    )
 
 
 @require_POST

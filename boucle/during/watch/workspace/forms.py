@@ -14,7 +14,8 @@ from boucle.before.plans.models import Scenario
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.during.watch.workspace.actions.start import CrisisDraft
 from boucle.foundation.core import clock
-from boucle.foundation.core.fields import DateTimeField, LineField, PhoneField
+from boucle.foundation.core.fields import DateTimeField, FlagField, IdField, LineField, PhoneField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Template
@@ -169,6 +170,12 @@ class CountryPhoneForm(forms.Form):
     def __init__(self, *args: Any, country: str, **options: Any) -> None:
         super().__init__(*args, **options)
         self.phone_country = country
+
+
+class FieldStaffCommandForm(ButtonForm):
+    close = FlagField()
+    remove = IdField()
+    phone = FlagField()  # posted by `LinkForm`
 
 
 class LinkForm(CountryPhoneForm):

@@ -3,9 +3,9 @@
 from typing import Any
 from uuid import UUID
 
-from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -14,7 +14,7 @@ from boucle.during.watch.models import Message, Signal
 from boucle.during.watch.signals import queue, suggestions
 from boucle.during.watch.signals.actions import calls, sms, triage
 from boucle.during.watch.signals.forms import CallForm
-from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.watch.views import RoomContext, build_page_context, get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.params import get_seen, parse_int
@@ -151,27 +151,19 @@ def message_photo(request: HttpRequest, number: int, message: int) -> HttpRespon
 def record_call(request: HttpRequest, number: int) -> HttpResponseBase:
     """Record a phone call or field report, then show an empty form for the next one."""
     ctx = get_room_context(request, number)
-    form = CallForm(form_actions.get_post_data(request))
-    created: list[Message] = []
-
-    def write() -> None:
-        created.append(
-            calls.record_call(
-                room=ctx.room,
-                user=ctx.user,
-                form_data=form.cleaned_data,
-                role=ctx.role,
-                is_logged="log" in request.POST,
-            )
-        )
-
-    if form_actions.run_form_action(form, write):
-        signal = Signal.objects.get(pk=created[0].signal_id)
-        messages.success(request, _format_call_feedback(signal))
-        return redirect("watch:board" if request.GET.get("back") == "overview" else "watch:call", number)
     latest = ctx.room.messages.filter(origin__in=(Origin.PHONE, Origin.FIELD)).select_related("signal")
-    context = {"form": form, "latest": latest.defer("photo").order_by("-id")[:5]}
-    return render_room(request, ctx, "watch/signals/call.html", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        CallForm,
+        save=lambda data: calls.record_call(
+            room=ctx.room, user=ctx.user, form_data=data, role=ctx.role, is_logged=data["log"]
+        ),
+        success=lambda message: _format_call_feedback(Signal.objects.get(pk=message.signal_id)),
+        next_url=reverse("watch:board" if request.GET.get("back") == "overview" else "watch:call", args=[number]),
+        template="watch/signals/call.html",
+        latest=latest.defer("photo").order_by("-id")[:5],
+        **build_page_context(ctx),
+    )
 
 
 def _format_call_feedback(signal: Signal) -> str:

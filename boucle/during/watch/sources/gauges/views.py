@@ -1,10 +1,8 @@
 """Views to choose a gauge and to read its chart."""
 
-from typing import Any
-
-from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.shortcuts import render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -15,6 +13,7 @@ from boucle.during.watch.models import Source
 from boucle.during.watch.sources import clients, error_messages, presets
 from boucle.during.watch.sources.actions import sources as sources_actions
 from boucle.during.watch.sources.engine import kiwis
+from boucle.during.watch.sources.forms import CommandForm
 from boucle.during.watch.sources.gauges import charts, queries
 from boucle.during.watch.sources.gauges.forms import GaugeForm
 from boucle.during.watch.sources.views import get_territory_and_user
@@ -29,19 +28,21 @@ def choose_gauge(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Add a river gauge by its code. With `search`, ask the country's networks for the stations near the territory."""
     territory, user = get_territory_and_user(request, slug)
     sources_actions.check_manage_sources(territory, user)
-    is_search = "search" in request.POST
-    form = GaugeForm(None if is_search else form_actions.get_post_data(request))
-    if form_actions.run_form_action(
-        form, lambda: sources_actions.add_gauge(territory=territory, user=user, **form.cleaned_data)
-    ):
-        messages.success(request, _("It is now being followed."))
-        return redirect("watch:sources", territory.slug)
-    context: dict[str, Any] = {"place": territory, "form": form, "is_search": is_search}
-    context["networks"] = presets.name_gauge_networks(territory)
-    if is_search:
-        context["stations"], errors = clients.search_stations(territory)
-        context["errors"] = [(network, error_messages.format_error(code)) for network, code in errors.items()]
-    return render(request, "watch/sources/stations.html", context, status=form_actions.get_form_status(form))
+    is_search = CommandForm.parse(request)["search"]
+    stations, errors = clients.search_stations(territory) if is_search else ([], {})
+    return form_actions.form_page(
+        request,
+        GaugeForm() if is_search else GaugeForm,
+        save=lambda data: sources_actions.add_gauge(territory=territory, user=user, **data),
+        success=_("It is now being followed."),
+        next_url=reverse("watch:sources", args=[territory.slug]),
+        template="watch/sources/stations.html",
+        place=territory,
+        is_search=is_search,
+        networks=presets.name_gauge_networks(territory),
+        stations=stations,
+        errors=[(network, error_messages.format_error(code)) for network, code in errors.items()],
+    )
 
 
 @require_safe

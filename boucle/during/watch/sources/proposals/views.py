@@ -13,12 +13,12 @@ from boucle.before.plans import rules as plans_rules
 from boucle.before.plans.activation.views import activations
 from boucle.before.plans.models import Scenario
 from boucle.before.plans.triggers import actions as triggers_actions
+from boucle.during.watch.sources.forms import CommandForm
 from boucle.during.watch.sources.gauges import queries as gauges_queries
 from boucle.during.watch.sources.proposals import actions, on_call, queries
 from boucle.during.watch.sources.proposals.forms import DeclineForm, GaugeTriggerForm, WarningTriggerForm
 from boucle.during.watch.views import room_view
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.views import form_actions
 
 HISTORY_LENGTH = 10
@@ -29,7 +29,8 @@ HISTORY_LENGTH = 10
 def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Show a scenario's triggers and proposals. A POST adds or removes a trigger, or declines the proposals."""
     plan = activations.get_staff_plan(request, slug, must_manage=request.method == "POST")
-    scenario, action = activations.get_scenario_or_404(plan, number), request.POST.get("do", "")
+    scenario, command = activations.get_scenario_or_404(plan, number), CommandForm.parse(request)
+    action = command["do"]
     stations = {gauge.source.query: gauge.source.name for gauge in gauges_queries.list_plan_gauges(plan)}
     bound = {
         "warning": WarningTriggerForm(request.POST if action == "warning" else None),
@@ -38,7 +39,7 @@ def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBa
     }
     form = bound.get(action)
     if action == "remove":
-        _remove_trigger(request, scenario)
+        _remove_trigger(request, scenario, command["trigger"])
     if action == "remove" or (
         form and form_actions.run_form_action(form, lambda: _add_trigger_or_decline(request, scenario, form, stations))
     ):
@@ -65,8 +66,8 @@ def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBa
     )
 
 
-def _remove_trigger(request: HttpRequest, scenario: Scenario) -> None:
-    trigger = scenario.triggers.filter(pk=get_post_int(request, "trigger")).first()
+def _remove_trigger(request: HttpRequest, scenario: Scenario, number: int | None) -> None:
+    trigger = scenario.triggers.filter(pk=number or 0).first()
     if trigger is not None:
         triggers_actions.remove_trigger(trigger=trigger, user=current_user.get_member(request))
     messages.success(request, _("The trigger is removed."))

@@ -1,6 +1,8 @@
 """The staff page that lists field workers and shows their QR code, and the page on which a field worker joins."""
 
-from django.http import HttpRequest, HttpResponseBase
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.crypto import constant_time_compare
@@ -10,12 +12,11 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.during.watch.models import FieldMember, Room
-from boucle.during.watch.views import get_room_context, render_room, room_view
+from boucle.during.watch.views import RoomContext, build_page_context, get_room_context, room_view
 from boucle.during.watch.workspace import queries
 from boucle.during.watch.workspace.actions import field_staff
-from boucle.during.watch.workspace.forms import JoinForm, LinkForm
+from boucle.during.watch.workspace.forms import FieldStaffCommandForm, JoinForm, LinkForm
 from boucle.foundation.core import page_cache, tokens
-from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.views import form_actions
@@ -31,28 +32,32 @@ def field_staff_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """List the field staff and show the QR code of their join link. A POST manages the link or removes somebody."""
     ctx = get_room_context(request, number)
     room, territory = ctx.room, ctx.room.situation.territory
-    if "close" in request.POST:
+    command = FieldStaffCommandForm.parse(request)
+    if command["close"]:
         field_staff.close_link(room=room, user=ctx.user)
-    elif member := room.field_members.filter(pk=get_post_int(request, "remove")).first():
+    elif member := room.field_members.filter(pk=command["remove"]).first():
         field_staff.remove_member(member=member, user=ctx.user)
-    form = LinkForm(
-        request.POST if "phone" in request.POST and "close" not in request.POST else None,
-        country=territory.country,
-        initial={"phone": room.field_phone or find_help_phone(territory) or ctx.user.phone},
-    )
-    is_saved = form_actions.run_form_action(
-        form, lambda: field_staff.open_link(room=room, user=ctx.user, phone=form.cleaned_data["phone"])
-    )
-    if is_saved or (request.method == "POST" and not form.is_bound):
+    if request.method == "POST" and (command["close"] or not command["phone"]):
         return redirect("watch:field_staff", number)
+    phone = room.field_phone or find_help_phone(territory) or ctx.user.phone
+    return form_actions.form_page(
+        request,
+        LinkForm,
+        form_options={"country": territory.country, "initial": {"phone": phone}},
+        save=lambda data: field_staff.open_link(room=room, user=ctx.user, phone=data["phone"]),
+        next_url=request.path,
+        template="watch/workspace/field_staff.html",
+        get_context=lambda: _build_context(request, ctx),
+    )
+
+
+def _build_context(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]:
+    room = ctx.room
     members = list(room.field_members.select_related("contact"))
     lifecycle_actions.log_contact_access(contacts=[member.contact for member in members], reader=ctx.user)
     is_open = room.join_key and not room.situation.is_closed
-    link = build_shared_url(request, reverse("watch:join", args=[number, room.join_key])) if is_open else ""
-    context = {"form": form, "members": members, "link": link}
-    return render_room(
-        request, ctx, "watch/workspace/field_staff.html", context, status=form_actions.get_form_status(form)
-    )
+    link = build_shared_url(request, reverse("watch:join", args=[room.pk, room.join_key])) if is_open else ""
+    return {**build_page_context(ctx), "members": members, "link": link}
 
 
 @csrf_exempt  # the secret URL authenticates the user, whose browser may not keep cookies
@@ -67,13 +72,19 @@ def join_field_staff(request: HttpRequest, number: int, key: str) -> HttpRespons
     if known is not None and room.field_members.filter(contact=known).exists():
         return redirect(tasks_queries.build_contact_path(known))
     layout.set_page_context(request, room.situation.territory, room.situation)
-    form = JoinForm(form_actions.get_post_data(request), country=room.situation.territory.country)
-    joined: list[FieldMember] = []
-    if form_actions.run_form_action(form, lambda: joined.append(field_staff.join(room=room, **form.cleaned_data))):
-        response = redirect(tasks_queries.build_contact_path(joined[0].contact))
-        tokens.set_device_cookie(response, COOKIE, tasks_queries.SIGNER.sign(joined[0].contact_id), path=request.path)
-        return response
-    context = {"form": form, "roles": queries.list_roles(room)}
-    return page_cache.mark_private(
-        render(request, "watch/workspace/join.html", context, status=form_actions.get_form_status(form))
+    response = form_actions.form_page(
+        request,
+        JoinForm,
+        form_options={"country": room.situation.territory.country},
+        save=lambda data: field_staff.join(room=room, **data),
+        next_url=lambda member: _redirect_to_tasks(request, member),
+        template="watch/workspace/join.html",
+        roles=queries.list_roles(room),
     )
+    return page_cache.mark_private(response)
+
+
+def _redirect_to_tasks(request: HttpRequest, member: FieldMember) -> HttpResponse:
+    response = redirect(tasks_queries.build_contact_path(member.contact))
+    tokens.set_device_cookie(response, COOKIE, tasks_queries.SIGNER.sign(member.contact_id), path=request.path)
+    return response

@@ -11,7 +11,6 @@ from boucle.during.watch.views import get_room_context, room_view
 from boucle.during.watch.workspace.actions import tasks
 from boucle.during.watch.workspace.forms import TaskForm
 from boucle.foundation.core.params import parse_int
-from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.sms import queries as sms_queries
 
@@ -24,18 +23,15 @@ def task_board(request: HttpRequest, number: int) -> HttpResponseBase:
     situation, again = ctx.room.situation, parse_int(request.GET.get("again"), 0)
     refused = situation.tasks.filter(pk=again, is_refused=True).values("title", "place").first() if again else None
     form = TaskForm(form_actions.get_post_data(request), initial=refused or {})
-    if form.is_valid():
-        try:
-            task = tasks.add_task(
-                room=ctx.room, user=ctx.user, draft=form.build_draft(situation.territory), role=ctx.role
-            )
-        except NotAllowedError as error:
-            form.add_error(None, str(error))
-        else:
-            messages.success(request, _("Task assigned: %(title)s") % {"title": task.title})
-            if not task.entrusted.exists():
-                messages.warning(request, _("Nobody in this role was emailed: contact them yourself."))
-            elif not (sms_queries.has_gateway() or task.entrusted.exclude(contact__email="").exists()):
-                messages.warning(request, _("No message was sent: call the team. Its numbers are on the task’s page."))
-            return redirect("watch:tasks", number)
+
+    def add() -> None:
+        task = tasks.add_task(room=ctx.room, user=ctx.user, draft=form.build_draft(situation.territory), role=ctx.role)
+        messages.success(request, _("Task assigned: %(title)s") % {"title": task.title})
+        if not task.entrusted.exists():
+            messages.warning(request, _("Nobody in this role was emailed: contact them yourself."))
+        elif not (sms_queries.has_gateway() or task.entrusted.exclude(contact__email="").exists()):
+            messages.warning(request, _("No message was sent: call the team. Its numbers are on the task’s page."))
+
+    if form_actions.run_form_action(form, add):
+        return redirect("watch:tasks", number)
     return render_board(request, situation, getattr(situation, "activation", None), is_staff=True, task_form=form)
