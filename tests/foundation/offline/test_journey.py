@@ -122,7 +122,7 @@ def test_a_resident_reads_dated_pages_and_is_told_that_nobody_has_their_request(
     proxy.fault = "redirect"
     proxy.released.set()
     phone.goto("/about/")
-    phone.get_by_role("link", name="coup de main").click()
+    phone.get_by_role("link", name="besoin d’aide").click()
     phone.locator("[name=text]").fill("Il me faut de l’eau")
     phone.locator("[name=phone]").fill("06 00 00 00 01")
     phone.locator("[name=theme]").select_option(index=1)

@@ -3,6 +3,7 @@
 import re
 
 from boucle.before.plans.interview import model_text
+from boucle.before.plans.models import Scenario
 from boucle.foundation.core.text import fold
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Hazard
@@ -23,3 +24,8 @@ def list_first_instructions(*, territory: Territory, template: Template | None, 
     text = advice.get(hazard or next(named, ""), advice[Hazard.OTHER])
     country = territory.country if territory.country in model_text.COUNTRIES else model_text.COUNTRIES[0]
     return re.split(r"(?<=\.) ", model_text.fill(text, model_text.load(country)["terms"]))
+
+
+def list_scenario_instructions(scenario: Scenario, name: str) -> list[str]:
+    territory = scenario.plan.territory
+    return list_first_instructions(territory=territory, template=scenario.template, hazard=scenario.hazard, name=name)

@@ -154,7 +154,7 @@ class AlertForm(forms.Form):
         given = (choice for choice, name in AREA_FIELDS.items() if self[name].value())
         self.fields["to"].initial = next(given, "streets" if self.find_unnamed_area() else "all")
         for name in AREA_FIELDS.values():
-            setattr(self.fields[name], "is_conditional", True)  # noqa: B010 (read by the `field` component)
+            self.fields[name].is_conditional = True  # type: ignore[attr-defined]  # hides “optional”
         self.set_choices("without", [(key, each["name"]) for key, each in self.evacuated.items()])
         self.fields["without"].initial = self.list_initial_exclusions()
 

@@ -121,7 +121,7 @@ class PaperForm(CountryPhoneForm, KeyedForm):
 
     @property
     def is_checked(self) -> bool:
-        return self["checked"].data == self.digest
+        return bool(self["checked"].data == self.digest)
 
     def clean_lines(self) -> list[HouseholdDraft]:
         if len(paper.split_lines(self.cleaned_data["lines"])) > MAX_PAPER_LINES:

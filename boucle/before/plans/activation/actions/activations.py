@@ -76,9 +76,7 @@ def activate_scenario(
         territory=plan.territory,
         by=user,
         template=scenario.template,
-        instructions=instructions.list_first_instructions(
-            territory=plan.territory, template=scenario.template, hazard=scenario.hazard, name=name
-        ),
+        instructions=instructions.list_scenario_instructions(scenario, name),
         form_key=form_key,
         name=name,
         nature=nature,
