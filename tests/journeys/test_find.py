@@ -93,9 +93,9 @@ def test_pages_follow_one_another(page: Page, lyon: Territory) -> None:
     initiatives_factories.several(lyon, 23)
     page.goto(LIST)
     page.get_by_role("link", name="Suivante").click()
-    expect(page.get_by_text("21 à 23 sur 23")).to_be_visible()
+    expect(page.get_by_text("13 à 23 sur 23")).to_be_visible()
     page.get_by_role("link", name="Précédente").click()
-    expect(page.get_by_text("1 à 20 sur 23")).to_be_visible()
+    expect(page.get_by_text("1 à 12 sur 23")).to_be_visible()
 
 
 def test_the_moving_map_loads_on_a_press_and_works_by_keyboard(page: Page, lyon: Territory) -> None:
@@ -196,6 +196,24 @@ def test_a_fiche_printed_keeps_what_is_useful(page: Page, lyon: Territory) -> No
     expect(page.get_by_role("button", name="Imprimer")).to_be_hidden()
     expect(page.get_by_role("img", name="Code à scanner")).to_be_visible()
     expect(page.get_by_text("04 65 71 08 21")).to_be_visible()
+
+
+def test_a_printed_list_has_no_navigation_and_says_that_it_is_partial(page: Page, lyon: Territory) -> None:
+    initiatives_factories.several(lyon, 13)
+    page.goto(LIST)
+    page.emulate_media(media="print")
+    for role in ("banner", "contentinfo", "search", "button"):
+        expect(page.get_by_role(role)).to_have_count(0)
+    expect(page.get_by_text("1 à 12 sur 13")).to_be_visible()
+    expect(page.get_by_role("main").get_by_text("En cas d’urgence")).to_be_visible()
+
+
+def test_a_list_a_fiche_and_the_form_are_a_few_phone_screens_long(page: Page, lyon: Territory) -> None:
+    row = initiatives_factories.several(lyon, 13)[0]
+    page.set_viewport_size({"width": 375, "height": 667})
+    for path, height in {LIST: 3700, f"/f/{row.reference}/": 3700, "/t/metropole-de-lyon/propose/": 3500}.items():
+        page.goto(path)
+        assert page.evaluate("document.documentElement.scrollHeight") < height, path
 
 
 def test_a_visitor_reports_and_writes(page_without_scripts: Page, lyon: Territory) -> None:

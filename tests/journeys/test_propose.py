@@ -39,8 +39,8 @@ def fill(page: Page) -> None:
     page.get_by_label("Adresse").fill("4 impasse des Lampistes")
     page.get_by_label("Commune").fill("Bron")
     page.locator("summary").get_by_text("Horaires", exact=True).click()
-    page.get_by_label("De", exact=True).fill("09:00")
-    page.get_by_label("À", exact=True).fill("14:00")
+    page.get_by_label("De (facultatif)", exact=True).fill("09:00")
+    page.get_by_label("À (facultatif)", exact=True).fill("14:00")
     page.get_by_label("Courriel", exact=False).last.fill("lampistes@garage.example")
     page.get_by_label("J’accepte").check()
     backdate_form(page)
@@ -78,14 +78,14 @@ def test_somebody_proposes_follows_corrects_and_withdraws_without_scripts(page_w
 def test_an_error_links_to_its_field_and_preserves_the_input(page_without_scripts: Page) -> None:
     page = page_without_scripts
     fill(page)
-    page.get_by_label("À", exact=True).fill("08:00")
+    page.get_by_label("À (facultatif)", exact=True).fill("08:00")
     page.get_by_role("button", name="Envoyer ma fiche").click()
     alert = page.get_by_role("alert")
     expect(alert).to_contain_text("Un champ est à corriger")
     alert.get_by_role("link").first.click()
     expect(page).to_have_url(re.compile("#id_closes$"))
     expect(page.get_by_label("Un titre court")).to_have_value("Recharge de téléphones au garage")
-    page.get_by_label("À", exact=True).fill("14:00")
+    page.get_by_label("À (facultatif)", exact=True).fill("14:00")
     page.get_by_role("button", name="Envoyer ma fiche").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Merci, nous avons bien reçu votre fiche")
 

@@ -165,6 +165,12 @@ def test_a_stack_fills_its_line_from_the_left() -> None:
     ]
 
 
+def test_a_long_name_pushes_its_label_to_the_next_line() -> None:
+    short = stacks.Stack("Maire", (0.5,), "3 sur 4, 1 en retard")
+    long = stacks.Stack("Responsable des actions communales", (0.5,), "3 sur 4, 1 en retard")
+    assert stacks.StackedBarChart([long]).height == stacks.StackedBarChart([short]).height + stacks.LINE_HEIGHT
+
+
 def test_a_scatter_keeps_its_proportions_and_draws_each_pixel_once() -> None:
     corner = [(-0.5, 0.5), (-0.5, 0.4), (-0.4, 0.5)]
     shown = scatter.ScatterPlot(

@@ -7,6 +7,8 @@ from xml.etree.ElementTree import Element
 from boucle.foundation.figures.engine import shapes
 
 FIRST_ROW_Y, BAR_TOP, BAR_HEIGHT, ROW_STEP = 13, 6, 9, 40
+LINE_HEIGHT = 16
+MAX_LINE_CHARACTERS = 46  # of a name and its label, on a phone or in an aside
 
 
 @dataclass(frozen=True)
@@ -19,6 +21,11 @@ class Stack:
     is_marked: bool = False
     styles: Sequence[str] = ()  # overrides the chart's styles
 
+    @property
+    def label_drop(self) -> int:
+        """How far below the name the label is written, so that the two do not overlap."""
+        return LINE_HEIGHT if self.label and len(self.name + self.label) > MAX_LINE_CHARACTERS else 0
+
 
 @dataclass(frozen=True)
 class StackedBarChart:
@@ -28,11 +35,14 @@ class StackedBarChart:
     has_track: bool = False
 
     def draw(self, svg: Element) -> None:
-        for index, stack in enumerate(self.rows):
-            self.draw_row(svg, stack, FIRST_ROW_Y + ROW_STEP * index)
+        y = FIRST_ROW_Y
+        for stack in self.rows:
+            self.draw_row(svg, stack, y)
+            y += ROW_STEP + stack.label_drop
 
     def draw_row(self, svg: Element, stack: Stack, y: int) -> None:
         shapes.add_text(svg, "b" if stack.is_marked else "", stack.name, x="0", y=y)
+        y += stack.label_drop
         shapes.add_text(svg, "e s", stack.label, x="100%", y=y)
         if self.has_track:
             shapes.add_element(svg, "rect", "f-line", width="100%", y=y + BAR_TOP, height=BAR_HEIGHT)
@@ -46,7 +56,7 @@ class StackedBarChart:
 
     @property
     def height(self) -> int:
-        return ROW_STEP * len(self.rows) - 8
+        return sum(ROW_STEP + stack.label_drop for stack in self.rows) - 8
 
     @property
     def legend(self) -> list[tuple[str, str]]:
