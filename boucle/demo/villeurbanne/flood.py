@@ -5,7 +5,7 @@ from typing import Any
 
 from boucle.before.plans.activation.actions import call_out
 from boucle.before.plans.models import Recipient, Refuge, Scenario
-from boucle.demo.villeurbanne import plan
+from boucle.demo.villeurbanne import evacuation, plan
 from boucle.demo.villeurbanne.context import load_data
 from boucle.during.watch import actions as watch_actions
 from boucle.during.watch.alerts.actions import publication
@@ -46,6 +46,7 @@ def seed_crisis(scenario: Scenario, mayor: User, dispatcher: User) -> None:
         households = [register.HouseholdDraft(*household) for household in content["households"]]
         register.check_in(shelter=shelter, user=mayor, drafts=households, form_key=ids.uuid7())
     _seed_alert(room, mayor, dispatcher, content)
+    evacuation.seed_evacuation(room, mayor)
     plan.finish_tasks_due(room.situation, mayor, before=clock.now())
     for number, call in enumerate(content["calls"]):
         with clock.freeze(_minutes_ago(call["ago"])):

@@ -128,13 +128,15 @@ def _format_note_with_author(note: CircleNote) -> str:
 
 
 @transaction.atomic
-def flag_callee_as_urgent(*, callee: Callee) -> None:
+def flag_callee_as_urgent(*, callee: Callee, is_announced: bool = True) -> None:
     """Mark a callee as an emergency, and reopen their campaign if it had ended."""
     campaign = callee.campaign
     Campaign.objects.filter(pk=campaign.pk).update(ended_at=None, counts={}, handed_to="")
     was_emergency = Callee.objects.filter(pk=callee.pk, outcome=Outcome.EMERGENCY).exists()
     callee.outcome, callee.attention_at = Outcome.EMERGENCY, clock.now()
     callee.save(update_fields=["outcome", "attention_at"])
+    if is_announced:
+        events.callee_changed.send(sender=None, callee=callee)
     if not was_emergency:
         summary = _("Emergency found during welfare calls (person no. %(number)d).") % {"number": callee.pk}
         _emit_danger_reported(campaign.territory, campaign.situation, summary)

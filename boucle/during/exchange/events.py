@@ -7,3 +7,9 @@ danger_reported = Signal()
 
 # Sent with `campaign` once every callee has been tried, whether or not they answered. Sent inside the transaction.
 everybody_called = Signal()
+
+# Sent with `campaign` and its new `callees`, inside the transaction.
+callees_added = Signal()
+
+# Sent with `callee` and, for a call, `user`, `note` and `is_unanswered`, inside the transaction.
+callee_changed = Signal()

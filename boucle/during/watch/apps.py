@@ -42,6 +42,7 @@ class WatchConfig(AppConfig):
         task_changed.connect(workspace_tasks.notify_reopening)
         action_recorded.connect(receivers.log_action)
         _register_overview_updates()
+        _register_people()
         _register_background_tasks()
         _register_source_tasks()
         _register_escalation_tasks()
@@ -56,6 +57,24 @@ def _register_overview_updates() -> None:
 
     post_save.connect(actions.announce_need, sender=Need)
     post_save.connect(actions.announce_callee, sender=Callee)
+
+
+def _register_people() -> None:
+    from django.db.models.signals import post_save
+
+    from boucle.during.exchange import events
+    from boucle.during.exchange.calls import views as calls_views
+    from boucle.during.exchange.models import RegisteredPerson
+    from boucle.during.watch.people import open_items
+    from boucle.during.watch.people.actions import listing, sources, status
+    from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+
+    events.callees_added.connect(sources.add_callees)
+    events.callee_changed.connect(sources.record_welfare_call)
+    post_save.connect(listing.update_registered, sender=RegisteredPerson)
+    calls_views.CALL_PAGE_FINDERS.append(open_items.find_call_page)
+    register_periodic(PeriodicTask("rounds of calls", MINUTE_SECONDS, status.expire_statuses))
+    register_periodic(PeriodicTask("lists of people", DAY_SECONDS, listing.purge_people, is_irreversible=True))
 
 
 def _register_background_tasks() -> None:

@@ -28,6 +28,8 @@ TABLE_LABELS = {
     "watch.AlertCall": gettext_lazy("Call about an alert"),
     "watch.AlertSubscriber": gettext_lazy("Subscription to alerts"),
     "watch.Commitment": gettext_lazy("Resource in use"),
+    "watch.Party": gettext_lazy("Entry in the list of people"),
+    "watch.StatusUpdate": gettext_lazy("Entry in the list of people"),
     "watch.Household": gettext_lazy("Household in a shelter"),
     "watch.Message": gettext_lazy("Message"),
     "watch.PublicAlert": gettext_lazy("Alert"),

@@ -8,6 +8,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from boucle.during.exchange.enums import Outcome
+from boucle.during.watch.enums import Instruction
+from boucle.during.watch.people.actions import status as people_status
 from boucle.standby.copies import tables
 
 Combine = Callable[[Any, Any], Any]  # (the site's value, the laptop's value)
@@ -31,6 +33,10 @@ def _least(site: Any, laptop: Any) -> Any:
 
 def _union(site: Any, laptop: Any) -> Any:
     return list(dict.fromkeys([*site, *laptop]))
+
+
+def _prefer_leaving(site: Any, laptop: Any) -> Any:
+    return Instruction.LEAVE if Instruction.LEAVE in (site, laptop) else site or laptop
 
 
 def _is_call_more_serious(site: Mapping[str, Any], laptop: Mapping[str, Any]) -> bool:
@@ -97,7 +103,9 @@ POLICIES = {
     ),
     "exchange.Notification": SAME,
     "exchange.SuspendedContact": SAME,
-    "watch.Room": Policy({"last_line": _greatest, "last_report": _greatest, "roles": _union, "opened_at": _least}),
+    "watch.Room": Policy(
+        {"last_line": _greatest, "last_report": _greatest, "roles": _union, "opened_at": _least, "round_hours": _least}
+    ),
     "watch.Seat": BOOKKEEPING,
     "watch.Escalation": BOOKKEEPING,
     "watch.LogEntry": Policy(numbered_within="room", is_duplicate_same=True),
@@ -119,6 +127,14 @@ POLICIES = {
     "watch.Household": Policy({"left_at": _least, "needs_met_at": _least}, is_deletion_final=True),
     "watch.Commitment": Policy({"released_at": _least}),
     "watch.Zone": Policy({"ended_at": _least}),
+    # A party's status is computed again from the updates of both sides.
+    "watch.Party": Policy(
+        dict.fromkeys([*people_status.COMPUTED, "similar_to_id", "taken_by_id", "taken_until"], keep_site)
+        | {"since": _greatest, "size": _greatest, "instruction": _prefer_leaving, "zone_id": _greatest}
+        | _site_wins("street number is_unlocated merged_into_id name name_key phones address"),
+        is_duplicate_same=True,
+    ),
+    "watch.DoorTeam": Policy({"streets": _union, "link_key": keep_site}),
     "watch.AlertSubscriber": PERSONAL,
     "watch.Unsubscription": BOOKKEEPING,
     "watch.AlertDispatch": Policy({"last_subscriber_id": keep_site, "finished_at": _least, "is_stopped": _greatest}),

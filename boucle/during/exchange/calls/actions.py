@@ -3,12 +3,12 @@
 A *callee* is one person's entry in one campaign. An outcome is *safe* if the person is fine or in somebody's care.
 """
 
-from collections.abc import Container, Iterable
+from collections.abc import Container, Iterable, Sequence
 from datetime import timedelta
 from typing import Any
 
 from django.db import transaction
-from django.db.models import Count, Q
+from django.db.models import Count, Q, prefetch_related_objects
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange import events
@@ -47,9 +47,8 @@ def start_campaign(
     name, people = text.clean_line(name)[:120], list(people)
     if not people:
         raise NotAllowedError(_("The register is empty: choose a file, or add people to the register first."))
-    campaign = Campaign.objects.filter(
-        territory=territory, name=name, ended_at=None
-    ).first() or Campaign.objects.create(
+    running = Campaign.objects.filter(territory=territory, name=name, ended_at=None)
+    campaign = (running.filter(situation=situation) if situation else running).first() or Campaign.objects.create(
         territory=territory,
         situation=situation or situations_queries.get_current_situation(territory),
         name=name,
@@ -72,7 +71,7 @@ def add_callees(*, campaign: Campaign, people: Iterable[RegisteredPerson]) -> No
     if Campaign.objects.select_for_update().get(pk=campaign.pk).ended_at is not None:
         raise NotAllowedError(_("This campaign has ended: start a new one."))
     now, present = clock.now(), set(campaign.callees.values_list("contact", flat=True))
-    Callee.objects.bulk_create(
+    callees = Callee.objects.bulk_create(
         Callee(
             campaign=campaign,
             contact_id=person.contact_id,
@@ -85,6 +84,17 @@ def add_callees(*, campaign: Campaign, people: Iterable[RegisteredPerson]) -> No
         for person in people
         if person.contact_id not in present
     )
+    if campaign.situation_id:
+        prefetch_related_objects(callees, "contact")
+        events.callees_added.send(sender=None, campaign=campaign, callees=callees)
+
+
+def call_again(*, situation_id: int, contact_ids: Sequence[int]) -> None:
+    """Make the calls to these people due again in a crisis's running campaigns, if they were counted as safe."""
+    running = Callee.objects.filter(campaign__situation=situation_id, campaign__ended_at=None)
+    safe, now = running.filter(contact__in=contact_ids, outcome__in=SAFE_OUTCOMES), clock.now()
+    safe.filter(phones=[]).update(outcome=Outcome.VISIT, due_at=now, attention_at=now + VISIT_DELAY)
+    safe.update(outcome=Outcome.WAITING, due_at=now)
 
 
 @transaction.atomic
@@ -116,6 +126,7 @@ def record_call(
     has_answered: bool = False,
     knows_emergency: bool = False,
     seen: Container[str] = (),
+    is_announced: bool = True,
 ) -> Callee:
     """Record the outcome of a call or a visit, and schedule the next call.
 
@@ -123,6 +134,7 @@ def record_call(
     - `has_answered` is true if the person picked up and asked to be called back.
     - `knows_emergency` is true if the caller's page showed this callee's emergency. If not, the emergency stays open.
     - `seen` identifies the person's entries in other campaigns that the page showed: see `_propagate_safe_outcome`.
+    - `is_announced` is false if the crisis's list of people already has this call.
     """
     campaign = Campaign.objects.select_for_update().get(pk=callee.campaign_id)
     locked, now = Callee.objects.get(pk=callee.pk), clock.acted_at()
@@ -133,13 +145,15 @@ def record_call(
     if ends_emergency:
         locked.attempts.update(is_reviewed=True)
     elif _is_alarming(locked, outcome, note):
-        flag_callee_as_urgent(callee=locked)
+        flag_callee_as_urgent(callee=locked, is_announced=False)
     if locked.outcome != Outcome.EMERGENCY or ends_emergency:
         _set_outcome_and_escalate(locked, outcome, is_unanswered=is_unanswered)
     locked.heard, locked.calls = note[:500] or locked.heard, locked.calls + 1
     _schedule_next_call(locked, hours, is_unanswered=is_unanswered)
     locked.taken_by = locked.taken_until = None
     locked.save()
+    if is_announced:
+        events.callee_changed.send(sender=None, callee=locked, user=user, note=note, is_unanswered=is_unanswered)
     if locked.is_safe:
         _propagate_safe_outcome(locked, user, seen)
     else:  # reopen the campaign, in case it ended while the caller had the page open
@@ -164,7 +178,9 @@ def _propagate_safe_outcome(callee: Callee, user: User | None, seen: Container[s
         if unchanged.update(outcome=callee.outcome, unanswered=0, attention_at=None, calls=other.calls + 1):
             CallAttempt.objects.create(callee=other, user=user, outcome=callee.outcome, note=note, at=clock.now())
             other.attempts.update(is_reviewed=True)
-            other.calls += 1
+            other.calls, other.outcome = other.calls + 1, callee.outcome
+            if other.campaign.situation_id != callee.campaign.situation_id:
+                events.callee_changed.send(sender=None, callee=other, user=user, note=note)
             _announce_if_all_called(other)
 
 

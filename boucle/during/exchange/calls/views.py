@@ -1,5 +1,6 @@
 """Views of campaigns of welfare calls, and of the call to each person in a campaign (a callee)."""
 
+from collections.abc import Callable
 from typing import Any
 
 from django import forms
@@ -34,6 +35,8 @@ from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
 PAGE_SIZE = 100
+# Registered by the crisis room: in a crisis, a person has one page, on its list of people.
+CALL_PAGE_FINDERS: list[Callable[[Callee], str]] = []
 RETRY_DELAY_HOURS = {"again_later": 3, "again_tomorrow": 20}
 
 
@@ -173,6 +176,8 @@ def call_detail(request: MemberRequest, number: int) -> HttpResponseBase:
         return redirect("exchange:one_call", callee.pk)
     if (form := CallForm(request.POST)).is_valid():
         return _record_call(request, callee, user, form.cleaned_data)
+    if url := next(filter(None, (find(callee) for find in CALL_PAGE_FINDERS)), ""):
+        return redirect(url)
     register_actions.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=[callee.contact])
     others = list(select_other_open_calls(callee).prefetch_related("attempts__user"))
     context = {

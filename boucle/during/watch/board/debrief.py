@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Any
 
-from django.db.models import Q
+from django.db.models import Max, Q
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -13,8 +13,9 @@ from boucle.during.watch.board import delays
 from boucle.during.watch.enums import CapMessageType, VerificationLevel
 from boucle.during.watch.log.handover import queries as handover_queries
 from boucle.during.watch.models import PublicAlert, Room
-from boucle.during.watch.reports.figures import format_number
-from boucle.during.watch.reports.people import select_latest_callees
+from boucle.during.watch.people import queries as people_queries
+from boucle.during.watch.reports.figures import CASUALTY_LABELS, format_number
+from boucle.during.watch.reports.people import count_evacuated
 from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.during.watch.signals import queue
 from boucle.foundation.figures.engine.bars import BarChart, Series
@@ -120,6 +121,7 @@ def list_facts(situation: Situation) -> list[Fact]:
     withdrawn = sum(level != VerificationLevel.DENIED for _pk, level in counts)
     alerts = PublicAlert.objects.filter(room=room, type=CapMessageType.ALERT).exclude(sent_at=None)
     facts = [
+        *_list_people_facts(room),
         Fact(_("Signals received in the crisis room"), signals.count(), "", page),
         Fact(_("Signals confirmed"), signals.filter(rung=VerificationLevel.CONFIRMED).count(), "", page),
         Fact(_("Signals denied"), len(counts), "", page),
@@ -132,12 +134,22 @@ def list_facts(situation: Situation) -> list[Fact]:
         for delay in delays.measure_delays(room)
     ]
     facts += _list_shelter_facts(room)
-    if callees := list(select_latest_callees(room)):
-        facts.append(Fact(_("Vulnerable people to call"), len(callees), "", page))
-        facts.append(Fact(_("Of these, not known to be safe"), sum(not each.is_safe for each in callees), "", page))
     gap = delays.find_longest_gap(room.entries.values_list("happened_at", flat=True))
     if gap is not None:
         facts.append(Fact(_("Longest gap in the log"), gap.minutes, "min", page))
+    return facts
+
+
+def _list_people_facts(room: Room) -> list[Fact]:
+    tally, page = people_queries.count_parties(room.situation), reverse("watch:people", args=[room.pk])
+    declared = room.reports.exclude(signed_at=None).aggregate(most=Max("evacuated"))["most"]
+    evacuated = max(declared or 0, count_evacuated(room, tally) or 0)
+    facts = [Fact(_("People evacuated"), evacuated, "", page)] if evacuated else []
+    facts += [Fact(label, tally.count(name), "", page) for name, label in CASUALTY_LABELS.items()]
+    safe, total, _oldest_at = people_queries.count_registered(room.situation)
+    if total:
+        facts.append(Fact(_("Vulnerable people to call"), total, "", page))
+        facts.append(Fact(_("Of these, not known to be safe"), total - safe, "", page))
     return facts
 
 

@@ -4,7 +4,6 @@ The suggestions are the preset messages, welfare calls and shelters that the cri
 """
 
 from dataclasses import dataclass
-from typing import Any
 
 from django.db.models import Q
 from django.urls import reverse
@@ -13,25 +12,18 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.activation.board import count_roll_call
 from boucle.before.plans.entries.presets import PresetMessage
 from boucle.before.plans.models import Recipient, Refuge
-from boucle.during.exchange.enums import SAFE_OUTCOMES
 from boucle.during.exchange.models import Campaign, RegisteredPerson
 from boucle.during.watch.alerts import initial_data
 from boucle.during.watch.models import PublicAlert, Room
+from boucle.during.watch.people import queries as people_queries
+from boucle.during.watch.people.figures import KeyFigure, format_age, list_open_figures
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.reports import people
 from boucle.during.watch.shelters import queries as shelters_queries
 
+MAX_FIGURES = 4
 MAX_PREPARED_MESSAGES = 3
 MAX_PREPARED_SHELTERS = 4
-
-
-@dataclass(frozen=True)
-class KeyFigure:
-    count: int
-    total: int | None  # None: unknown
-    label: Any
-    url: str
-    suffix: str = ""  # such as ", and 3 from other crises"
 
 
 @dataclass(frozen=True)
@@ -45,20 +37,20 @@ class FirstSteps:
 
 
 def list_key_figures(room: Room) -> list[KeyFigure]:
+    """Return the gravest figures."""
     roll_call = count_roll_call(list(Recipient.objects.filter(activation__situation=room.pk)))
-    outcomes = list(people.select_latest_callees(room).values_list("outcome", flat=True))
-    safe = sum(outcome in SAFE_OUTCOMES for outcome in outcomes)
-    campaigns = reverse("exchange:campaigns", args=[room.situation.territory.slug])
-    figures = [
-        KeyFigure(
-            roll_call.available,
-            roll_call.total,
-            _("crisis team members available"),
-            reverse("watch:tasks", args=[room.pk]),
-        ),
-        KeyFigure(safe, len(outcomes), _("vulnerable people safe or taken care of"), campaigns),
+    tasks, people_page = reverse("watch:tasks", args=[room.pk]), reverse("watch:people", args=[room.pk])
+    safe, total, oldest_at = people_queries.count_registered(room.situation)
+    others = [
+        KeyFigure(safe, total, _("vulnerable people safe or taken care of"), people_page, format_age(oldest_at)),
+        KeyFigure(roll_call.available, roll_call.total, _("crisis team members available"), tasks),
     ]
-    return [figure for figure in figures if figure.total] + _list_shelter_figures(room)
+    tally = people_queries.count_parties(room.situation)
+    # With only the register and the shelters on the list, their own figures say it all.
+    is_wider = tally.addresses or tally.open_people > total - safe or tally.count("hospital", "deceased")
+    figures = list_open_figures(room, tally) if is_wider else []
+    shelters = _list_shelter_figures(room)
+    return [*figures, *(each for each in others if each.total)][: MAX_FIGURES - len(shelters)] + shelters
 
 
 def _list_shelter_figures(room: Room) -> list[KeyFigure]:
@@ -68,7 +60,11 @@ def _list_shelter_figures(room: Room) -> list[KeyFigure]:
     if len(shelters) == 1:
         url = reverse("watch:shelter", args=[shelters[0].room_id, shelters[0].pk])
     total = sum(capacities) if capacities and all(capacities) else None
-    return [KeyFigure(present.own, total, _("people checked in at shelters"), url, present.suffix)] if shelters else []
+    return (
+        [KeyFigure(present.own, total, _("people checked in at shelters"), url, present.suffix.removeprefix(", "))]
+        if shelters
+        else []
+    )
 
 
 def get_first_steps(room: Room) -> FirstSteps:

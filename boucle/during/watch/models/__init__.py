@@ -4,6 +4,7 @@ from boucle.during.watch.models.escalation import Escalation
 from boucle.during.watch.models.log import LogEntry, LogFile, Strike, Tick
 from boucle.during.watch.models.neighbour_sites import NeighbourSite, RequestStep, ResourceRequest
 from boucle.during.watch.models.orders import MunicipalOrder
+from boucle.during.watch.models.people import DoorTeam, Party, PartyAccess, StatusUpdate
 from boucle.during.watch.models.publications import PublicAlert, Reader, SituationReport
 from boucle.during.watch.models.resources import Commitment, Resource
 from boucle.during.watch.models.room import FieldMember, Room, Seat
@@ -27,6 +28,7 @@ __all__ = [
     "AlertSubscriber",
     "Check",
     "Commitment",
+    "DoorTeam",
     "Escalation",
     "ExternalAlert",
     "FieldMember",
@@ -39,6 +41,8 @@ __all__ = [
     "NeighbourSite",
     "Notice",
     "Observation",
+    "Party",
+    "PartyAccess",
     "Proposal",
     "PublicAlert",
     "Reader",
@@ -56,6 +60,7 @@ __all__ = [
     "SimilarityKey",
     "SituationReport",
     "Source",
+    "StatusUpdate",
     "Strike",
     "Tick",
     "Unsubscription",

@@ -17,6 +17,7 @@ from boucle.during.watch.models import Escalation
 from boucle.during.watch.neighbour_sites import queries as neighbour_sites_queries
 from boucle.during.watch.open_items import sources
 from boucle.during.watch.open_items.scope import ScopedCount, match_other_situations
+from boucle.during.watch.people import open_items as people_open_items
 from boucle.during.watch.resources import queries as resources_queries
 from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.during.watch.sources.proposals import queries as proposals_queries
@@ -85,7 +86,8 @@ def _list_sources() -> list[ItemSource]:
         signals,
         *proposals_queries.list_item_sources(),
         *proposals_queries.list_worsening_item_sources(),
-        *exchange_open_items.list_item_sources(),
+        *people_open_items.list_item_sources(),
+        *map(people_open_items.without_parties_in_difficulty, exchange_open_items.list_item_sources()),
         *initiatives_open_items.list_report_sources(),
         *alerts_open_items.list_item_sources(),
         *subscribers_open_items.list_item_sources(),

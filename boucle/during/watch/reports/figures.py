@@ -1,8 +1,9 @@
 """Compute, store and compare a situation report's figures. Each figure links to a page that lists what it counts."""
 
+import math
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import asdict, dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import urlencode
 
@@ -20,10 +21,11 @@ from boucle.during.watch.log.handover import queries as handover_queries
 from boucle.during.watch.models import Room, SituationReport
 from boucle.during.watch.open_items.queries import count_emergencies, count_open, list_open_items
 from boucle.during.watch.open_items.scope import ScopedCount, format_other_crises
+from boucle.during.watch.people import queries as people_queries
 from boucle.during.watch.reports import engine, people
-from boucle.during.watch.shelters.queries import count_received
 from boucle.during.watch.signals import queue
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
@@ -46,6 +48,12 @@ VERIFICATION_LABELS = {
     VerificationLevel.CHECKING: _("Signals being verified"),
     VerificationLevel.CONFIRMED: _("Confirmed signals"),
     VerificationLevel.DENIED: _("Denied signals"),
+}
+# "Recorded", because the town may not know of every casualty.
+CASUALTY_LABELS = {
+    "deceased": _("Deaths recorded"),
+    "hospital": _("Injured people recorded"),
+    "missing": _("Missing people recorded"),
 }
 MAX_HIGHLIGHTS = 5  # figures quoted in the email
 
@@ -126,7 +134,9 @@ def compute_figures(
         lambda: _build_signal_figures(room),
         lambda: _build_fact_figures(room),
     ]
-    return [figure for count in counts for figure in count()]
+    figures = [figure for count in counts for figure in count()]
+    at_top = [figure.label for figure in figures if figure.group == PEOPLE]
+    return [figure for figure in figures if figure.group != "more" or figure.label not in at_top]
 
 
 def _build_figure(
@@ -147,19 +157,38 @@ def _build_figure(
 def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
     """Build the "People evacuated" figure. `declared` is the number entered by the report's writer.
 
-    If `declared` is None, use the number of people received in shelters, marked as a lower bound.
+    If `declared` is None, use the number of people known to have left, marked as a lower bound.
     """
-    page = reverse("watch:shelters", args=[room.pk])
+    page = reverse("watch:people", args=[room.pk])
     if declared is not None:
         return _build_figure("people.evacuated", _("People evacuated"), declared, page)
-    return _build_figure("people.evacuated", _("People evacuated"), count_received(room), page, _("or more"))
+    count = people.count_evacuated(room, people_queries.count_parties(room.situation))
+    return _build_figure("people.evacuated", _("People evacuated"), count, page, _("or more"))
+
+
+def build_tally_figures(room: Room) -> Iterator[Figure]:
+    """Yield the casualties, who is not accounted for, and how old the good news is."""
+    tally, page = people_queries.count_parties(room.situation), reverse("watch:people", args=[room.pk])
+    for name, label in CASUALTY_LABELS.items():
+        address = page if name == "missing" else f"{page}?show=casualties"
+        yield _build_figure(f"people.{name}", label, tally.count(name), address)
+    if tally.total:
+        yield _build_figure("people.unaccounted", _("Listed people not accounted for"), tally.open_people, page)
+    if tally.addresses:
+        yield _build_figure("people.addresses", _("Addresses still to clear"), tally.open_addresses, page)
+    if tally.self_declared:
+        yield _build_figure("people.declared", _("Safe by their own word only"), tally.self_declared, page)
+    if tally.oldest_at:
+        hours = math.ceil(((room.situation.closed_at or clock.now()) - tally.oldest_at) / timedelta(hours=1))
+        yield _build_figure("people.age", _("Age of the oldest good news, at most"), max(hours, 1), page, "h")
 
 
 def _build_people_figures(room: Room, evacuated: int | None) -> Iterator[Figure]:
     counts, shelters = people.count_people(room), reverse("watch:shelters", args=[room.pk])
     items = f"{reverse('watch:open_items')}?situation={room.pk}"
-    calls = items if queries.is_exercise(room) else reverse("exchange:campaigns", args=[room.situation.territory.slug])
+    calls = reverse("watch:people", args=[room.pk])
     yield build_evacuated_figure(room, evacuated)
+    yield from build_tally_figures(room)
     yield _build_figure(
         "people.sheltered", _("People in shelters"), counts.sheltered, shelters, other=counts.other_sheltered
     )

@@ -3,15 +3,16 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q
 
-from boucle.during.exchange.models import Callee, Need
+from boucle.during.exchange.models import Need, RegisteredPerson
 from boucle.during.watch.enums import MessageCategory
 from boucle.during.watch.models import Household, Message, Room, Shelter
 from boucle.during.watch.open_items.queries import count_open, select_open
 from boucle.during.watch.open_items.scope import ScopedCount
+from boucle.during.watch.people import queries as people_queries
 from boucle.during.watch.shelters import vulnerable
-from boucle.during.watch.shelters.queries import build_note_message_id, select_shelters
+from boucle.during.watch.shelters.queries import build_note_message_id, count_received, select_shelters
 from boucle.during.watch.signals import queue
 
 IS_RUMOUR = Q(reading=MessageCategory.RUMOUR)
@@ -38,9 +39,11 @@ class PeopleCounts:
 def count_people(room: Room) -> PeopleCounts:
     has_stays = Household.objects.filter(shelter__room=room).exists()
     sheltered = count_sheltered(room, select_shelters(room))
-    latest = list(select_latest_callees(room).select_related("contact"))
-    waiting = [each for each in latest if not each.is_safe]
-    called_here = Q(contact__in=Callee.objects.filter(campaign__situation=room.pk).values("contact"))
+    safe, total, _oldest_at = people_queries.count_registered(room.situation)
+    registered = people_queries.select_registered(room.situation).exclude(contact=None)
+    not_safe = registered.filter(people_queries.IS_OPEN).values("contact")
+    waiting = list(RegisteredPerson.objects.filter(contact__in=not_safe).select_related("contact"))
+    called_here = Q(contact__in=registered.values("contact"))
     unmet, unsorted = _count_requests(room)
     is_known = (
         unmet.own
@@ -52,8 +55,8 @@ def count_people(room: Room) -> PeopleCounts:
     return PeopleCounts(
         sheltered=sheltered.own if has_stays or room.shelters.exists() else None,
         other_sheltered=sheltered.other,
-        reached=len(latest) - len(waiting) if latest else None,
-        not_reached=len(waiting) if latest else None,
+        reached=safe if total else None,
+        not_reached=total - safe if total else None,
         other_not_reached=count_open(room.situation, "welfare_call", ~called_here).other,
         maybe_sheltered=len(vulnerable.find_current_stays(waiting, room.situation.territory)) if waiting else 0,
         unmet_needs=unmet.own if is_known else None,
@@ -71,10 +74,10 @@ def count_sheltered(room: Room, shelters: Iterable[Shelter]) -> ScopedCount:
     return sum(counts, ScopedCount())
 
 
-def select_latest_callees(room: Room) -> QuerySet[Callee]:
-    """Select one `Callee` row per person in the crisis's welfare calls: the row of their latest call campaign."""
-    callees = Callee.objects.filter(campaign__situation=room.pk)
-    return callees.exclude(Exists(callees.filter(contact=OuterRef("contact"), campaign__gt=OuterRef("campaign"))))
+def count_evacuated(room: Room, tally: people_queries.Tally) -> int | None:
+    """Return how many people are known to have left home. The true number may be higher."""
+    received = count_received(room)
+    return max(tally.evacuated, received or 0) or received
 
 
 def _count_requests(room: Room) -> tuple[ScopedCount, ScopedCount]:

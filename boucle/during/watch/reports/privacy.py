@@ -7,7 +7,7 @@ from django.db.models import Q
 
 from boucle.during.exchange.models import Callee, Need, RegisteredPerson
 from boucle.during.watch.enums import Channel, Direction, MessageCategory, Origin, Urgency
-from boucle.during.watch.models import Household, LogEntry, Room, Signal
+from boucle.during.watch.models import Household, LogEntry, Room, Signal, StatusUpdate
 from boucle.during.watch.reports.sections import CITATION
 from boucle.during.watch.shelters.queries import build_name_key, select_real_shelters
 from boucle.during.watch.verification.notices import personal_data
@@ -35,11 +35,12 @@ def find_private_details(text: str) -> list[str]:
 
 
 def find_listed_names(room: Room, text: str) -> list[str]:
-    """Return the names in the text that appear in the register of vulnerable people or in a shelter's register."""
+    """Return the names in the text that appear in a register, or on the crisis's list of people."""
     territory = room.situation.territory
     registered = RegisteredPerson.objects.filter(match_within([territory.pk], "territory"))
     stays = Household.objects.filter(Q(shelter__room=room) | Q(shelter__in=select_real_shelters(territory)))
     names = [*registered.values_list("contact__name", flat=True), *stays.values_list("name", flat=True)]
+    names += room.situation.parties.filter(kind__in=("person", "household")).values_list("name", flat=True)
     keys = {build_name_key(name) for name in names if name}
     words = re.findall(r"\w+", text)
     lengths = sorted({len(key.split()) for key in keys})
@@ -93,6 +94,7 @@ def _iter_private_texts(room: Room) -> Iterator[str]:
         Need.objects.filter(contribution__situation=room.pk).values_list("contribution__text"),
         Callee.objects.filter(campaign__situation=room.pk).values_list("known", "heard"),
         Household.objects.filter(shelter__room=room).values_list("needs"),
+        StatusUpdate.objects.filter(party__situation=room.pk).exclude(note="").values_list("note"),
     ):
         yield from (text for row in rows for text in row if text)
 

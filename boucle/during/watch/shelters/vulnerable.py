@@ -30,7 +30,7 @@ def match_stays(people: Iterable[Person], stays: Iterable[Household], country: s
     return matches
 
 
-def find_current_stays(callees: Iterable[Callee], territory: Territory) -> dict[Callee, Household]:
-    """Map each callee (a person on a welfare call list) who seems to be in a real shelter to their stay there."""
+def find_current_stays(people: Iterable[Person], territory: Territory) -> dict[Person, Household]:
+    """Map each person who seems to be in a real shelter to their stay there."""
     stays = Household.objects.filter(shelter__in=select_real_shelters(territory), left_at=None, is_superseded=False)
-    return match_stays(callees, stays.select_related("shelter"), territory.country)
+    return match_stays(people, stays.select_related("shelter"), territory.country)

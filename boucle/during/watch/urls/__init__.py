@@ -10,6 +10,7 @@ from boucle.during.watch.urls import (
     log,
     neighbour_sites,
     orders,
+    people,
     reports,
     shelters,
     signals,
@@ -27,6 +28,7 @@ patterns = [  # staff routes
     path("room/<int:number>/role/", views.choose_role, name="role"),
     *board.patterns,
     *workspace.patterns,
+    *people.patterns,
     *shelters.patterns,
     *neighbour_sites.patterns,
     *zones.patterns,
@@ -44,6 +46,7 @@ urlpatterns = [
     *patterns,
     *alerts.public_patterns,
     *signals.public_patterns,
+    *people.public_patterns,
     *subscribers.territory_patterns,
     neighbour_sites.inbox,
 ]

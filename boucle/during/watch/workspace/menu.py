@@ -12,6 +12,7 @@ from django.utils.translation import pgettext_lazy
 from boucle.during.exchange.queries.callees import select_callees_to_reach
 from boucle.during.exchange.queries.needs import select_open_needs
 from boucle.during.watch.models import Signal
+from boucle.during.watch.people import queries as people_queries
 from boucle.during.watch.resources import queries as resources_queries
 from boucle.during.watch.signals import queue
 from boucle.foundation.accounts import queries as accounts_queries
@@ -98,6 +99,7 @@ SECTIONS = (
         pgettext_lazy("workspace", "People"),
         "users",
         (
+            Page(_("People to account for"), "watch:people", (f"{WATCH}.people",)),
             Page(
                 _("Emergency shelters"),
                 "watch:shelters",
@@ -211,6 +213,7 @@ def _count_waiting(situation: Situation) -> dict[str, int]:
     signals = Signal.objects.filter(queue.OPEN, queue.UNREAD | queue.URGENT, room=situation.pk)
     needs = select_open_needs().filter(match_within(inside, "contribution__territory"))
     callees = select_callees_to_reach().filter(match_within(inside, "campaign__territory"))
+    parties = people_queries.select_parties(situation)
     return count_together(
         {
             "watch:signals": signals,
@@ -218,6 +221,7 @@ def _count_waiting(situation: Situation) -> dict[str, int]:
             "watch:tasks": Task.objects.open().filter(situation=situation),
             "watch:resources": resources_queries.select_idle_commitments(situation.pk),
             "exchange:board": needs,
-            "exchange:campaigns": callees,
+            "watch:people": parties.filter(people_queries.IS_OPEN).exclude(people_queries.IS_ADDRESS),
+            "exchange:campaigns": callees.exclude(campaign__situation=situation),
         }
     )

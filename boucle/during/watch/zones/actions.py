@@ -19,6 +19,7 @@ from boucle.during.watch.alerts.actions import outdated
 from boucle.during.watch.enums import Channel, Direction, Topic, ZoneKind
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Room, Zone
+from boucle.during.watch.people.actions import orders
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.verification import actions as verification_actions
 from boucle.during.watch.verification.notices import actions as notices_actions
@@ -73,6 +74,8 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
         invalidate_pages(room.situation)  # an alert may say that this road has reopened
         if zone.kind == ZoneKind.ROAD:
             evidence.add_task_evidence(situation_id=room.pk, act=Act.ROAD, text=zone.title, name=draft.where)
+        if zone.kind == ZoneKind.EVACUATED:
+            orders.order_evacuation(zone=zone)
         if not (is_public and can_be_published(zone)):
             entries.create_entry(room=room, draft=entries.EntryDraft(zone.title), user=user, role=role)
     if is_public and can_be_published(zone):
@@ -125,12 +128,14 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
         entries.create_entry(room=zone.room, draft=draft, user=user, role=role)
     zone.ended_at = clock.now()
     zone.save(update_fields=["ended_at"])
+    if zone.kind == ZoneKind.EVACUATED:
+        orders.order_return(zone=zone)
     invalidate_pages(zone.room.situation)  # an alert may name it, even if it has no notice
     outdated.review_after_zone_end(zone)
 
 
 @transaction.atomic
-def start_calls(*, impact: Impact, script: str, with_unlocated: bool) -> Campaign:
+def start_calls(*, impact: Impact, user: User, script: str, with_unlocated: bool) -> Campaign:
     """Start a campaign of welfare calls to the vulnerable people in the zone, or add new people to its campaign.
 
     `with_unlocated` adds the people whose address could not be located. Anybody who is waiting for a call in another
@@ -149,16 +154,16 @@ def start_calls(*, impact: Impact, script: str, with_unlocated: bool) -> Campaig
         return pending[people[0].contact_id].campaign
     people = [person for person in people if person.contact_id not in pending]
     return calls_actions.start_campaign(
-        territory=situation.territory, user=impact.user, name=name, script=script, people=people, situation=situation
+        territory=situation.territory, user=user, name=name, script=script, people=people, situation=situation
     )
 
 
 @transaction.atomic
-def create_tasks(*, impact: Impact, assignee: str, role: str = "") -> None:
+def create_tasks(*, impact: Impact, user: User, assignee: str, role: str = "") -> None:
     """Create the zone's suggested tasks for the role `assignee`. Tasks that already exist are left unchanged."""
     _lock_open_zone(impact.zone)
     for draft in follow_up.list_task_drafts(impact, assignee):
-        tasks.add_task(room=impact.zone.room, user=impact.user, draft=draft, role=role)
+        tasks.add_task(room=impact.zone.room, user=user, draft=draft, role=role)
 
 
 def log_register_access(*, impact: Impact) -> None:

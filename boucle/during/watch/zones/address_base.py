@@ -1,6 +1,8 @@
 """Query the address base (the imported streets and house numbers) for zones, and geocode addresses in bulk."""
 
+import re
 from collections import Counter, defaultdict
+from itertools import compress
 from string import ascii_lowercase
 from typing import NamedTuple
 
@@ -16,6 +18,7 @@ from boucle.foundation.territories.models import Street, Territory
 
 MAX_TRACED_STREETS = 400
 STREET_REACH_DEGREES = 0.05  # how far a house may lie from the centre of its street
+PACKED_HOUSE = re.compile(r"(\d+)([^, ]*),(-?\d+),(-?\d+)")
 NUMBERS_ONLY = str.maketrans(",", " ", ascii_lowercase)  # "3bis,-2,15" becomes "3 -2 15"
 
 
@@ -24,6 +27,14 @@ class StreetLine(NamedTuple):
     lat: float
     lon: float
     lines: list[list[tuple[float, float]]]
+
+
+class House(NamedTuple):
+    address: str
+    street: str  # with its commune, in a territory that has several
+    number: int
+    lat: float | None
+    lon: float | None
 
 
 class Position(NamedTuple):
@@ -68,13 +79,31 @@ def locate_streets(territory: Territory, names: list[str]) -> tuple[engine.Shape
     return shapely.MultiPoint(points) if points else None, unknown
 
 
-def count_addresses(territory: Territory, area: engine.Shape) -> Counter[str]:
+def _select_near(territory: Territory, area: engine.Shape) -> QuerySet[Street]:
     west, south, east, north = area.bounds
-    near = _select_streets(territory).filter(
+    return _select_streets(territory).filter(
         lat__range=(south - STREET_REACH_DEGREES, north + STREET_REACH_DEGREES),
         lon__range=(west - STREET_REACH_DEGREES, east + STREET_REACH_DEGREES),
     )
-    rows = list(near.values_list("names", "lat", "lon", "numbers"))
+
+
+def list_houses(territory: Territory, area: engine.Shape) -> list[House]:
+    """Return the houses in the area. A street without numbers is one house."""
+    houses = []
+    columns = ("names", "locality", "territory", "territory__name", "lat", "lon", "numbers")
+    for names, locality, place, commune, lat, lon, numbers in _select_near(territory, area).values_list(*columns):
+        town = locality or (commune if place != territory.pk else "")
+        street = (names.partition("\n")[0] + (f" ({town})" if town else ""))[:180]
+        for number, suffix, north, east in PACKED_HOUSE.findall(numbers or "0,0,0"):
+            point = lat + int(north) / house_numbers.UNITS_PER_DEGREE, lon + int(east) / house_numbers.UNITS_PER_DEGREE
+            address = f"{number}{suffix} {street}" if int(number) else street
+            houses.append(House(address, street, int(number), *point))
+    are_inside = shapely.contains_xy(area, [each.lon for each in houses], [each.lat for each in houses])
+    return list(compress(houses, are_inside))
+
+
+def count_addresses(territory: Territory, area: engine.Shape) -> Counter[str]:
+    rows = list(_select_near(territory, area).values_list("names", "lat", "lon", "numbers"))
     if not rows:
         return Counter()
     sizes = [numbers.count(" ") + 1 for *_rest, numbers in rows]

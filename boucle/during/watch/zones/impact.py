@@ -47,9 +47,12 @@ def _group_by_verdict(verdicts: Iterable[tuple[T, bool | None]]) -> Group[T]:
 
 
 class Impact:
-    """A zone's impact as this user may see it. Each part is computed when it is first read."""
+    """A zone's impact as this user may see it. Each part is computed when it is first read.
 
-    def __init__(self, zone: Zone, user: User) -> None:
+    Only `cascade` and `communes` need the user.
+    """
+
+    def __init__(self, zone: Zone, user: User | None = None) -> None:
         self.zone, self.user, self.territory = zone, user, zone.room.situation.territory
         self.shape = engine.load_shape(zone.geometry) if zone.geometry else None
         self.area = engine.add_margin(self.shape) if self.shape else None
@@ -60,6 +63,7 @@ class Impact:
 
     @cached_property
     def cascade(self) -> cascade.Cascade:
+        assert self.user is not None
         return cascade.compute_cascade(self.zone, self.user)
 
     @cached_property
@@ -82,7 +86,7 @@ class Impact:
     def people(self) -> Group[RegisteredPerson]:
         rows = RegisteredPerson.objects.filter(territory__outward__outside=self.territory)
         people = rows.select_related("contact").prefetch_related("territory").order_by("contact__street", "pk")
-        return _group_by_verdict((each, self._contains_address(each.contact.street, each.territory)) for each in people)
+        return _group_by_verdict((each, self.contains_address(each.contact.street, each.territory)) for each in people)
 
     @cached_property
     def sites(self) -> Group[Stake]:
@@ -92,7 +96,7 @@ class Impact:
         return _group_by_verdict(
             (
                 each,
-                self._contains_address(each.address, each.section.plan.territory)
+                self.contains_address(each.address, each.section.plan.territory)
                 if each.lat is None
                 else self._contains_place(each.address, each.section.plan.territory_id, each.lat, each.lon),
             )
@@ -105,8 +109,7 @@ class Impact:
 
         A subscriber with several street addresses is inside the zone if any of those addresses is inside.
         """
-        related = Q(territory__in=_select_inside([self.territory])) | Q(territory__in=_select_around([self.territory]))
-        rows = AlertSubscriber.objects.filter(related, confirmed_at__isnull=False).order_by()
+        rows = self._select_subscribers().order_by()
         verdicts: list[tuple[str, bool | None]] = []
         if self.is_drawn and self.area is not None and not self.is_outage:  # faster to test all points at once
             located = list(rows.exclude(lat=None).values_list("destination", "lon", "lat"))
@@ -117,6 +120,28 @@ class Impact:
         verdicts += [(row[0], self._contains_place(*row[1:])) for row in rest]
         inside_last = sorted(verdicts, key=lambda each: (False, None, True).index(each[1]))
         return _group_by_verdict(dict(inside_last).items())
+
+    def list_subscribers_inside(self) -> list[AlertSubscriber]:
+        rows = self._select_subscribers()
+        return [each for each in rows if self._contains_place(each.address, each.territory_id, each.lat, each.lon)]
+
+    def list_houses(self) -> list[address_base.House]:
+        """Return the zone's houses. A named street that the address base lacks is one house."""
+        houses = []
+        if self.shape is not None:
+            # The shape of named streets is their houses, so a margin would add those of other streets.
+            area = self.area if self.is_drawn else engine.add_margin(self.shape, metres=1)
+            houses = address_base.list_houses(self.territory, area)
+        known = [text.tokenize(street) for street in {house.street for house in houses}]
+        for name in () if self.is_drawn and houses else self.zone.streets:
+            key_words = streets.list_key_words(engine.extract_street_name(name))
+            if not any(streets.is_in_street(words, key_words) for words in known):
+                houses.append(address_base.House(name, name, 0, None, None))
+        return houses
+
+    def _select_subscribers(self) -> QuerySet[AlertSubscriber]:
+        related = Q(territory__in=_select_inside([self.territory])) | Q(territory__in=_select_around([self.territory]))
+        return AlertSubscriber.objects.filter(related, confirmed_at__isnull=False)
 
     @cached_property
     def _locator(self) -> address_base.Locator:
@@ -132,7 +157,7 @@ class Impact:
         around = dict.fromkeys(_select_around(self.communes))
         return around | dict.fromkeys(_select_inside(self.communes), True)
 
-    def _contains_address(self, address: str, territory: Territory) -> bool | None:
+    def contains_address(self, address: str, territory: Territory) -> bool | None:
         position = self._locator.locate(address, territory) if self.is_drawn else None
         if position is None:
             return self._contains_place(address, territory.pk, None, None)

@@ -91,7 +91,8 @@ def zone_detail(request: HttpRequest, number: int, zone_id: int) -> HttpResponse
     impact = Impact(get_object_or_404(ctx.room.zones, pk=zone_id), ctx.user)
     form = TaskRoleForm(form_actions.get_post_data(request), initial={"role": ctx.role or _("Crisis team")})
     if form_actions.run_form_action(
-        form, lambda: actions.create_tasks(impact=impact, assignee=form.cleaned_data["role"], role=ctx.role)
+        form,
+        lambda: actions.create_tasks(impact=impact, user=ctx.user, assignee=form.cleaned_data["role"], role=ctx.role),
     ):
         messages.success(request, _("The tasks are created. Check that each has somebody to do it."))
         return redirect("watch:tasks", number)
@@ -135,13 +136,17 @@ def act_on_zone(request: HttpRequest, number: int, zone_id: int) -> HttpResponse
         if "end" in request.POST:
             actions.end_zone(zone=zone, user=ctx.user, role=ctx.role)
             messages.success(request, _("Ended: “%(title)s”.") % {"title": zone.title})
-            url = reverse("watch:map", args=[number])
+            url = reverse("watch:people" if zone.kind == ZoneKind.EVACUATED else "watch:map", args=[number])
         elif "publish" in request.POST:
             actions.publish_zone(zone=zone, user=ctx.user, role=ctx.role)
         elif "call" in request.POST:
             script, with_unlocated = str(CampaignForm.base_fields["script"].initial), "unlocated" in request.POST
-            campaign = actions.start_calls(impact=Impact(zone, ctx.user), script=script, with_unlocated=with_unlocated)
-            url = reverse("exchange:campaign", args=[campaign.pk])
+            campaign = actions.start_calls(
+                impact=Impact(zone), user=ctx.user, script=script, with_unlocated=with_unlocated
+            )
+            url = reverse("watch:people", args=[number])
+            if campaign.situation_id != number:  # they were all waiting in another crisis's calls
+                url = reverse("exchange:campaign", args=[campaign.pk])
 
     form_actions.run_with_message(request, "", act)
     return redirect(url)

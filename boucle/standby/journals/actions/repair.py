@@ -12,7 +12,20 @@ from django.utils.translation import gettext as _
 from boucle.during.watch.alerts.actions import outdated
 from boucle.during.watch.classification.classifier import Classification
 from boucle.during.watch.enums import MessageCategory, Topic, Urgency
-from boucle.during.watch.models import Household, LogEntry, Message, PublicAlert, Room, Shelter, Signal, SituationReport
+from boucle.during.watch.models import (
+    Household,
+    LogEntry,
+    Message,
+    Party,
+    PublicAlert,
+    Room,
+    Shelter,
+    Signal,
+    SituationReport,
+    StatusUpdate,
+)
+from boucle.during.watch.people.actions import listing
+from boucle.during.watch.people.actions import status as people_status
 from boucle.during.watch.shelters.actions import publication, register
 from boucle.during.watch.shelters.queries import find_similar_stay
 from boucle.during.watch.signals.actions import attention, source_counts
@@ -23,6 +36,7 @@ from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.actions import record
 from boucle.foundation.lifecycle.enums import Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Delivery, Revision, Transition
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.standby.journals.actions.rows import Merge
 
@@ -47,6 +61,7 @@ def repair_derived_data(merge: Merge) -> None:
     for site_shelter, duplicate in merge.duplicate_shelters:
         _archive_duplicate_shelter(site_shelter, duplicate)
     _flag_similar_households(merge)
+    _repair_parties(merge)
     for alert in _load_affected(merge, PublicAlert, {PublicAlert: "id"}):
         if alert.sent_at:
             dispatch.cancel_replaced(alert)
@@ -142,6 +157,22 @@ def _repair_shelter(shelter: Shelter, *, is_contested: bool) -> None:
         shelter.occupancy, shelter.peak = occupancy, max(shelter.peak, occupancy)
         shelter.save(update_fields=["occupancy", "peak"])
         publication.sync_fiche(shelter)
+
+
+def _repair_parties(merge: Merge) -> None:
+    """Compute statuses from the updates of both sides, and propose links between what each side listed."""
+    parties = list(_load_affected(merge, Party, {Party: "id", StatusUpdate: "party_id"}))
+    for party in parties:
+        # Each side may have linked it in another direction.
+        target = Party.objects.filter(pk=party.merged_into_id or 0).first()
+        if target is not None and target.merged_into_id is not None:
+            root_id = None if target.merged_into_id == party.pk else target.merged_into_id
+            Party.objects.filter(pk=party.pk).update(merged_into=root_id)
+    people_status.refresh(party.pk for party in parties)
+    new = {change.pk for change in merge.applied if change.model is Party and change.old is None}
+    unlinked = [each for each in parties if each.pk in new and not (each.similar_to_id or each.merged_into_id)]
+    for situation in Situation.objects.filter(pk__in={party.situation_id for party in unlinked}):
+        listing.propose_links(situation, [party for party in unlinked if party.situation_id == situation.pk])
 
 
 def _archive_duplicate_shelter(site_shelter: Shelter, duplicate: Shelter) -> None:

@@ -10,7 +10,8 @@ from boucle.before.plans.models import Refuge
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.during.watch import actions, rules
 from boucle.during.watch.alerts.actions import outdated
-from boucle.during.watch.models import Room, Shelter
+from boucle.during.watch.models import Household, Room, Shelter
+from boucle.during.watch.people.actions import sources as people_sources
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters import queries
 from boucle.during.watch.shelters.actions import publication, register
@@ -158,6 +159,7 @@ def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destinati
     if locked.closed_at is not None and not locked.occupancy:
         return
     present, sentences = locked.households.filter(left_at=None), [_("Shelter closed") + "."]
+    moved = list(present.values_list("pk", flat=True))
     if locked.occupancy and destination is not None:
         target = register.lock_shelter(destination)
         if target.closed_at is not None:
@@ -171,6 +173,8 @@ def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destinati
             raise NotAllowedError(_("The register still lists people here: say where they went."))
         present.update(left_at=clock.now())
         sentences.append(_("People who left: %(count)d.") % {"count": departing})
+    stays = Household.objects.filter(pk__in=moved).select_related("shelter")
+    people_sources.sync_stays(situation=locked.room.situation, stays=list(stays), user=user)
     locked.closed_at, locked.occupancy = locked.closed_at or clock.now(), 0
     locked.save()
     _publish_and_log(locked, " ".join(sentences), user)

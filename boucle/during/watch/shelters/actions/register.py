@@ -17,6 +17,7 @@ from boucle.during.watch.alerts.actions import outdated
 from boucle.during.watch.enums import Channel, Direction, Origin
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Household, RegisterAccess, Shelter
+from boucle.during.watch.people.actions import sources as people_sources
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters import queries
 from boucle.during.watch.shelters.actions import publication
@@ -91,7 +92,7 @@ def check_in(
     *, shelter: Shelter, user: User | None, drafts: Sequence[HouseholdDraft], form_key: UUID, has_left: bool = False
 ) -> Shelter:
     """Save the households, even if the shelter is full or closed, and mark those that may be registered twice."""
-    locked, now, count = lock_shelter(shelter), clock.acted_at(), 0
+    locked, now, saved = lock_shelter(shelter), clock.acted_at(), []
     for number, draft in enumerate(drafts):
         # Include the content in the key. A form reused with the Back button then still saves the next household.
         key = uuid5(form_key, f"{shelter.pk} {number} {draft}")
@@ -102,8 +103,9 @@ def check_in(
         household.similar_to = queries.find_similar_stay(household)
         household.save()
         _report_danger(household, draft)
-        count += draft.size
-    if count:
+        saved.append(household)
+    if count := sum(household.size for household in saved):
+        people_sources.sync_stays(situation=locked.room.situation, stays=saved, user=user)
         recount(locked, _("People checked in: %(count)d.") % {"count": count}, user)
     return locked
 
@@ -165,6 +167,7 @@ def update_household(*, household: Household, user: User | None, draft: Househol
         _report_danger(locked, draft)
     _copy_draft_fields(locked, draft)
     locked.save()
+    people_sources.sync_stays(situation=locked.shelter.room.situation, stays=[locked], user=user)
     recount(locked.shelter, _("Register corrected."), user)
 
 
@@ -175,6 +178,7 @@ def set_presence(*, household: Household, user: User | None, is_present: bool) -
     if (locked.left_at is None) != is_present:
         locked.left_at = None if is_present else max(clock.acted_at(), locked.arrived_at)
         locked.save(update_fields=["left_at"])
+        people_sources.sync_stays(situation=locked.shelter.room.situation, stays=[locked], user=user)
         text = _("People checked in: %(count)d.") if is_present else _("People who left: %(count)d.")
         recount(locked.shelter, text % {"count": locked.size}, user)
 
@@ -232,6 +236,7 @@ def _merge_households(kept: Household, other: Household) -> None:
     other.is_superseded, other.similar_to, other.left_at = True, None, other.left_at or clock.now()
     other.save()
     Household.objects.filter(similar_to=other).update(similar_to=kept)
+    people_sources.merge_stays(kept=kept, other=other)
 
 
 def log_access(*, households: Sequence[Household], user: User | None, is_search: bool = False) -> None:

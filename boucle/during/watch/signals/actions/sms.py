@@ -14,6 +14,7 @@ from boucle.during.exchange.register import sms as register_sms
 from boucle.during.watch import actions, rules
 from boucle.during.watch.enums import Origin
 from boucle.during.watch.models import AlertSubscriber, Message, Reply, Signal
+from boucle.during.watch.people.actions import sources as people_sources
 from boucle.during.watch.signals import queue, senders
 from boucle.during.watch.signals.actions import calls
 from boucle.during.watch.signals.actions.ingest import MessageDraft, ingest_messages
@@ -65,6 +66,7 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
             signal_id=conversation.signal_id if conversation else None,
         )
         [received] = ingest_messages(room=room, drafts=[draft])
+        people_sources.record_sms(number=message.number, message=text, is_urgent=received.is_urgent)
         _answer(message, received, territory or situation.territory)
         return True
     territory = territory or territories_queries.list_open_territories().first()

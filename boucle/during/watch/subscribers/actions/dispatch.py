@@ -13,6 +13,7 @@ from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.alerts.display import AlertText
 from boucle.during.watch.enums import AlertChannel, CapMessageType, CapStatus
 from boucle.during.watch.models import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, PublicAlert
+from boucle.during.watch.people.actions import sources as people_sources
 from boucle.during.watch.subscribers import queries
 from boucle.during.watch.subscribers.audience import (
     CHUNK_SIZE,
@@ -138,6 +139,7 @@ def _add_calls(alert: PublicAlert, recipients: list[Recipient]) -> int:
         AlertCall.objects.bulk_create(
             (AlertCall(alert=alert, subscriber_id=each.id) for each in new), ignore_conflicts=True
         )
+        people_sources.add_alert_calls(situation=alert.room.situation, subscriber_ids=[each.id for each in new])
         count += len(new)
     return count
 
@@ -212,7 +214,10 @@ def _update_call_list(alert: PublicAlert) -> int:
     added = _add_calls(alert, list(filter(Audience(alert).includes, rows))) if rows else 0
     reached = messages.filter(status__in=(Status.SENT, Status.DELIVERED)).values("number")
     needless = alert.calls.filter(is_reached=False, subscriber__destination__in=reached)
-    return added + (needless.delete()[0] if needless.exists() else 0)
+    if dropped := list(needless.values_list("subscriber", flat=True)):
+        needless.delete()
+        people_sources.drop_alert_calls(situation=alert.room.situation, subscriber_ids=dropped)
+    return added + len(dropped)
 
 
 def stop_expired() -> int:
@@ -223,7 +228,9 @@ def stop_expired() -> int:
     return len(expired)
 
 
+@transaction.atomic
 def record_call(*, call: AlertCall, user: User, is_reached: bool) -> None:
     AlertCall.objects.filter(pk=call.pk, is_reached=False).update(
         is_reached=is_reached, unanswered=call.unanswered + (not is_reached), called_at=clock.acted_at(), called_by=user
     )
+    people_sources.record_alert_call(call=call, user=user, is_reached=is_reached)

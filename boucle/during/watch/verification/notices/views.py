@@ -122,6 +122,7 @@ def notice_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         "replacement": queries.find_replacement(notice) if archival else None,
         "corrections": queries.list_corrections(notice),
         "share": "" if archival else queries.build_share_text(notice, url, is_exercise=is_exercise),
+        "is_evacuation": hasattr(notice, "zone") and notice.zone.kind == "evacuated" and not archival,
         "zone_map": places.build_zone_map(notice.zone) if hasattr(notice, "zone") and not archival else None,
         "map": static_map.build_detail_map(row.territory, row.lat, row.lon, row.title) if row.lat is not None else None,
     }

@@ -1,0 +1,40 @@
+"""Seed the evacuation under way in Villeurbanne's flood."""
+
+from datetime import timedelta
+
+from boucle.demo.villeurbanne.context import load_data
+from boucle.during.exchange.register.actions import import_people
+from boucle.during.exchange.register.parser import ListedPerson
+from boucle.during.watch.enums import PartyKind, PartyStatus, StatusSource, ZoneKind
+from boucle.during.watch.models import Room
+from boucle.during.watch.people.actions import calls, orders, reports
+from boucle.during.watch.zones import actions as zones_actions
+from boucle.during.watch.zones import address_base
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, ids
+
+
+def seed_evacuation(room: Room, mayor: User) -> None:
+    content, town, now = load_data("evacuation"), room.situation.territory, clock.now()
+    street, team, parties = content["street"], content["team"], room.situation.parties
+    with clock.freeze(now - timedelta(minutes=content["ago"])):
+        people = [ListedPerson(name, address, (phone,), notes) for name, address, phone, notes in content["people"]]
+        import_people(territory=town, user=mayor, people=people)
+        shape = address_base.locate_streets(town, [street])[0]
+        draft = zones_actions.ZoneDraft(ids.uuid7(), ZoneKind.EVACUATED, street, [street], shape)
+        zones_actions.create_zone(room=room, user=mayor, draft=draft, is_public=True)
+        orders.assign_streets(room=room, user=mayor, name=team, streets=[street])
+        name, address, size, counts = content["site"]
+        site = reports.add_party(
+            situation=room.situation,
+            draft=reports.PartyDraft(kind=PartyKind.SITE, name=name, size=size, address=address),
+            report=reports.Report(source=StatusSource.CALL, status=PartyStatus.WARNED, user=mayor),
+            form_key=ids.uuid7(),
+        )
+    for ago, number, status in content["doors"]:
+        with clock.freeze(now - timedelta(minutes=ago)):
+            report = reports.Report(source=StatusSource.DOOR, status=status, is_unanswered=not status, team=team)
+            reports.record(party=parties.get(kind=PartyKind.ADDRESS, street=street, number=number), report=report)
+    reports.record_counts(site=site, expected=size, counts=counts, user=mayor, seen_at=site.status_at)
+    for party in parties.filter(status=PartyStatus.TRANSPORT):
+        calls.claim(party=party, user=mayor)

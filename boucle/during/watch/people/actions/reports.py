@@ -1,0 +1,103 @@
+"""Record what staff, door-to-door teams and residents say about a party."""
+
+from dataclasses import dataclass, replace
+from datetime import datetime
+from uuid import UUID, uuid5
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.models import Need
+from boucle.during.watch import actions
+from boucle.during.watch.enums import Instruction, PartyKind, PartyStatus, StatusSource
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import Party, StatusUpdate
+from boucle.during.watch.people import addresses, engine
+from boucle.during.watch.people.actions import calls, listing, status
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.danger import detector
+from boucle.foundation.situations.models import Situation
+
+
+@dataclass(frozen=True, kw_only=True)
+class Report:
+    source: StatusSource
+    status: str = ""  # empty: only a note, or nobody answered
+    seen_at: datetime | None = None  # the date of the status that the author's page showed
+    user: User | None = None
+    team: str = ""
+    place: str = ""
+    note: str = ""
+    is_unanswered: bool = False
+    counts: dict[str, int] | None = None
+    need: Need | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class PartyDraft:
+    kind: PartyKind
+    name: str
+    size: int = 1
+    phone: str = ""
+    address: str = ""
+
+
+@transaction.atomic
+def record(*, party: Party, report: Report) -> Party:
+    """Add the report to the party's history, and return the party as it now is. A report is never refused."""
+    root = Party.objects.select_related("situation").get(pk=party.merged_into_id or party.pk)
+    # A team that corrects its own mark knows it, even on a page that could not be reloaded since.
+    if report.team and root.updates.filter(team=report.team, at=root.status_at, status=root.status).exists():
+        report = replace(report, seen_at=root.status_at)
+    values, now = vars(report), clock.acted_at()
+    updates = [StatusUpdate(party=root, at=now, **values)]
+    # Whoever ends an emergency has read it, and may well repeat its words in their note.
+    is_judged = report.status in engine.GRAVITY or (root.status in engine.GRAVE and report.seen_at == root.status_at)
+    if report.note and not is_judged and detector.may_be_in_danger(report.note):
+        who = {"source": report.source, "user": report.user, "team": report.team}
+        updates.append(StatusUpdate(party=root, at=now, status=PartyStatus.HELP, **who))
+    [saved] = status.add_updates(updates)
+    if saved.status != root.status or saved.status not in engine.GRAVE:
+        Party.objects.filter(pk=root.pk).update(taken_by=None, taken_until=None)
+    if root.kind != PartyKind.ADDRESS:
+        if report.status or report.is_unanswered:
+            calls.count_try(saved, report.user, report.source, is_unanswered=report.is_unanswered)
+        calls.align_calls(saved, report.user)
+    if saved.status != root.status and engine.GRAVITY.keys() & {saved.status, root.status}:
+        text = _("List of people, no. %(number)d: %(status)s (%(source)s).")
+        text %= {"number": root.pk, "status": PartyStatus(saved.status).label, "source": report.source.label}
+        draft = entries.EntryDraft(text, sender=report.team or str(report.user or ""), is_follow_up=True)
+        entries.create_entry(room=actions.get_or_create_room(root.situation), draft=draft)
+    return saved
+
+
+@transaction.atomic
+def record_counts(*, site: Party, expected: int, counts: dict[str, int], user: User, seen_at: datetime | None) -> Party:
+    Party.objects.filter(pk=site.pk).update(size=expected)
+    # A site that needs a coach still needs it until everybody has left.
+    waiting = site.status if site.status in ("help", "transport", "refuses") else PartyStatus.WARNED
+    new = engine.get_site_status(expected, counts, waiting)
+    return record(
+        party=site, report=Report(source=StatusSource.STAFF, status=new, counts=counts, user=user, seen_at=seen_at)
+    )
+
+
+@transaction.atomic
+def add_party(*, situation: Situation, draft: PartyDraft, report: Report, form_key: UUID) -> Party:
+    """List a party that staff or a resident describes. A form that is sent twice counts once."""
+    origin = "self" if report.source == StatusSource.SELF else "staff"
+    key = f"{origin}:{uuid5(form_key, f'{draft} {report.status} {report.place} {report.note}')}"
+    identity = listing.describe(situation, draft.name, [draft.phone], draft.address, "")
+    new = Party(key=key, kind=draft.kind, size=draft.size, **identity)
+    if zone := addresses.find_evacuated_zone(situation, draft.address):
+        new.zone, new.instruction = zone, Instruction.LEAVE
+        addresses.StreetIndex.load(situation).place(new)
+    [party] = listing.add_parties(situation=situation, drafts=[new])
+    return record(party=party, report=report) if party is new else party
+
+
+def link_request(*, party: Party, need: Need, user: User) -> Party:
+    """Confirm that a request for help comes from this party."""
+    new = PartyStatus.HELP if need.urgent_since else ""
+    return record(party=party, report=Report(source=StatusSource.REQUEST, status=new, user=user, need=need))

@@ -1,0 +1,165 @@
+"""Write what welfare calls, alert calls, shelters and SMS say about people to their status."""
+
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.enums import Outcome
+from boucle.during.exchange.models import Callee, Campaign
+from boucle.during.watch.enums import PartyKind, PartyStatus, StatusSource
+from boucle.during.watch.models import AlertCall, AlertSubscriber, Household, Party, StatusUpdate
+from boucle.during.watch.people import engine
+from boucle.during.watch.people.actions import calls, listing, status
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, text
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
+
+# A longer text is only added to the history: it is read by a person, as a signal.
+SMS_ANSWERS = {
+    **dict.fromkeys(("parti", "partie", "partis", "parties", "left"), PartyStatus.LEFT),
+    **dict.fromkeys(("transport",), PartyStatus.TRANSPORT),
+    **dict.fromkeys(("aide", "help"), PartyStatus.HELP),
+    **dict.fromkeys(("ok", "recu"), PartyStatus.WARNED),
+}
+
+
+def add_callees(*, campaign: Campaign, callees: Sequence[Callee], **kwargs: Any) -> None:
+    """List the people added to a crisis's welfare calls. For those already listed, it is a new round."""
+    if (situation := campaign.situation) is None:
+        return
+    drafts = [listing.build_registered(situation, each.contact, each.phones, each.known) for each in callees]
+    parties = listing.add_parties(situation=situation, drafts=drafts)
+    at_home = [each.merged_into_id or each.pk for each in parties if each.status_at and not each.is_evacuating]
+    status.ask_again(parties=Party.objects.filter(pk__in=at_home), source=StatusSource.ROUND)
+    for party in Party.objects.filter(pk__in={each.merged_into_id or each.pk for each in parties if each.status_at}):
+        calls.align_calls(party, None)
+
+
+def record_welfare_call(
+    *, callee: Callee, user: User | None = None, note: str = "", is_unanswered: bool = False, **kwargs: Any
+) -> None:
+    if (situation := callee.campaign.situation) is None:
+        return
+    party = Party.objects.filter(situation=situation, contact=callee.contact_id).first()
+    if party is None:
+        draft = listing.build_registered(situation, callee.contact, callee.phones, callee.known)
+        [party] = listing.add_parties(situation=situation, drafts=[draft])
+    update = StatusUpdate(
+        party=party, source=StatusSource.CALL, at=clock.acted_at(), user=user, note=note, is_unanswered=is_unanswered
+    )
+    if callee.outcome == Outcome.EMERGENCY:
+        update.status = PartyStatus.HELP
+    elif callee.is_safe:
+        update.status = PartyStatus.WELL
+    elif party.status == PartyStatus.WELL:
+        update.status = PartyStatus.TO_WARN
+    if callee.outcome in (Outcome.REFERRED, Outcome.VISIT) and not note:
+        update.note = str(Outcome(callee.outcome).label)
+    if party.source == StatusSource.CALL:  # the calls have their own guard against ending an emergency unseen
+        update.seen_at = party.status_at
+    status.add_updates([update])
+
+
+def add_alert_calls(*, situation: Situation, subscriber_ids: Sequence[int]) -> None:
+    """List the subscribers who must be phoned about an alert."""
+    subscribers = AlertSubscriber.objects.filter(pk__in=subscriber_ids)
+    drafts = [listing.build_subscriber(situation, each) for each in subscribers]
+    parties = listing.add_parties(situation=situation, drafts=drafts)
+    at_home = [each.merged_into_id or each.pk for each in parties if each.status in ("warned", "well")]
+    if at_home:
+        status.ask_again(parties=Party.objects.filter(pk__in=at_home), source=StatusSource.ORDER)
+
+
+def drop_alert_calls(*, situation: Situation, subscriber_ids: Iterable[int]) -> None:
+    """Take off the list those who were only on it for a call that is no longer needed."""
+    unused = Party.objects.filter(situation=situation, instruction="", updates=None, merged=None, merged_into=None)
+    called = AlertCall.objects.filter(alert__room=situation.pk).values("subscriber")
+    unused.filter(subscriber__in=subscriber_ids).exclude(subscriber__in=called).delete()
+
+
+def record_alert_call(*, call: AlertCall, user: User, is_reached: bool) -> None:
+    situation = call.alert.room.situation
+    [party] = listing.add_parties(situation=situation, drafts=[listing.build_subscriber(situation, call.subscriber)])
+    update = StatusUpdate(
+        party=party, source=StatusSource.CALL, at=clock.acted_at(), user=user, is_unanswered=not is_reached
+    )
+    if is_reached and party.status not in engine.OUT:
+        update.status = PartyStatus.WARNED
+    status.add_updates([update])
+
+
+@transaction.atomic
+def sync_stays(*, situation: Situation, stays: Sequence[Household], user: User | None = None) -> None:
+    """Follow these entries of a shelter's register: arrivals, corrections, transfers and departures."""
+    drafts = [
+        Party(
+            key=f"stay:{stay.form_key}",
+            kind=PartyKind.HOUSEHOLD,
+            stay=stay,
+            size=stay.size,
+            **listing.describe(situation, stay.name, [stay.phone], stay.address, ""),
+        )
+        for stay in stays
+    ]
+    # After a transfer, a household stays on the list of the crisis that received it.
+    known = {party.stay_id: party for party in Party.objects.filter(stay__in=stays)}
+    new = [draft for draft in drafts if draft.stay_id not in known]
+    known |= {party.stay_id: party for party in listing.add_parties(situation=situation, drafts=new)}
+    shelter_updates = StatusUpdate.objects.filter(party__in=known.values(), source=StatusSource.SHELTER)
+    last = {each.party_id: (each.status, each.place) for each in shelter_updates.order_by("pk")}
+    updates = []
+    for stay, draft in zip(stays, drafts, strict=True):
+        party = known[stay.pk]
+        if party is not draft:
+            fields = {name: getattr(draft, name) for name in ("name", "name_key", "phones", "address", "size")}
+            Party.objects.filter(pk=party.pk).exclude(**fields).update(**fields)
+        update = _build_stay_update(party, stay, is_first=party.pk not in last)
+        if last.get(party.pk) != (update.status, update.place):
+            update.user = user
+            updates.append(update)
+    StatusUpdate.objects.bulk_create(updates)
+    for party in status.refresh(party.pk for party in known.values()):
+        if party.contact_id or party.subscriber_id:
+            calls.align_calls(party, user)
+
+
+def _build_stay_update(party: Party, stay: Household, *, is_first: bool) -> StatusUpdate:
+    update = StatusUpdate(party=party, source=StatusSource.SHELTER)
+    if stay.left_at is None:
+        update.status, update.place = PartyStatus.ARRIVED, stay.shelter.name
+        update.at = stay.arrived_at if is_first else clock.acted_at()
+    else:
+        update.status, update.at = PartyStatus.LEFT, stay.left_at
+        update.note = _("Checked out of %(shelter)s.") % {"shelter": stay.shelter.name}
+    return update
+
+
+def merge_stays(*, kept: Household, other: Household) -> None:
+    """Follow a shelter's confirmation that two entries are one household."""
+    parties = list(Party.objects.filter(stay__in=[kept, other]))
+    if len(parties) == 2 and parties[0].situation_id == parties[1].situation_id:
+        listing.link(party=parties[0], other=parties[1])
+    status.refresh(party.pk for party in parties)
+
+
+def record_sms(*, number: str, message: str, is_urgent: bool) -> None:
+    """Add an SMS to the history of the parties that have its sender's number."""
+    running = Party.objects.filter(situation__closed_at=None, situation__nature__in=PUBLIC_NATURES)
+    parties = running.filter(phones__contains=number, merged_into=None).exclude(kind=PartyKind.SITE)
+    answer = PartyStatus.HELP if is_urgent else SMS_ANSWERS.get(" ".join(text.tokenize(message)), "")
+    status.add_updates(
+        [
+            StatusUpdate(
+                party=party,
+                status="" if answer == PartyStatus.WARNED and party.status != PartyStatus.TO_WARN else answer,
+                source=StatusSource.SMS,
+                at=clock.now(),
+                note=message,
+            )
+            for party in parties
+            if number in party.phones.splitlines()
+        ]
+    )

@@ -1,0 +1,106 @@
+"""Compute a party's status from its updates. `docs/reference/statuses.md` states the rules."""
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any, Protocol
+
+# A status with a gravity lasts until somebody who has seen it replaces it. A call for help outranks a reported death,
+# because a mistake the other way would stop a rescue.
+GRAVITY = {"help": 6, "missing": 5, "transport": 4, "refuses": 3, "deceased": 2, "hospital": 1}
+EMERGENCIES = ("help", "missing", "transport")
+GRAVE = (*EMERGENCIES, "refuses")
+CASUALTIES = ("deceased", "hospital")
+OUT = ("left", "arrived")
+SAFE = (*OUT, "well")
+SELF_DECLARED = ("self", "sms")
+RESETS = ("order", "round")
+# In folded remarks of the register, in French, Dutch and German.
+CANNOT_LEAVE_ALONE = re.compile(
+    r"fauteuil|alite|grabataire|deambulateur|mobilite|\bpmr\b|aveugle|malvoyant|alzheimer|desorient|plegi|dependan"
+    r"|handicap|ne (?:\w+ ){1,3}(?:pas|plus)\b.{0,12}(?:seule?|sortir|marcher|deplacer)"
+    r"|ne (?:conduit|marche|se deplace)"
+    r"|(?:sans|pas de|ni|aucune?) (?:voiture|vehicule|moyen)|chaise roulante|rolstoel|bedlegerig|rollstuhl"
+)
+
+
+class Update(Protocol):
+    pk: Any
+    status: Any
+    source: Any
+    at: Any
+    seen_at: Any
+    place: Any
+    counts: Any
+    is_unanswered: Any
+
+
+@dataclass
+class Resolution:
+    current: Update | None = None  # None: to warn
+    rival: Update | None = None  # what another source says, until somebody who saw both decides
+    counts: Mapping[str, int] | None = None
+    unanswered: int = 0
+    tried_at: datetime | None = None
+
+    @property
+    def is_sheltered(self) -> bool:
+        """A shelter's register is kept up to date, so presence in it never grows old."""
+        return self.current is not None and (self.current.source, self.current.status) == ("shelter", "arrived")
+
+    @property
+    def is_lasting(self) -> bool:
+        return self.is_sheltered or (self.current is not None and self.current.status in GRAVITY)
+
+
+def resolve(updates: Iterable[Update], since: datetime | None) -> Resolution:
+    """Replay the updates in the order in which they happened. Good news from before `since` does not count."""
+    state = Resolution()
+    for update in sorted(updates, key=lambda each: (each.at, each.pk)):
+        if update.is_unanswered:
+            state.unanswered, state.tried_at = state.unanswered + 1, update.at
+        is_reset = update.source in RESETS and update.status == "to_warn" and update.seen_at is None
+        if update.status and not (is_reset and state.is_lasting):
+            _apply(state, update)
+    if state.current and since and state.current.at < since and not state.is_lasting:
+        state.current = state.rival = state.counts = None
+    return state
+
+
+def _apply(state: Resolution, update: Update) -> None:
+    current = state.current
+    has_seen = current is None or update.seen_at == current.at
+    if current is not None and not has_seen and GRAVITY.get(update.status, 0) < GRAVITY.get(current.status, 0):
+        if update.status not in ("to_warn", "warned"):
+            state.rival = update
+        return
+    is_denied = current is not None and current.status in (*OUT, *CASUALTIES) and current.status != update.status
+    state.rival = current if is_denied and not has_seen and update.status in GRAVITY else None
+    if update.counts is not None or update.status in ("to_warn", *SAFE):
+        state.counts = update.counts
+    state.current = update
+    if not update.is_unanswered:
+        state.unanswered, state.tried_at = 0, None
+
+
+def get_site_status(expected: int, counts: Mapping[str, int], otherwise: str) -> str:
+    """Return the status that a site's counts give, or `otherwise` while some people are still there."""
+    if counts["missing"]:
+        return "missing"
+    if counts["left"] < expected:
+        return otherwise
+    return "arrived" if counts["arrived"] >= expected else "left"
+
+
+def split_site(expected: int, status: str, counts: Mapping[str, int] | None) -> Counter[str]:
+    """Share a site's people between statuses, so that each is counted once. Those who left include those arrived."""
+    if not counts:
+        return Counter({status: expected})
+    missing = min(counts["missing"], expected)
+    left = min(counts["left"], expected - missing)
+    arrived = min(counts["arrived"], left)
+    shares = Counter({"missing": missing, "arrived": arrived, "left": left - arrived})
+    shares["warned" if status == "missing" else status] += expected - missing - left
+    return +shares

@@ -1,0 +1,54 @@
+"""The figures of the list of people, as its page and the overview show them."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from django.urls import reverse
+from django.utils.timesince import timesince
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.during.watch.models import Room
+from boucle.during.watch.people import engine
+from boucle.during.watch.people.queries import Tally
+from boucle.foundation.core import clock
+
+
+@dataclass(frozen=True)
+class KeyFigure:
+    count: int
+    total: int | None  # None: unknown
+    label: Any
+    url: str
+    note: str = ""
+    tone: str = ""
+
+
+def list_figures(room: Room, tally: Tally) -> list[KeyFigure]:
+    url, declared = reverse("watch:people", args=[room.pk]), tally.self_declared
+    by_themselves = ngettext("%(count)d self-declared", "%(count)d self-declared", declared) % {"count": declared}
+    note = " · ".join(filter(None, [format_age(tally.oldest_at), by_themselves if declared else ""]))
+    safe = KeyFigure(tally.safe, tally.total, _("people safe"), f"{url}?show=known", note)
+    return [*list_open_figures(room, tally), *([safe] if tally.total else [])]
+
+
+def list_open_figures(room: Room, tally: Tally) -> list[KeyFigure]:
+    """Return who is not accounted for, the doors that are left, and the casualties."""
+    url, grave = reverse("watch:people", args=[room.pk]), tally.count(*engine.GRAVE)
+    figures = []
+    if tally.total:
+        note = _("in difficulty: %(count)d") % {"count": grave} if grave else format_age(tally.oldest_at)
+        tone = "danger" if grave else "warning" if tally.open_people else ""
+        figures.append(KeyFigure(tally.open_people, tally.total, _("people not accounted for"), url, note, tone))
+    if tally.addresses:
+        doors, tone = reverse("watch:door_streets", args=[room.pk]), "warning" * bool(tally.open_addresses)
+        figures.append(KeyFigure(tally.open_addresses, tally.addresses, _("addresses to clear"), doors, tone=tone))
+    if count := tally.count(*engine.CASUALTIES):
+        note = _("deceased: %(count)d") % {"count": tally.count("deceased")} if tally.count("deceased") else ""
+        figures.append(KeyFigure(count, None, _("casualties"), f"{url}?show=casualties", note))
+    return figures
+
+
+def format_age(oldest_at: datetime | None) -> str:
+    return _("oldest news: %(age)s") % {"age": timesince(oldest_at, clock.now(), depth=1)} if oldest_at else ""

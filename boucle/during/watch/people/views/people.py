@@ -1,0 +1,141 @@
+"""The list of people to account for, its rounds of calls, and its access log."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.core.paginator import Paginator
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext_lazy
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from boucle.during.watch.enums import PartyStatus, StatusSource
+from boucle.during.watch.models import Party
+from boucle.during.watch.people import figures, queries
+from boucle.during.watch.people.actions import calls, listing, orders, reports
+from boucle.during.watch.people.display import Row
+from boucle.during.watch.people.forms import PartyForm, RoundForm
+from boucle.during.watch.shelters.forms import SearchForm
+from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.lifecycle.views import form_actions
+
+PAGE_SIZE = 30
+FORM_METHODS = ["GET", "HEAD", "POST"]
+TAB_LABELS = {
+    "open": pgettext_lazy("list of people", "To follow up"),
+    "known": pgettext_lazy("list of people", "Accounted for"),
+    "casualties": pgettext_lazy("list of people", "Casualties"),
+    "similar": pgettext_lazy("list of people", "Listed twice?"),
+}
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List who is not accounted for, gravest first. A search is posted, so that no name appears in a URL."""
+    ctx = get_room_context(request, number)
+    situation, search = ctx.room.situation, SearchForm(form_actions.get_post_data(request))
+    tally = queries.count_parties(situation)
+    context: dict[str, Any] = {"tally": tally, "search": search, "figures": figures.list_figures(ctx.room, tally)}
+    if search.is_valid():
+        found = [
+            party
+            for each in queries.list_searched_situations(situation)
+            for party in queries.search(each, search.cleaned_data["query"]).select_related("situation")[:PAGE_SIZE]
+        ]
+    else:
+        context |= _build_page(request, ctx, tally)
+        found = list(context["page"])
+    for each in {party.situation_id for party in found}:
+        shown = [party for party in found if party.situation_id == each]
+        listing.log_access(situation=situation if each == number else shown[0].situation, parties=shown, user=ctx.user)
+    context["tabs"] = [
+        (label, f"?show={name}", tally.rows[name], name == context.get("tab"))
+        for name, label in TAB_LABELS.items()
+        if tally.rows[name] or name in ("open", context.get("tab"))
+    ]
+    context |= {"rows": list(map(Row, found)), "has_calls": queries.select_to_call(situation).exists()}
+    return render_room(request, ctx, "watch/people/list.html", context)
+
+
+def _build_page(request: HttpRequest, ctx: RoomContext, tally: queries.Tally) -> dict[str, Any]:
+    tab, street = request.GET.get("show", ""), request.GET.get("street", "").replace("\x00", "")
+    tab = tab if tab in queries.TABS else "open" if tally.rows["open"] else "known"
+    parties = queries.select_parties(ctx.room.situation)
+    paginator = Paginator(queries.rank(parties.filter(queries.TABS[tab])), PAGE_SIZE)
+    if street:
+        paginator = Paginator(queries.rank(parties.filter(street=street)), PAGE_SIZE)
+    else:
+        paginator.count = tally.rows[tab]  # already counted
+    return {"tab": "" if street else tab, "street": street, "page": paginator.get_page(request.GET.get("page"))}
+
+
+@require_POST
+@room_view
+def next_call(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Reserve the next person to phone, and show their page."""
+    return redirect_to_next_call(request, get_room_context(request, number))
+
+
+def redirect_to_next_call(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
+    if party := calls.claim_next_call(room=ctx.room, user=ctx.user):
+        return redirect(f"{reverse('watch:party', args=[ctx.room.pk, party.pk])}?calling=1")
+    messages.info(request, _("No call is due right now. Check the list below for visits and later calls."))
+    return redirect("watch:people", ctx.room.pk)
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def add_party(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Add a person, a household or a site to the list, such as somebody whom a relative is looking for."""
+    ctx = get_room_context(request, number)
+
+    def save(data: dict[str, Any]) -> Party:
+        draft = reports.PartyDraft(**{name: data[name] for name in ("kind", "name", "size", "phone", "address")})
+        said = {name: data[name] for name in ("status", "place", "note")}
+        report = reports.Report(source=StatusSource.STAFF, user=ctx.user, **said)
+        return reports.add_party(situation=ctx.room.situation, draft=draft, report=report, form_key=data["form_key"])
+
+    return form_actions.form_page(
+        request,
+        PartyForm,
+        title=_("Add to the list of people"),
+        save=save,
+        next_url=lambda party: reverse("watch:party", args=[number, party.pk]),
+        form_options={"initial": {"status": PartyStatus.MISSING} if "missing" in request.GET else {}},
+        submit_label=_("Add"),
+        cancel_url=reverse("watch:people", args=[number]),
+    )
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def start_round(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Start a round of calls and visits, and set how often it repeats."""
+    ctx, url = get_room_context(request, number), reverse("watch:people", args=[number])
+    return form_actions.form_page(
+        request,
+        RoundForm,
+        title=_("New round of calls"),
+        lede=_("Earlier good news stops counting. Emergencies and people in shelters keep their status."),
+        save=lambda data: orders.start_round(room=ctx.room, user=ctx.user, script=RoundForm.get_script(), **data),
+        next_url=url,
+        form_options={"initial": {"hours": ctx.room.round_hours}},
+        submit_label=_("Start the calls"),
+        cancel_url=url,
+    )
+
+
+@require_safe
+@room_view
+def access_log(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Show who has read names from the list of people."""
+    ctx = get_room_context(request, number)
+    situation = ctx.room.situation
+    accounts_rules.check_right(ctx.user, Right.DECIDE, territory_id=situation.territory_id, theme_id=None)
+    page = Paginator(situation.party_accesses.select_related("user"), PAGE_SIZE).get_page(request.GET.get("page"))
+    return render_room(request, ctx, "watch/people/accesses.html", {"page": page})
