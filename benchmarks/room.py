@@ -55,8 +55,8 @@ def main() -> None:
     with web.run_both_servers({"statements": statements}) as ports:
         is_fast = web.compare_servers("the log, read again", ports, [web.build_request(log, **headers)], MIN_RATIO)
         _measure_new_pages(ports, [web.build_request(url, **headers) for url in older])
-        _warm_up(ports[0], web.build_request(f"/room/{room.pk}/?part=1", **headers))
-        calm, burst = (_measure_delays(Simulation(ports[0], room, headers, each)) for each in WRITE_INTERVALS)
+        warm_up(ports[0], web.build_request(f"/room/{room.pk}/?part=1", **headers))
+        calm, burst = (measure_delays(Simulation(ports[0], room, headers, each)) for each in WRITE_INTERVALS)
     if not is_fast or max(*calm, burst[0]) > MAX_P99_MS or burst[1] > MAX_BURST_P99_MS:
         raise SystemExit("Too slow, or a line is missing.")
 
@@ -70,7 +70,7 @@ def _measure_new_pages(ports: tuple[int, int], requests: list[bytes]) -> None:
         profiles.profile_requests("a fresh log page", requests[:30])
 
 
-def _warm_up(port: int, request: bytes) -> None:
+def warm_up(port: int, request: bytes) -> None:
     """Load the board's templates and map, as opening the page does."""
     connection = web.Connection(port)
     connection.send_request(request)
@@ -207,6 +207,9 @@ class Simulation:
         for connection in self.connections.values():
             connection.socket.close()
 
+    def build_write(self) -> bytes:
+        return _build_entry_request(self.room, self.headers, len(self.written))
+
     def _send(self, kind: str, number: int, now: float) -> None:
         board, connection = self.boards[number], self.connections[kind, number]
         if kind == "events":
@@ -216,12 +219,12 @@ class Simulation:
             if board.is_catching_up:
                 connection.send_request(web.build_request(f"/room/{self.room.pk}/?part=1", **self.headers))
         elif now < self.end:
-            connection.send_request(_build_entry_request(self.room, self.headers, len(self.written)))
+            connection.send_request(self.build_write())
             self.written.append(now)
 
     def _receive(self, kind: str, number: int, now: float) -> None:
         board, connection = self.boards[number], self.connections[kind, number]
-        if connection.status != 200:
+        if connection.status != 200 and (kind, connection.status) != ("writer", 302):
             raise SystemExit(f"A request ({kind}) was answered with {connection.status}.")
         pause = self.write_interval
         if kind == "board":
@@ -236,7 +239,7 @@ class Simulation:
         heapq.heappush(self.due, (now + pause, kind, number))
 
 
-def _measure_delays(simulation: Simulation) -> list[float]:
+def measure_delays(simulation: Simulation) -> list[float]:
     """Print and return the 99th percentile delays of entries and of whole boards, in ms; infinite if one is missing."""
     simulation.run()
     expected, percentiles = len(simulation.written) * BOARDS, []

@@ -29,9 +29,9 @@ def main() -> None:
     ground.setup_database("zones")
     from django.test import Client
 
-    room, houses = create_room(), _list_houses()
-    _load_addresses(houses)
-    _seed_people(houses)
+    room, houses = create_room(), list_houses()
+    load_addresses(houses)
+    seed_people(houses, REGISTERED, SUBSCRIBERS)
     client = Client()
     client.force_login(room.situation.activated_by)
     url, slowest = f"/room/{room.pk}/map/", 0.0
@@ -51,7 +51,7 @@ def main() -> None:
         raise SystemExit(f"Over its limit of {MAX_SECONDS} s.")
 
 
-def _list_houses() -> list[House]:
+def list_houses() -> list[House]:
     rng, houses = random.Random(ground.SEED), []
     for syllables in rng.sample(list(itertools.product(SYLLABLES, repeat=4)), STREETS):
         name, lat, lon = f"Rue {''.join(syllables).title()}", rng.uniform(45.75, 45.79), rng.uniform(4.86, 4.92)
@@ -60,13 +60,13 @@ def _list_houses() -> list[House]:
     return houses
 
 
-def _load_addresses(houses: list[House]) -> None:
+def load_addresses(houses: list[House]) -> None:
     from tests.factories import addresses
 
     addresses.load([(str(n), "", name, "69100", COMMUNE, "Villeurbanne", lat, lon) for n, name, lat, lon in houses])
 
 
-def _seed_people(houses: list[House]) -> None:
+def seed_people(houses: list[House], registered: int, subscribers: int) -> None:
     from boucle.during.exchange.models import RegisteredPerson
     from boucle.during.watch.models import AlertSubscriber
     from boucle.foundation.core import clock
@@ -83,15 +83,15 @@ def _seed_people(houses: list[House]) -> None:
             consent_at=now,
             keep_until=now.date(),
         )
-        for number, name, _lat, _lon in rng.sample(houses, REGISTERED)
+        for number, name, _lat, _lon in rng.sample(houses, registered)
     )
     RegisteredPerson.objects.bulk_create(
         RegisteredPerson(territory=commune, contact=contact, confirmed_on=now.date()) for contact in contacts
     )
     fields: dict[str, Any] = {"territory": commune, "channel": "sms", "created_at": now, "confirmed_at": now}
     AlertSubscriber.objects.bulk_create(
-        AlertSubscriber(destination=str(index), address=f"{number} {name}", lat=lat, lon=lon, **fields)
-        for index, (number, name, lat, lon) in enumerate(rng.sample(houses, SUBSCRIBERS))
+        AlertSubscriber(destination=f"+33639{index:06}", address=f"{number} {name}", lat=lat, lon=lon, **fields)
+        for index, (number, name, lat, lon) in enumerate(rng.sample(houses, subscribers))
     )
 
 

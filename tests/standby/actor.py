@@ -18,9 +18,10 @@ from boucle.during.exchange.calls import actions as calls
 from boucle.during.exchange.enums import Outcome
 from boucle.during.exchange.models import Callee, RegisteredPerson
 from boucle.during.watch.alerts.actions import publication
-from boucle.during.watch.enums import Origin, ZoneKind
+from boucle.during.watch.enums import Origin, StatusSource, ZoneKind
 from boucle.during.watch.log.actions import annotations, entries
 from boucle.during.watch.models import Message, Room, Shelter, Signal
+from boucle.during.watch.people.actions import reports as people
 from boucle.during.watch.reports import engine, sections
 from boucle.during.watch.reports.actions import drafts, signatures
 from boucle.during.watch.resources import actions as resources
@@ -214,6 +215,18 @@ class Actor:
             callee=callee, outcome=self.random.choice([Outcome.FINE, Outcome.VISIT]), heard=mark, user=self.user
         )
         yield "exchange.CallAttempt", {"note": mark, "user": self.user.pk, "at": self.now}
+
+    def evacuate(self, mark):
+        draft = zones.ZoneDraft(uuid.uuid4(), ZoneKind.EVACUATED, mark, [f"rue {mark}", "rue du Moulin"])
+        zones.create_zone(draft=draft, is_public=False, **self.common)
+        yield "watch.Party", {"address": f"rue {mark}"}
+
+    def report_status(self, mark):
+        party = self.pick(self.room.situation.parties.exclude(kind="address"))
+        status = self.random.choice(["left", "refuses", "warned"])
+        report = people.Report(source=StatusSource.DOOR, status=status, place=mark, seen_at=party.status_at)
+        people.record(party=party, report=report)
+        yield "watch.StatusUpdate", {"place": mark, "status": status, "at": self.now}
 
     def send_alert(self, mark):
         draft = replace(alert_draft(hours=6, headline=mark), begins_at=self.now - timedelta(hours=3))

@@ -31,11 +31,11 @@ for line in sys.stdin:
     except Exception:
         print(json.dumps([None, traceback.format_exc()]), flush=True)
 """
-OPENING = "write_line create_task take_call open_shelter close_road start_calls".split()
+OPENING = "write_line create_task take_call open_shelter close_road start_calls evacuate".split()
 OPERATIONS = [
     *OPENING,
     *"start_crisis strike_line finish_task drop_task end_signal merge_signals report_as_resident ask_for_help".split(),
-    *"check_in commit_resource end_zone record_call send_alert sign_report".split(),
+    *"check_in commit_resource end_zone record_call report_status send_alert sign_report".split(),
 ]
 FAULTS = ("502", "lost answer", "truncated")
 CSRF = "a" * 32

@@ -1,0 +1,98 @@
+"""Benchmark the evacuation of 20,000 addresses by 30 teams: the order, the list, and a door's mark on 50 boards.
+
+python -m benchmarks.evacuation
+"""
+
+import re
+import shutil
+import statistics
+import time
+import uuid
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+from benchmarks import ground, room, web, zones
+
+ADDRESSES, TEAMS, REGISTERED, SUBSCRIBERS = 20_000, 30, 400, 4000
+DRAWING = "45.74,4.85 45.74,4.93 45.80,4.93 45.80,4.85"
+MAX_ORDER_MS, MAX_LIST_MS = 2000, 100
+MARK_INTERVAL = 2.0  # seconds: each team marks a door a minute
+EVENT = re.compile(rb"id: (\d+)\n")
+
+
+@dataclass
+class DoorBoard(room.Board):
+    first: int = 0  # the event number before the first mark; each mark sends one event
+
+    def read_events(self, body: bytes, written: list[float], now: float) -> None:
+        for event in EVENT.findall(body):
+            if int(event) > self.heard:
+                self.heard, at = int(event), written[int(event) - self.first - 1]
+                self.awaited.append((self.heard, at))
+                self.entry_delays.append(now - at)
+
+
+class DoorSimulation(room.Simulation):
+    def __init__(self, port: int, crisis: Any, headers: dict[str, str], doors: list[str]) -> None:
+        super().__init__(port, crisis, headers, MARK_INTERVAL)
+        self.boards = [DoorBoard(each.heard, each.shown, first=each.heard) for each in self.boards]
+        self.doors = doors
+
+    def build_write(self) -> bytes:
+        body = b"status=left"
+        more = {"Content-Type": "application/x-www-form-urlencoded", "Content-Length": str(len(body))}
+        return web.build_request(self.doors[len(self.written)], **more).replace(b"GET ", b"POST ", 1) + body
+
+
+def main() -> None:
+    shutil.rmtree(ground.DATA_DIR / "evacuation", ignore_errors=True)
+    ground.setup_database("evacuation")
+    from django.test import Client
+
+    crisis, houses, client = room.create_room(), zones.list_houses()[:ADDRESSES], Client()
+    zones.load_addresses(houses)
+    zones.seed_people(houses, REGISTERED, SUBSCRIBERS)
+    client.force_login(crisis.situation.activated_by)
+    base = f"/room/{crisis.pk}/"
+    client.get(f"{base}map/")  # staff come from this page
+    order = _time(
+        partial(client.post, f"{base}map/", {"kind": "evacuated", "form_key": uuid.uuid4(), "drawing": DRAWING})
+    )
+    print(f"the order lists {crisis.situation.parties.count()} entries in {order:.0f} ms (target {MAX_ORDER_MS})")
+    doors = _form_teams(crisis)
+    pages = {"the list": f"{base}people/", "the streets": f"{base}doors/", "a team": doors[0].rsplit("/", 2)[0] + "/"}
+    medians = [statistics.median(_time(partial(client.get, url)) for _run in range(9)) for url in pages.values()]
+    print(", ".join(f"{name}: {median:.0f} ms" for name, median in zip(pages, medians, strict=True)))
+    headers = {"Cookie": f"sessionid={client.session.session_key}", "Accept-Encoding": "gzip"}
+    with web.run_both_servers({"statements": {}}) as ports:
+        room.warm_up(ports[0], web.build_request(f"{base}?part=1", **headers))
+        delay = room.measure_delays(DoorSimulation(ports[0], crisis, headers, doors))[1]
+    if order > MAX_ORDER_MS or medians[0] > MAX_LIST_MS or delay > room.MAX_P99_MS:
+        raise SystemExit("Over a limit.")
+
+
+def _time(request: Callable[[], Any]) -> float:
+    started = time.perf_counter()
+    if request().status_code not in (200, 302):
+        raise SystemExit("A page failed.")
+    return (time.perf_counter() - started) * 1000
+
+
+def _form_teams(crisis: Any) -> list[str]:
+    """Share the streets between the teams, and return the URLs of some doors, each team's in turn."""
+    from boucle.during.watch.people import queries
+    from boucle.during.watch.people.actions import orders
+
+    streets, user = [each["street"] for each in queries.list_streets(crisis.situation)], crisis.situation.activated_by
+    urls = []
+    for number in range(TEAMS):
+        team = orders.assign_streets(room=crisis, user=user, name=f"Équipe {number}", streets=streets[number::TEAMS])
+        doors = queries.select_doors(crisis.situation, team.streets)[:10]
+        urls.append([f"/doors/{team.pk}/{team.link_key}/{door.pk}/" for door in doors])
+    return [url for turn in zip(*urls, strict=True) for url in turn]
+
+
+if __name__ == "__main__":
+    main()
