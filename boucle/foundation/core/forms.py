@@ -37,6 +37,12 @@ class ButtonForm(forms.Form):
         return form.cleaned_data
 
 
+class CommandForm(ButtonForm):
+    """Which of a page's buttons was pressed. Subclasses add the buttons' parameters."""
+
+    do = LineField()
+
+
 class ModelForm(forms.ModelForm):  # type: ignore[type-arg]  # generic only in the stubs
     """A ModelForm that never modifies its instance. Pass its `cleaned_data` to an action, which does the saving."""
 

@@ -18,16 +18,12 @@ from django.views.decorators.http import require_http_methods
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import phones
-from boucle.foundation.core.fields import LineField, PhoneField
-from boucle.foundation.core.forms import ButtonForm
+from boucle.foundation.core.fields import PhoneField
+from boucle.foundation.core.forms import CommandForm
 from boucle.foundation.sms import backends, queries, rehearsals
 from boucle.foundation.sms.actions import outcome, receive, rehearse
 from boucle.foundation.sms.backends.base import ForgedWebhookError, GatewayError
 from boucle.foundation.sms.models import IncomingSms
-
-
-class CommandForm(ButtonForm):
-    do = LineField()
 
 
 class TestSmsForm(forms.Form):

@@ -20,6 +20,8 @@ from boucle.during.watch.reports import privacy
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import downloads
+from boucle.foundation.core.fields import FlagField, LineField, TextField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.models import Situation
@@ -29,6 +31,15 @@ RENDERERS = {
     "pdf": (exports.render_pdf, "application/pdf"),
     "odt": (exports.render_odt, "application/vnd.oasis.opendocument.text"),
 }
+
+
+class PublicationForm(ButtonForm):
+    withdraw = FlagField()
+    seen = LineField()
+
+
+class ProposalForm(ButtonForm):
+    proposal = TextField()
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -76,15 +87,15 @@ def publish_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
     ctx = get_room_context(request, number)
     accounts_rules.check_coordinate(ctx.user, ctx.room.situation.territory_id)
     debrief = or_404(queries.find_debrief(ctx.room.situation))
-    if "withdraw" in request.POST:
+    data = PublicationForm.parse(request)
+    if data["withdraw"]:
         debriefs.set_debrief_public(activation=debrief.activation, user=ctx.user, is_open=False)
         return redirect("watch:debrief", number)
     if request.method == "POST":
-        seen = request.POST.get("seen", "")
         form_actions.run_with_message(
             request,
             _("The debrief is public."),
-            lambda: actions.publish_debrief(room=ctx.room, user=ctx.user, seen=seen),
+            lambda: actions.publish_debrief(room=ctx.room, user=ctx.user, seen=data["seen"]),
         )
         return redirect(request.path)
     answers = queries.join_answers(debrief)
@@ -109,7 +120,7 @@ def _build_lesson_context(situation: Situation, debrief: Debrief | None) -> dict
 @room_view
 def create_lesson(request: HttpRequest, number: int) -> HttpResponseBase:
     """Turn one line of a debrief into a lesson."""
-    ctx, key = get_room_context(request, number), request.POST.get("proposal", "")
+    ctx, key = get_room_context(request, number), ProposalForm.parse(request)["proposal"]
     form_actions.run_with_message(
         request,
         _("Your changes are saved."),

@@ -113,16 +113,15 @@ def create_notebook(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a notebook, which only its editors can see until they publish it."""
     place = layout.enter_territory(request, slug)
     accounts_rules.check_coordinate(request.user, place.pk)
-    form = NewNotebookForm(form_actions.get_post_data(request))
-    result: list[Notebook] = []
-
-    def create() -> None:
-        result.append(actions.create_notebook(territory=place, user=request.user, **form.cleaned_data))
-
-    if form_actions.run_form_action(form, create):
-        return redirect("library:edit_notebook", result[0].slug)
-    context = {"form": form, "place": place}
-    return layout.render_page(request, "library/notebooks/new.html", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        NewNotebookForm,
+        save=lambda data: actions.create_notebook(territory=place, user=request.user, **data),
+        next_url=lambda notebook: reverse("library:edit_notebook", args=[notebook.slug]),
+        template="library/notebooks/new.html",
+        renderer=layout.render_page,
+        place=place,
+    )
 
 
 @member_view("GET", "POST")

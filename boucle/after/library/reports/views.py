@@ -3,7 +3,6 @@
 from typing import Any
 
 from django import forms
-from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponseBase, QueryDict
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -128,18 +127,17 @@ def import_report(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Upload a report and parse it into a draft, publishing nothing."""
     place = layout.enter_territory(request, slug)
     accounts_rules.check_coordinate(request.user, place.pk)
-    form = ReportForm(form_actions.get_post_data(request), request.FILES or None)
-    saved: list[Draft] = []
-
-    def create() -> None:
-        data = form.cleaned_data
-        saved.append(drafts.create_draft(territory=place, user=request.user, words=data["text"], form_key=data["key"]))
-
-    if form_actions.run_form_action(form, create):
-        return redirect("library:draft", saved[0].key)
-    context = {"form": form, "place": place, "drafts": queries.list_drafts(place)}
-    return layout.render_page(
-        request, "library/imports/report.html", context, status=form_actions.get_form_status(form)
+    return form_actions.form_page(
+        request,
+        ReportForm,
+        save=lambda data: drafts.create_draft(
+            territory=place, user=request.user, words=data["text"], form_key=data["key"]
+        ),
+        next_url=lambda draft: reverse("library:draft", args=[draft.key]),
+        template="library/imports/report.html",
+        renderer=layout.render_page,
+        place=place,
+        get_context=lambda: {"drafts": queries.list_drafts(place)},
     )
 
 
@@ -159,25 +157,31 @@ def review_draft(request: MemberRequest, key: str) -> HttpResponseBase:
     if draft.is_publishing or draft.is_done:
         name = "library/imports/draft_progress.html" if draft.is_publishing else "library/imports/draft_done.html"
         return layout.render_page(request, name, _build_draft_context(draft))
-    form = DraftForm(form_actions.get_post_data(request), draft=draft)
+    form, publishes = DraftForm(form_actions.get_post_data(request), draft=draft), "publish" in request.POST
 
-    def save() -> None:
+    def save(data: dict[str, Any]) -> None:
         drafts.correct_draft(draft=draft, user=request.user, **form.get_corrections())
-        if "publish" in request.POST:
+        if publishes:
             publish.queue_draft(draft=draft, user=request.user)
 
-    if form_actions.run_form_action(form, save):
-        if "publish" not in request.POST:
-            messages.success(request, _("Saved. Nothing is published yet."))
-        return redirect("library:draft", draft.key)
-    draft.refresh_from_db()
-    context = {
-        **_build_draft_context(draft),
-        "form": form,
-        "counts": queries.count_draft_contents(draft),
-        "warnings": queries.list_warnings(draft),
-    }
-    return layout.render_page(request, "library/imports/draft.html", context, status=form_actions.get_form_status(form))
+    def get_context() -> dict[str, Any]:
+        draft.refresh_from_db()
+        return {
+            **_build_draft_context(draft),
+            "counts": queries.count_draft_contents(draft),
+            "warnings": queries.list_warnings(draft),
+        }
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=save,
+        success="" if publishes else _("Saved. Nothing is published yet."),
+        next_url=reverse("library:draft", args=[draft.key]),
+        template="library/imports/draft.html",
+        renderer=layout.render_page,
+        get_context=get_context,
+    )
 
 
 def _build_draft_context(draft: Draft) -> dict[str, Any]:

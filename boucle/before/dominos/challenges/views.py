@@ -3,7 +3,6 @@
 from typing import Any
 
 from django import forms
-from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import render
 from django.urls import reverse
@@ -123,7 +122,7 @@ def create_challenge(request: HttpRequest, slug: str, code: str) -> HttpResponse
     service.inventory = inventory
     row, figure = _get_figure_or_404(request, service)
     visitor = guard_rules.get_visitor(request)
-    form = ChallengeForm(request.POST if request.method == "POST" else None, figure=figure, visitor=visitor)
+    form = ChallengeForm(form_actions.get_post_data(request), figure=figure, visitor=visitor)
     shown = next(each for each in figures.list_figures(row, row.provenances.order_by("pk")) if each.figure == figure)
     context = {"inventory": inventory, "service": service, "row": row, "form": form, "sourced": shown}
     if request.method == "POST":
@@ -233,11 +232,13 @@ def answer_challenge(request: MemberRequest, slug: str, reference: str) -> HttpR
     challenge = _find_challenge(reference)
     if challenge is None or challenge.service.inventory_id != inventory.pk:
         raise Http404
-    form = AnswerForm(form_actions.get_post_data(request))
-    if form_actions.run_form_action(
-        form, lambda: actions.answer_challenge(challenge=challenge, user=user, **form.cleaned_data)
-    ):
-        messages.success(request, _("The response is saved and visible to the author of the challenge."))
-        return access.redirect_to("challenges", inventory)
-    context = {**_build_challenge_context(challenge), "form": form}
-    return access.render_manage_page(request, inventory, "answer", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        AnswerForm,
+        save=lambda data: actions.answer_challenge(challenge=challenge, user=user, **data),
+        success=_("The response is saved and visible to the author of the challenge."),
+        next_url=reverse("dominos:challenges", args=[inventory.slug]),
+        template="answer",
+        renderer=access.build_manage_renderer(inventory),
+        get_context=lambda: _build_challenge_context(challenge),
+    )

@@ -13,6 +13,7 @@ from boucle.before.dominos.models import Inventory, Schedule
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.form_pages import Renderer
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations.views import layout
 
@@ -93,6 +94,12 @@ def render_manage_page(
     links = [(label, reverse(f"dominos:{route}", args=[inventory.slug])) for route, label in MANAGE_TABS]
     context = {"inventory": inventory, "parts": layout.build_tabs(request, links), **extra_context}
     return render(request, f"dominos/manage/{template}.html", context, status=status)
+
+
+def build_manage_renderer(inventory: Inventory) -> Renderer:
+    return lambda request, template, context, *, status: render_manage_page(
+        request, inventory, template, context, status=status
+    )
 
 
 def redirect_to(route: str, inventory: Inventory, *args: Any) -> HttpResponse:

@@ -1,8 +1,10 @@
 """Pages of an inventory's mitigation measures."""
 
-from django.contrib import messages
+from typing import Any
+
 from django.http import HttpResponseBase
 from django.shortcuts import get_object_or_404
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.before.dominos.inventory import access
@@ -20,16 +22,21 @@ def measure_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List an inventory's measures and add one."""
     inventory, user = access.get_managed_inventory(request, slug)
     form = MeasureForm(form_actions.get_post_data(request), inventory=inventory)
-    if form_actions.run_form_action(form, lambda: _add_change(inventory, user, form)):
-        messages.success(request, _("Your changes are saved."))
-        return access.redirect_to("measures", inventory)
-    measures = inventory.measures.prefetch_related("parts__service", "parts__supplier")
-    rows = [
-        (measure, [(part, formatting.format_start(part.start)) for part in measure.parts.all()]) for measure in measures
-    ]
-    return access.render_manage_page(
-        request, inventory, "measures", {"rows": rows, "form": form}, status=form_actions.get_form_status(form)
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: _add_change(inventory, user, form),
+        success=_("Your changes are saved."),
+        next_url=reverse("dominos:measures", args=[inventory.slug]),
+        template="measures",
+        renderer=access.build_manage_renderer(inventory),
+        get_context=lambda: {"rows": _list_measure_rows(inventory)},
     )
+
+
+def _list_measure_rows(inventory: Inventory) -> list[tuple[Measure, list[tuple[Any, str]]]]:
+    measures = inventory.measures.prefetch_related("parts__service", "parts__supplier")
+    return [(each, [(part, formatting.format_start(part.start)) for part in each.parts.all()]) for each in measures]
 
 
 def _add_change(inventory: Inventory, user: User, form: MeasureForm) -> None:

@@ -1,7 +1,10 @@
 """Pages of an inventory's outage schedules."""
 
+from typing import Any
+
 from django.contrib import messages
 from django.http import HttpResponseBase
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.before.dominos.inventory import access, queries
@@ -50,20 +53,27 @@ def schedule_detail(request: MemberRequest, slug: str, schedule: str) -> HttpRes
     inventory, user = access.get_managed_inventory(request, slug)
     outage_schedule = access.get_schedule_or_404(inventory, schedule)
     form = CutForm(form_actions.get_post_data(request), inventory=inventory)
-    if form_actions.run_form_action(form, lambda: _add_cut_from_form(inventory, outage_schedule, user, form)):
-        messages.success(request, _("Cut added."))
-        return access.redirect_to("schedule", inventory, outage_schedule.slug)
-    context = {
-        "schedule": outage_schedule,
-        "form": form,
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: _add_cut_from_form(inventory, outage_schedule, user, form),
+        success=_("Cut added."),
+        next_url=reverse("dominos:schedule", args=[inventory.slug, outage_schedule.slug]),
+        template="schedule",
+        renderer=access.build_manage_renderer(inventory),
+        get_context=lambda: _build_schedule_context(outage_schedule),
+    )
+
+
+def _build_schedule_context(schedule: Schedule) -> dict[str, Any]:
+    return {
+        "schedule": schedule,
         "cuts": [
-            (cut, formatting.format_clock(cut.start), formatting.format_clock(cut.end))
-            for cut in outage_schedule.cuts.all()
+            (cut, formatting.format_clock(cut.start), formatting.format_clock(cut.end)) for cut in schedule.cuts.all()
         ],
         "compute": ComputeForm(),
-        "computed": results.find_results(outage_schedule, is_whole=False),
+        "computed": results.find_results(schedule, is_whole=False),
     }
-    return access.render_manage_page(request, inventory, "schedule", context, status=form_actions.get_form_status(form))
 
 
 def _add_cut_from_form(inventory: Inventory, schedule: Schedule, user: User, form: CutForm) -> None:

@@ -27,7 +27,8 @@ from boucle.before.plans.sections import tree
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.fields import FlagField, IdField, LineField, TextField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -38,15 +39,23 @@ MAX_SECTIONS = 300
 ACTIVE_STATES = (State.PROPOSED, State.PUBLISHED)
 
 
+class AttachmentCommandForm(ButtonForm):
+    section = IdField()
+    detach = FlagField()
+    measure = IdField()
+    role = LineField()
+    risk = TextField()
+    note = TextField()
+
+
 @member_view("GET", "POST")
 def attach_to_section(request: MemberRequest, slug: str, schedule: str) -> HttpResponseBase:
     """Attach a run to one of the plan sections that the user may edit."""
     inventory, row, user = _load_schedule(request, slug, schedule)
     sections = _list_writable_sections(inventory, user)
     if request.method == "POST":
-        section = or_404(
-            next((candidate for candidate in sections if str(candidate.pk) == request.POST.get("section")), None)
-        )
+        chosen = AttachmentCommandForm.parse(request)["section"]
+        section = or_404(next((candidate for candidate in sections if candidate.pk == chosen), None))
         created: list[Attachment] = []
         if form_actions.run_with_message(
             request,
@@ -97,11 +106,12 @@ def attachment_detail(request: MemberRequest, slug: str, schedule: str, pk: int)
     )
     rules.check_write(attachment.section, user)
     if request.method == "POST":
-        if "detach" in request.POST:
+        data = AttachmentCommandForm.parse(request)
+        if data["detach"]:
             detach_run(attachment=attachment, user=user)
             messages.success(request, _("The section no longer shows this run."))
             return access.redirect_to("join", inventory, row.slug)
-        _copy_risk_or_measure_to_plan(request, attachment, user)
+        _copy_risk_or_measure_to_plan(request, attachment, user, data)
         return access.redirect_to("discuss", inventory, row.slug, pk)
     attachment.schedule = row
     return render(
@@ -157,14 +167,16 @@ def _find_notes(keys: dict[object, str]) -> dict[str, list[Note]]:
     return found
 
 
-def _copy_risk_or_measure_to_plan(request: HttpRequest, attachment: Attachment, user: User) -> None:
-    measure = attachment.schedule.inventory.measures.filter(pk=get_post_int(request, "measure")).first()
-    risk = request.POST.get("risk", "")
+def _copy_risk_or_measure_to_plan(
+    request: HttpRequest, attachment: Attachment, user: User, data: dict[str, Any]
+) -> None:
+    measure = attachment.schedule.inventory.measures.filter(pk=data["measure"]).first()
+    risk = data["risk"]
     try:
-        if "note" in request.POST:
-            _add_risk_note(request, attachment, user, request.POST["note"])
+        if data["note"]:
+            _add_risk_note(request, attachment, user, data["note"], data["section"])
         elif measure is not None:
-            role = request.POST.get("role", "").strip() or _("crisis coordination")
+            role = data["role"] or _("crisis coordination")
             copy_measure_to_plan(section=attachment.section, measure=measure, user=user, role=role)
             messages.success(request, _("It is a measure of the section."))
         elif risk in {secondary_risk.name for secondary_risk in build_attached_run(attachment).risks}:
@@ -174,11 +186,12 @@ def _copy_risk_or_measure_to_plan(request: HttpRequest, attachment: Attachment, 
         messages.error(request, str(error))
 
 
-def _add_risk_note(request: HttpRequest, attachment: Attachment, user: User, name: str) -> None:
+def _add_risk_note(request: HttpRequest, attachment: Attachment, user: User, name: str, section_id: int | None) -> None:
     run = build_attached_run(attachment)
     risk = next((secondary_risk for secondary_risk in run.risks if secondary_risk.name == name), None)
-    offered = {str(candidate.pk): candidate for candidate, _label in _list_public_sections(attachment.section.plan)}
-    section = offered.get(request.POST.get("section", ""))
+    section = next(
+        (each for each, _label in _list_public_sections(attachment.section.plan) if each.pk == section_id), None
+    )
     if risk is None or section is None:
         raise NotAllowedError(_("Choose the section that the note is for."))
     note_text = _format_risk_note(attachment, run, risk)

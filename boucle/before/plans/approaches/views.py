@@ -21,6 +21,8 @@ from boucle.before.plans.models import Plan
 from boucle.before.plans.models.placement import AXIS_LIMIT
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -40,6 +42,11 @@ ROW_LABELS = {
     "pluses": gettext_lazy("Advantages"),
     "minuses": gettext_lazy("Disadvantages"),
 }
+
+
+class ApproachForm(ButtonForm):
+    way = LineField()
+    steps = LineField()
 
 
 @dataclass(frozen=True)
@@ -173,10 +180,9 @@ def _render_approaches(
 def choose_approach(request: MemberRequest, slug: str) -> HttpResponse:
     """Set a plan's planning approach, optionally creating a draft section from its steps."""
     plan, user = views.get_managed_plan(request, slug)
+    data = ApproachForm.parse(request)
     try:
-        section = actions.choose_approach(
-            plan=plan, user=user, code=request.POST.get("way", ""), with_steps=bool(request.POST.get("steps"))
-        )
+        section = actions.choose_approach(plan=plan, user=user, code=data["way"], with_steps=bool(data["steps"]))
     except NotAllowedError as error:
         messages.error(request, str(error))
         return redirect("plans:ways", plan.slug)

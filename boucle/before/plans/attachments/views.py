@@ -4,6 +4,7 @@ from django.contrib import messages
 from django.db.models.functions import Length
 from django.http import HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import rules, views
@@ -20,22 +21,20 @@ def attachment_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a plan's attachments for its crisis staff. Its managers can add one."""
     plan, user = views.get_readable_plan(request, slug), request.user
     rules.check_staff(plan, user)
-    form = AttachmentForm(form_actions.get_post_data(request), request.FILES or None)
-
-    def save() -> None:
-        file = form.cleaned_data["file"]
-        actions.add_attachment(plan=plan, user=user, name=file.name, content=file.read())
-
-    if form_actions.run_form_action(form, save):
-        views.flash_saved(request)
-        return redirect("plans:attachments", plan.slug)
-    context = {
-        "plan": plan,
-        "form": form,
-        "can_manage": rules.can_manage(plan, user),
-        "attachments": plan.attachments.defer("content").annotate(size=Length("content")),
-    }
-    return views.render_plan_page(request, "plans/attachments.html", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        AttachmentForm,
+        save=lambda data: actions.add_attachment(
+            plan=plan, user=user, name=data["file"].name, content=data["file"].read()
+        ),
+        success=_("Your changes are saved."),
+        next_url=reverse("plans:attachments", args=[plan.slug]),
+        template="plans/attachments.html",
+        renderer=views.render_plan_page,
+        plan=plan,
+        can_manage=rules.can_manage(plan, user),
+        attachments=plan.attachments.defer("content").annotate(size=Length("content")),
+    )
 
 
 @member_view("GET")

@@ -12,8 +12,15 @@ from boucle.before.plans.zones.forms import ZoneForm
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.fields import FlagField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
+
+
+class ZoneCommandForm(ButtonForm):
+    delete = FlagField()
+    publish = FlagField()
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -48,10 +55,11 @@ def map_image(request: HttpRequest, slug: str) -> HttpResponseBase:
 def change_zone(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Make a hazard zone public or private, or delete it."""
     plan, user = views.get_managed_plan(request, slug)
-    if "delete" in request.POST:
+    data = ZoneCommandForm.parse(request)
+    if data["delete"]:
         actions.delete_zone(plan=plan, user=user, number=number)
     else:
-        actions.set_visibility(plan=plan, user=user, number=number, is_public="publish" in request.POST)
+        actions.set_visibility(plan=plan, user=user, number=number, is_public=data["publish"])
     views.flash_saved(request)
     return redirect("plans:map", plan.slug)
 

@@ -16,6 +16,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
 
 
@@ -48,7 +49,7 @@ def _build_kind_form(request: HttpRequest, contribution: Contribution) -> Any:
     territory = _get_bounding_territory(contribution)
     form_class = import_string(kind.form_class)
     return form_class(
-        request.POST if request.method == "POST" else None,
+        form_actions.get_post_data(request),
         territory=territory,
         situation=contribution.situation,
         initial=kind.initial(queries.get_latest_content(contribution), territory),

@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.moderation.views import workspace
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.forms import CommandForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 
@@ -31,7 +32,7 @@ def item_contacts(request: MemberRequest, reference: str) -> HttpResponse:
 def claim_item(request: MemberRequest, reference: str) -> HttpResponse:
     """Claim an item, or extend or release the claim."""
     contribution, user = workspace.get_item_or_404(request, reference), request.user
-    if request.POST.get("do") == "release":
+    if CommandForm.parse(request)["do"] == "release":
         lifecycle_actions.release_claim(contribution=contribution, user=user)
         messages.success(request, _("Returned to the queue: “%(title)s”.") % {"title": contribution.title})
         return redirect(workspace.build_item_url(contribution, workspace.get_tab(request)))

@@ -31,7 +31,7 @@ NON_ACKNOWLEDGING_COMMANDS = ("called", "unanswered", "report", "write", "read")
 @dataclass
 class Command:
     request: HttpRequest
-    data: dict[str, Any]  # cleaned by `CommandForm`
+    data: dict[str, Any]  # cleaned by `NeedCommandForm`
     need: Need
     user: User
 

@@ -5,14 +5,13 @@ from django.utils.translation import gettext_lazy
 
 from boucle.during.exchange.enums import TrustLevel
 from boucle.foundation.core.fields import FlagField, IdField, LineField, ListField, TextField
-from boucle.foundation.core.forms import ButtonForm
+from boucle.foundation.core.forms import CommandForm
 
 DATE_ERROR = gettext_lazy("Enter a date, such as 28/11/2026.")
 TRUST_ERROR = gettext_lazy("Choose a verification level.")
 
 
-class CommandForm(ButtonForm):
-    do = LineField()
+class NeedCommandForm(CommandForm):
     callbacks = LineField()  # the slug of the callback list to return to
     notification = ListField()
     attempts = IdField()

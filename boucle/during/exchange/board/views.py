@@ -227,7 +227,7 @@ def _set_helper_names(matches: list[Match], reader: User) -> None:
 def run_need_command(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Run a dispatcher's command on a need."""
     need, user = _get_need_and_user(request, reference)
-    row, data = need.contribution, forms.CommandForm.parse(request)
+    row, data = need.contribution, forms.NeedCommandForm.parse(request)
     accounts_rules.check_right(user, Right.DECIDE, territory_id=row.territory_id, theme_id=row.theme_id)
     if data["do"] not in commands.COMMANDS:
         raise Http404

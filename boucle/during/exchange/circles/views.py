@@ -19,7 +19,7 @@ from boucle.during.exchange.circles import actions
 from boucle.during.exchange.models import Circle, CircleNote, Member
 from boucle.foundation.core import ids, page_cache, tokens
 from boucle.foundation.core.fields import FlagField, IdField, LineField, TextField
-from boucle.foundation.core.forms import ButtonForm
+from boucle.foundation.core.forms import ButtonForm, CommandForm
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
@@ -212,7 +212,7 @@ def manage_member(request: HttpRequest, code: str, number: int) -> HttpResponseB
     """Approve or remove a member of a circle."""
     moderator = _get_member_or_404(request, code)
     member = get_object_or_404(moderator.circle.members, pk=number)
-    action = actions.approve_member if request.POST.get("do") == "approve" else actions.remove_member
+    action = actions.approve_member if CommandForm.parse(request)["do"] == "approve" else actions.remove_member
     form_actions.run_with_message(request, _("Your changes are saved."), lambda: action(member=member, by=moderator))
     return redirect("exchange:circle", moderator.circle.code)
 

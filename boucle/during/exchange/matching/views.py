@@ -13,8 +13,8 @@ from django.views.decorators.http import require_POST
 from boucle.during.exchange.matching.actions import notes, reports, workflow
 from boucle.during.exchange.models import Match
 from boucle.during.exchange.policy.queries import find_help_phone
-from boucle.foundation.core.fields import FlagField, IdField, LineField, TextField
-from boucle.foundation.core.forms import ButtonForm
+from boucle.foundation.core.fields import FlagField, IdField, TextField
+from boucle.foundation.core.forms import CommandForm
 from boucle.foundation.danger import detector
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries
@@ -23,8 +23,7 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 
-class MatchCommandForm(ButtonForm):
-    do = LineField()
+class MatchCommandForm(CommandForm):
     match = IdField()
     text = TextField()
     danger = FlagField()

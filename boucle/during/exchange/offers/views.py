@@ -20,6 +20,7 @@ from boucle.during.exchange.offers.forms import EditOfferForm, OfferForm
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock
+from boucle.foundation.core.forms import CommandForm
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import queries
 from boucle.foundation.lifecycle.actions import ProposalResult
@@ -95,7 +96,7 @@ def create_offer(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_POST
 def update_availability(request: HttpRequest, secret: str) -> HttpResponseBase:
     """Pause an offer for a week, stop new matches, or resume it."""
-    contribution, command = queries.find_by_secret(secret), AVAILABILITY_COMMANDS.get(request.POST.get("do", ""))
+    contribution, command = queries.find_by_secret(secret), AVAILABILITY_COMMANDS.get(CommandForm.parse(request)["do"])
     if contribution is None or contribution.kind != "offer" or command is None:
         raise Http404
     messages.success(request, command(offer=contribution.offer))

@@ -16,16 +16,15 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core.fields import LineField, TextField
-from boucle.foundation.core.forms import ButtonForm
+from boucle.foundation.core.fields import TextField
+from boucle.foundation.core.forms import CommandForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 
-class VolunteerCommandForm(ButtonForm):
-    do = LineField()
+class VolunteerCommandForm(CommandForm):
     reason = TextField()
 
 

@@ -9,6 +9,7 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.core import page_cache
 from boucle.foundation.guard import actions as guard_actions
+from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.messages import actions, queries
 from boucle.foundation.messages.enums import MAX_REQUESTS_PER_HOUR, Frequency
 from boucle.foundation.messages.forms import SubscriptionForm
@@ -24,7 +25,7 @@ def subscribe(request: HttpRequest, slug: str) -> HttpResponse:
     """Subscribe by email; the response does not reveal whether the address is already known."""
     territory = layout.get_open_territory_or_404(slug)
     layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
-    data = request.POST if request.method == "POST" else None
+    data = form_actions.get_post_data(request)
     form = SubscriptionForm(data, territory=territory, initial={"theme": request.GET.get("theme", "")[:40]})
     if form.is_valid():
         if not guard_actions.allow_request(request, scope="subscribe", limit=MAX_REQUESTS_PER_HOUR):

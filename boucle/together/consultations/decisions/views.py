@@ -6,7 +6,6 @@ from datetime import date
 from typing import Any
 
 from django import forms
-from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpResponseBase
 from django.utils.translation import gettext as _
@@ -91,7 +90,6 @@ def decision_page(request: MemberRequest, reference: str) -> HttpResponseBase:
     context: dict[str, Any] = {
         "decision": queries.find_decision(consultation),
         "outcomes": queries.list_outcomes(consultation),
-        "form": None,
     }
     if context["decision"] is not None or not consultation.is_over:
         return layout.render_page(
@@ -102,10 +100,16 @@ def decision_page(request: MemberRequest, reference: str) -> HttpResponseBase:
         items=queries.list_decidable_items(consultation),
         initial=_build_initial(consultation),
     )
-    if form_actions.run_form_action(form, lambda: _publish_from_form(consultation, user, form)):
-        messages.success(request, _("The decision is published. Emails are queued for those who left an address."))
-        return layout.redirect_to_route("facilitate", consultation)
-    return layout.render_page(request, consultation, "facilitate/decision", {**context, "form": form})
+    return layout.form_page(
+        request,
+        consultation,
+        "facilitate/decision",
+        form,
+        save=lambda data: _publish_from_form(consultation, user, form),
+        next_route="facilitate",
+        success=_("The decision is published. Emails are queued for those who left an address."),
+        **context,
+    )
 
 
 def _publish_from_form(consultation: Consultation, user: Any, form: DecisionForm) -> Decision:

@@ -11,6 +11,8 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.fields import ListField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -21,6 +23,10 @@ from boucle.together.consultations.panel import actions, turnout
 from boucle.together.consultations.panel.actions import Invitation
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views.facilitate import layout
+
+
+class RecipientsForm(ButtonForm):
+    who = ListField()
 
 
 @transaction.atomic
@@ -42,7 +48,7 @@ def print_letters(request: MemberRequest, reference: str) -> HttpResponseBase:
         return layout.render_page(
             request, consultation, "facilitate/letters", {"recipients": candidates, "chosen": selected}
         )
-    selected_ids = set(request.POST.getlist("who"))
+    selected_ids = set(RecipientsForm.parse(request)["who"])
     people: list[Panellist] = [panellist for panellist in candidates if str(panellist.pk) in selected_ids]
     if not people:
         messages.error(request, _("Tick at least one person."))

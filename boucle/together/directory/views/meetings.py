@@ -1,8 +1,8 @@
 """Request an introduction from an actor's private page."""
 
-from django.contrib import messages
+from typing import Any
+
 from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
@@ -31,20 +31,27 @@ def request_meeting(
     visitor, form_data = base.record_submission(request)
     form = MeetingRequestForm(form_data, visitor=visitor)
 
-    def send() -> None:
+    def send(data: dict[str, Any]) -> None:
         meetings.request_meeting(
             asker=actor,
             asked=other,
-            words=form.cleaned_data["words"],
+            words=data["words"],
             by=by,
-            form_key=form.cleaned_data["key"],
+            form_key=data["key"],
             answer=_get_answer_path,
         )
 
-    if form_actions.run_form_action(form, send):
-        message = _("Your message to %(name)s is queued. If they accept, each of you gets the other’s address.")
-        messages.success(request, message % {"name": other.contribution.title})
-        return redirect("directory:follow", secret)
-    context = {"form": form, "other": other, "secret": secret, "must_prove": visitor.is_busy}
-    context["reasons"] = suggestions.explain_match(actor, other)
-    return layout.render_page(request, "directory/follow/meet.html", context, status=form_actions.get_form_status(form))
+    message = _("Your message to %(name)s is queued. If they accept, each of you gets the other’s address.")
+    return form_actions.form_page(
+        request,
+        form,
+        save=send,
+        success=message % {"name": other.contribution.title},
+        next_url=reverse("directory:follow", args=[secret]),
+        template="directory/follow/meet.html",
+        renderer=layout.render_page,
+        other=other,
+        secret=secret,
+        must_prove=visitor.is_busy,
+        get_context=lambda: {"reasons": suggestions.explain_match(actor, other)},
+    )

@@ -1,6 +1,5 @@
 """Declare and end ties (working relationships between actors). The other actor confirms by an emailed link."""
 
-from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -41,16 +40,20 @@ def request_tie(request: HttpRequest, actor: Actor, other: Actor, by: rules.Prin
     """Ask another actor to confirm a working relationship."""
     visitor, form_data = base.record_submission(request)
     form = TieRequestForm(form_data, visitor=visitor)
-
-    def send() -> None:
-        ties.request_tie(asker=actor, asked=other, by=by, answer=_get_answer_path, theme=form.selected_theme)
-
-    if form_actions.run_form_action(form, send):
-        message = _("%(name)s will be asked to confirm. Nothing is shown before.")
-        messages.success(request, message % {"name": other.contribution.title})
-        return redirect("directory:follow", secret)
-    context = {"form": form, "other": other, "secret": secret, "must_prove": visitor.is_busy}
-    return layout.render_page(request, "directory/follow/tie.html", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: ties.request_tie(
+            asker=actor, asked=other, by=by, answer=_get_answer_path, theme=form.selected_theme
+        ),
+        success=_("%(name)s will be asked to confirm. Nothing is shown before.") % {"name": other.contribution.title},
+        next_url=reverse("directory:follow", args=[secret]),
+        template="directory/follow/tie.html",
+        renderer=layout.render_page,
+        other=other,
+        secret=secret,
+        must_prove=visitor.is_busy,
+    )
 
 
 @require_POST

@@ -3,19 +3,24 @@
 from uuid import uuid4
 
 from django import forms
-from django.contrib import messages
 from django.http import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core.fields import TextField, textarea
+from boucle.foundation.core.fields import ListField, TextField, textarea
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.workshops.lineage import actions, queries
 from boucle.together.workshops.models import Card
 from boucle.together.workshops.steps import access
+
+
+class ThemesForm(ButtonForm):
+    themes = ListField()
 
 
 class PlanChangeForm(forms.Form):
@@ -37,7 +42,7 @@ def import_themes(request: MemberRequest, reference: str, number: int) -> HttpRe
     if request.method == "POST" and form_actions.run_with_message(
         request,
         _("The themes are on the board."),
-        lambda: actions.import_themes(step=step, user=user, keys=request.POST.getlist("themes")),
+        lambda: actions.import_themes(step=step, user=user, keys=ThemesForm.parse(request)["themes"]),
     ):
         return redirect(access.build_dashboard_url(workshop, number))
     return render(
@@ -58,12 +63,13 @@ def propose_plan_change(request: MemberRequest, reference: str, number: int) -> 
     if section is None:
         return render(request, "workshops/lineage/proposal.html", context)
     initial = {"reason": card.text, "proposed": f"{section.contribution.text}\n\n{card.text}"}
-    form = PlanChangeForm(form_actions.get_post_data(request), initial=initial)
-    if form_actions.run_form_action(
-        form, lambda: actions.propose_plan_change(card=card, user=user, section=section, **form.cleaned_data)
-    ):
-        messages.success(request, _("The change is proposed. Participants will see the decision."))
-        return redirect("workshops:card", reference, card.pk)
-    return render(
-        request, "workshops/lineage/proposal.html", context | {"form": form}, status=form_actions.get_form_status(form)
+    return form_actions.form_page(
+        request,
+        PlanChangeForm,
+        form_options={"initial": initial},
+        save=lambda data: actions.propose_plan_change(card=card, user=user, section=section, **data),
+        success=_("The change is proposed. Participants will see the decision."),
+        next_url=reverse("workshops:card", args=[reference, card.pk]),
+        template="workshops/lineage/proposal.html",
+        get_context=lambda: context,
     )

@@ -6,6 +6,8 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.fields import FlagField, IdField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -15,6 +17,11 @@ from boucle.together.workshops.people import actions
 from boucle.together.workshops.steps import access
 from boucle.together.workshops.steps.board import load_board
 from boucle.together.workshops.tables import actions as tables_actions
+
+
+class RosterForm(ButtonForm):
+    duplicate = FlagField()
+    table = IdField()
 
 
 @member_view("GET", "POST")
@@ -43,11 +50,12 @@ def participant_list(request: MemberRequest, reference: str) -> HttpResponseBase
 
 def _merge_or_seat(request: HttpRequest, workshop: Workshop, user: User) -> None:
     participant = _get_posted_participant(request, workshop, "participant")
-    if "duplicate" in request.POST:
+    data = RosterForm.parse(request)
+    if data["duplicate"]:
         duplicate = _get_posted_participant(request, workshop, "duplicate")
         actions.merge_participants(duplicate=duplicate, into=participant, user=user)
-    elif request.POST.get("table"):
-        table = get_object_or_404(Table, breakout__workshop=workshop, pk=get_post_int(request, "table"))
+    elif data["table"]:
+        table = get_object_or_404(Table, breakout__workshop=workshop, pk=data["table"])
         tables_actions.assign_table(table=table, user=user, participant=participant)
 
 

@@ -13,13 +13,15 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.foundation.core import page_cache
-from boucle.foundation.core.fields import EmailField, TextField
+from boucle.foundation.core.fields import EmailField, FlagField, IdField, LineField, TextField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
+from boucle.foundation.situations.views import layout
 from boucle.together.workshops import rules
 from boucle.together.workshops.cards.actions import cards, marks
 from boucle.together.workshops.enums import AccessNeed, ConsentAnswer, Stage
@@ -32,6 +34,39 @@ from boucle.together.workshops.steps.board import load_board
 from boucle.together.workshops.tables import actions as tables_actions
 
 MAX_RESUME_ATTEMPTS = 200  # per hour and network, which a whole room may share
+UNKNOWN_CODE = gettext_lazy(
+    "No workshop has this code. Check its four characters (such as K7Q2) on the screen in the room."
+)
+
+
+class CodeForm(forms.Form):
+    code = LineField(
+        label=gettext_lazy("Workshop code"),
+        help_text=gettext_lazy("Four characters, such as K7Q2. No account is needed."),
+        error_messages={"required": UNKNOWN_CODE},
+        widget=forms.TextInput(attrs={"autocomplete": "off", "autocapitalize": "characters", "spellcheck": "false"}),
+    )
+
+    def clean_code(self) -> str:
+        workshop = actions.find_workshop_by_code(self.cleaned_data["code"])
+        if workshop is None:
+            raise forms.ValidationError(UNKNOWN_CODE)
+        return workshop.code
+
+
+class CardCommandForm(ButtonForm):
+    text = TextField()
+    card = IdField()
+    withdraw = FlagField()
+    about = IdField()
+    origin = IdField()
+    lane = IdField()
+    worksheet = IdField()
+
+
+class SeatForm(ButtonForm):
+    table = IdField()
+    rapporteur = FlagField()
 
 
 class ProposalAnswerForm(forms.Form):
@@ -73,15 +108,15 @@ class JoinForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 def enter_code(request: HttpRequest) -> HttpResponseBase:
     """Enter a workshop's code."""
-    value = request.POST.get("code", "")
-    workshop = actions.find_workshop_by_code(value)
-    if workshop is not None:
-        return redirect("workshops:take_part", workshop.code)
-    message = ""
-    if request.method == "POST":
-        message = _("No workshop has this code. Check its four characters (such as K7Q2) on the screen in the room.")
-    context = {"submitted_text": value[:20], "error_message": message}
-    return render(request, "workshops/people/enter_code.html", context, status=422 if message else 200)
+    return form_actions.form_page(
+        request,
+        CodeForm,
+        save=lambda data: data["code"],
+        next_url=lambda code: reverse("workshops:take_part", args=[code]),
+        title=_("Join a workshop"),
+        submit_label=_("Take part"),
+        base_template=layout.PUBLIC_LAYOUT,
+    )
 
 
 @never_cache
@@ -97,17 +132,14 @@ def take_part(request: HttpRequest, code: str) -> HttpResponseBase:
         return page_cache.mark_private(render(request, "workshops/people/step.html", context))
     if "resume_code" in request.POST:
         return _resume_with_code(request, workshop)
-    form = JoinForm(form_actions.get_post_data(request))
-    joined: list[str] = []
-    if form_actions.run_form_action(
-        form, lambda: joined.append(actions.join_workshop(workshop=workshop, **form.cleaned_data)[1])
-    ):
-        return _redirect_with_cookie(workshop, joined[0])
-    return render(
+    return form_actions.form_page(
         request,
-        "workshops/people/join.html",
-        {"workshop": workshop, "form": form, "has_joined": cookies.has_cookie(request, workshop)},
-        status=form_actions.get_form_status(form),
+        JoinForm,
+        save=lambda data: actions.join_workshop(workshop=workshop, **data)[1],
+        next_url=lambda secret: _redirect_with_cookie(workshop, secret),
+        template="workshops/people/join.html",
+        workshop=workshop,
+        has_joined=cookies.has_cookie(request, workshop),
     )
 
 
@@ -164,13 +196,14 @@ def _participant_action(act: Callable[[HttpRequest, Step, Participant], str | No
 @_participant_action
 def save_card(request: HttpRequest, step: Step, participant: Participant) -> None:
     """Create a card, or edit or withdraw one of the participant's own."""
-    text, number = request.POST.get("text", ""), get_post_int(request, "card")
+    data = CardCommandForm.parse(request)
+    text, number = data["text"], data["card"]
     if number:
         card = get_object_or_404(Card, step__workshop=step.workshop_id, pk=number)
-        cards.update_own_card(card=card, author=participant, text=None if "withdraw" in request.POST else text)
+        cards.update_own_card(card=card, author=participant, text=None if data["withdraw"] else text)
         return
-    about = cards.find_earlier_card(step, get_post_int(request, "about") or get_post_int(request, "origin"))
-    place = cards.Place(get_post_int(request, "lane"), about, get_post_int(request, "worksheet"))
+    about = cards.find_earlier_card(step, data["about"] or data["origin"] or 0)
+    place = cards.Place(data["lane"] or 0, about, data["worksheet"] or 0)
     cards.create_card(step=step, text=text, place=place, author=participant, form_key=access.get_form_key(request))
 
 
@@ -208,10 +241,11 @@ def place_on_plane(request: HttpRequest, step: Step, participant: Participant) -
 @_participant_action
 def choose_table_or_role(request: HttpRequest, step: Step, participant: Participant) -> None:
     """Choose a table or a role, or volunteer as rapporteur."""
-    if "table" in request.POST:
-        table = get_object_or_404(Table, breakout=step, pk=get_post_int(request, "table"))
+    data = SeatForm.parse(request)
+    if data["table"] is not None:
+        table = get_object_or_404(Table, breakout=step, pk=data["table"])
         tables_actions.choose_table(table=table, participant=participant)
-    elif "rapporteur" in request.POST and step.table is not None:
+    elif data["rapporteur"] and step.table is not None:
         tables_actions.volunteer_as_rapporteur(table=step.table, participant=participant)
     else:
         actions.choose_role(step=step, participant=participant, index=get_post_int(request, "role", -1))

@@ -75,19 +75,18 @@ def edit_workshop(request: MemberRequest, reference: str) -> HttpResponseBase:
     form = forms.DetailsForm(form_actions.get_post_data(request), initial=initial)
     can_coordinate = accounts_rules.can_coordinate(user, contribution.territory_id)
     form.fields["title"].disabled = form.fields["text"].disabled = not can_coordinate
-    if form_actions.run_form_action(
-        form, lambda: steps_workshop.update_workshop(workshop=workshop, user=user, **form.cleaned_data)
-    ):
-        messages.success(request, _("Your changes are saved."))
-        return redirect("workshops:lead", reference)
-    context = {
-        "workshop": workshop,
-        "reference": reference,
-        "form": form,
-        "can_copy": can_coordinate,
-        "form_key": uuid4(),
-    }
-    return render(request, "workshops/steps/settings.html", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: steps_workshop.update_workshop(workshop=workshop, user=user, **data),
+        success=_("Your changes are saved."),
+        next_url=reverse("workshops:lead", args=[reference]),
+        template="workshops/steps/settings.html",
+        workshop=workshop,
+        reference=reference,
+        can_copy=can_coordinate,
+        form_key=uuid4(),
+    )
 
 
 @member_view("GET")
@@ -152,9 +151,16 @@ def edit_step(request: MemberRequest, reference: str, number: int) -> HttpRespon
         )
         return redirect(access.build_dashboard_url(workshop, step.table.breakout.number if step.table else number))
     form = forms.StepForm(form_actions.get_post_data(request), board=board, step=step)
-    if form_actions.run_form_action(form, lambda: editing.update_step(step=step, user=user, **form.get_changes())):
-        messages.success(request, _("Your changes are saved."))
-        return redirect(access.build_dashboard_url(workshop, number))
-    context = {"workshop": workshop, "step": step, "form": form, "title": step.title, "back_step": number}
-    context["delete_label"] = "" if step.began_at else _("Delete this step")
-    return render(request, "workshops/steps/form.html", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: editing.update_step(step=step, user=user, **form.get_changes()),
+        success=_("Your changes are saved."),
+        next_url=access.build_dashboard_url(workshop, number),
+        template="workshops/steps/form.html",
+        workshop=workshop,
+        step=step,
+        title=step.title,
+        back_step=number,
+        delete_label="" if step.began_at else _("Delete this step"),
+    )

@@ -3,7 +3,6 @@
 from typing import Any
 
 from django import forms
-from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -68,20 +67,19 @@ def edit_table(request: MemberRequest, reference: str, number: int) -> HttpRespo
             request, _("The table is deleted."), lambda: actions.delete_table(table=table, user=user)
         )
         return redirect(back_url)
-    form = TableForm(form_actions.get_post_data(request), table=table)
-    if form_actions.run_form_action(
-        form, lambda: actions.update_table(table=table, user=user, details=actions.TableDetails(**form.cleaned_data))
-    ):
-        messages.success(request, _("Your changes are saved."))
-        return redirect(back_url)
-    context = {
-        "workshop": workshop,
-        "form": form,
-        "title": table.name,
-        "back_step": table.breakout.number,
-        "delete_label": _("Delete this table"),
-    }
-    return render(request, "workshops/steps/form.html", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        TableForm,
+        form_options={"table": table},
+        save=lambda data: actions.update_table(table=table, user=user, details=actions.TableDetails(**data)),
+        success=_("Your changes are saved."),
+        next_url=back_url,
+        template="workshops/steps/form.html",
+        workshop=workshop,
+        title=table.name,
+        back_step=table.breakout.number,
+        delete_label=_("Delete this table"),
+    )
 
 
 @never_cache

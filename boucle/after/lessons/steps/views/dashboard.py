@@ -3,10 +3,8 @@
 from typing import Any
 from uuid import uuid4
 
-from django.contrib import messages
 from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest, HttpResponseBase
-from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -110,17 +108,19 @@ def enter_testimony(request: MemberRequest, slug: str) -> HttpResponseBase:
     place, user = base.get_managed_territory(request, slug)
     options: dict[str, Any] = {"events": lookups.list_events(place), "places": views.get_place_names(place)}
     form = StaffTestimonyForm(form_actions.get_post_data(request), initial={"key": uuid4()}, **options)
-    if form_actions.run_form_action(form, lambda: _save_entered_testimony(place, user, form)):
-        messages.success(request, _("Testimony saved: a referent will publish it if it may be quoted."))
-        return redirect("lessons:kept", place.slug)
-    context = {
-        "form": form,
-        "title": _("Enter a testimony for someone else"),
-        "lede": _("By telephone, or from paper. Read it back to them; ask whether they may be quoted."),
-        "cancel_url": reverse("lessons:kept", args=[place.slug]),
-        "guards_enter": True,
-    }
-    return base.render_lessons_page(request, "work/enter_testimony", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: _save_entered_testimony(place, user, form),
+        success=_("Testimony saved: a referent will publish it if it may be quoted."),
+        next_url=reverse("lessons:kept", args=[place.slug]),
+        template="work/enter_testimony",
+        renderer=base.render_lessons_page,
+        title=_("Enter a testimony for someone else"),
+        lede=_("By telephone, or from paper. Read it back to them; ask whether they may be quoted."),
+        cancel_url=reverse("lessons:kept", args=[place.slug]),
+        guards_enter=True,
+    )
 
 
 def _save_entered_testimony(place: Territory, user: User, form: StaffTestimonyForm) -> object:

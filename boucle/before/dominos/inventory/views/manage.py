@@ -1,5 +1,7 @@
 """Coordinator views: create and publish an inventory, and edit its services and dependencies."""
 
+from typing import Any
+
 from django.contrib import messages
 from django.core.paginator import Paginator
 from django.http import HttpResponseBase
@@ -52,20 +54,25 @@ def create_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
 def inventory_dashboard(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Show an inventory's summary, and edit its name and introduction."""
     inventory, user = access.get_managed_inventory(request, slug)
-    initial = {"name": inventory.name, "introduction": inventory.introduction}
-    form = InventoryForm(form_actions.get_post_data(request), initial=initial)
-    if form_actions.run_form_action(
-        form,
-        lambda: actions.update_inventory(
-            inventory=inventory, user=user, **{name: form.cleaned_data[name] for name in ("name", "introduction")}
+    return form_actions.form_page(
+        request,
+        InventoryForm,
+        form_options={"initial": {"name": inventory.name, "introduction": inventory.introduction}},
+        save=lambda data: actions.update_inventory(
+            inventory=inventory, user=user, name=data["name"], introduction=data["introduction"]
         ),
-    ):
-        messages.success(request, _("Your changes are saved."))
-        return access.redirect_to("keep", inventory)
+        success=_("Your changes are saved."),
+        next_url=reverse("dominos:keep", args=[inventory.slug]),
+        template="dashboard",
+        renderer=access.build_manage_renderer(inventory),
+        get_context=lambda: _build_dashboard_context(inventory),
+    )
+
+
+def _build_dashboard_context(inventory: Inventory) -> dict[str, Any]:
     town = queries.get_town(inventory, is_whole=True)
     supplied = {dependency.service_id for dependency in town.needs}
-    context = {
-        "form": form,
+    return {
         "town": town,
         "kinds": queries.count_services_by_kind(town),
         "private_count": sum(not service.is_open for service in town.services),
@@ -78,9 +85,6 @@ def inventory_dashboard(request: MemberRequest, slug: str) -> HttpResponseBase:
         "schedule_count": inventory.schedules.count(),
         "measure_count": inventory.measures.count(),
     }
-    return access.render_manage_page(
-        request, inventory, "dashboard", context, status=form_actions.get_form_status(form)
-    )
 
 
 @member_view("GET", "POST")
@@ -136,11 +140,17 @@ def create_service(request: MemberRequest, slug: str) -> HttpResponseBase:
     form = forms.ServiceForm(
         form_actions.get_post_data(request), inventory=inventory, initial=forms.build_typical_initial(kind)
     )
-    if form_actions.run_form_action(form, lambda: _save_service(form, user)):
-        messages.success(request, _("Added. What does it depend on?"))
-        return access.redirect_to("needs", inventory, form.cleaned_data["code"])
-    context = {"form": form, "kinds": Kind.choices, "kind": kind}
-    return access.render_manage_page(request, inventory, "service", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: _save_service(form, user),
+        success=_("Added. What does it depend on?"),
+        next_url=lambda _saved: access.redirect_to("needs", inventory, form.cleaned_data["code"]),
+        template="service",
+        renderer=access.build_manage_renderer(inventory),
+        kinds=Kind.choices,
+        kind=kind,
+    )
 
 
 @member_view("GET", "POST")
@@ -149,15 +159,15 @@ def edit_service(request: MemberRequest, slug: str, code: str) -> HttpResponseBa
     inventory, user = access.get_managed_inventory(request, slug)
     service = _get_service_or_404(inventory, code)
     form = forms.ServiceForm(form_actions.get_post_data(request), inventory=inventory, service=service)
-    if form_actions.run_form_action(form, lambda: _save_service(form, user)):
-        messages.success(request, _("Your changes are saved."))
-        return access.redirect_to("needs", inventory, service.code)
-    return access.render_manage_page(
+    return form_actions.form_page(
         request,
-        inventory,
-        "service",
-        {"form": form, "service": service},
-        status=form_actions.get_form_status(form),
+        form,
+        save=lambda data: _save_service(form, user),
+        success=_("Your changes are saved."),
+        next_url=lambda _saved: access.redirect_to("needs", inventory, service.code),
+        template="service",
+        renderer=access.build_manage_renderer(inventory),
+        service=service,
     )
 
 
@@ -167,30 +177,33 @@ def edit_dependencies(request: MemberRequest, slug: str, code: str) -> HttpRespo
     inventory, user = access.get_managed_inventory(request, slug)
     service = _get_service_or_404(inventory, code)
     form = forms.DependencyForm(form_actions.get_post_data(request), service=service)
-    if form_actions.run_form_action(
+    return form_actions.form_page(
+        request,
         form,
-        lambda: actions.save_dependencies(
+        save=lambda data: actions.save_dependencies(
             inventory=inventory,
             user=user,
             service=service,
-            suppliers=list(inventory.services.filter(code__in=form.cleaned_data["suppliers"]).order_by("code")),
+            suppliers=list(inventory.services.filter(code__in=data["suppliers"]).order_by("code")),
             figure_source=form.get_figure_source(),
             **form.get_model_fields(),
         ),
-    ):
-        messages.success(request, _("Your changes are saved."))
-        return access.redirect_to("needs", inventory, service.code)
+        success=_("Your changes are saved."),
+        next_url=reverse("dominos:needs", args=[inventory.slug, service.code]),
+        template="needs",
+        renderer=access.build_manage_renderer(inventory),
+        get_context=lambda: _build_dependencies_context(service),
+    )
+
+
+def _build_dependencies_context(service: Service) -> dict[str, Any]:
     dependencies = list(service.needs.select_related("supplier").order_by("pk"))
     histories = queries.group_sources_by_dependency(dependencies)
-    context = {
-        "form": form,
+    return {
         "service": service,
-        "needs": [
-            (dependency, figures.list_figures(dependency, histories[dependency.pk])) for dependency in dependencies
-        ],
+        "needs": [(each, figures.list_figures(each, histories[each.pk])) for each in dependencies],
         "feeds": list(service.feeds.select_related("service").order_by("pk")),
     }
-    return access.render_manage_page(request, inventory, "needs", context, status=form_actions.get_form_status(form))
 
 
 @member_view("POST")

@@ -3,6 +3,7 @@
 import io
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Any
 
 from django import forms
@@ -21,6 +22,8 @@ from boucle.commons.opendata.views.wizard import MAX_ROWS_SHOWN, ImportWizard
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.fields import LineField, ListField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.files.engine import csv_text
 from boucle.foundation.files.forms import ColumnMappingForm, SpreadsheetField
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -46,6 +49,11 @@ EXTRA_LABELS: dict[str, dict[str, Any]] = {
     Content.DIRECTORY: DEPUTY_LABELS,
     Content.MEANS: {**POINT_LABELS, "remark": gettext_lazy("Remark, added to the name")},
 }
+
+
+class ChoicesForm(ButtonForm):
+    variety = LineField()
+    public = ListField()
 
 
 def _build_file_field(max_bytes: int) -> forms.FileField:
@@ -108,6 +116,10 @@ class EntryImport(ImportWizard[str]):
         fields: dict[str, Any] = {each.name: each for each in self.type.model._meta.get_fields()}
         return list(fields["variety"].flatchoices) if "variety" in self.type.labels else []
 
+    @cached_property
+    def choices(self) -> dict[str, Any]:
+        return ChoicesForm.parse(self.request)
+
     @property
     def targets(self) -> dict[str, Any]:
         extra = EXTRA_LABELS.get(self.section.content, {})
@@ -139,7 +151,7 @@ class EntryImport(ImportWizard[str]):
             "row_count": len(rows),
             "elsewhere": sum(row.is_outside_plan for row in report.rows),
             "form": form,
-            "ticked": self.request.POST.getlist("public"),
+            "ticked": self.choices["public"],
             "varieties": self.varieties,
             "columns": form.list_columns(report.samples),
             "text": risk_import.drop_other_communes(upload, report) if self.is_national else upload,
@@ -156,7 +168,7 @@ class EntryImport(ImportWizard[str]):
 
     def list_cancelled_ticks(self, report: ImportReport) -> list[str]:
         """Return a warning if any row ticked for publication has changed since the preview. Such rows stay private."""
-        count = len(set(self.request.POST.getlist("public")) - {offer.token for offer in report.offers})
+        count = len(set(self.choices["public"]) - {offer.token for offer in report.offers})
         warning = _(
             "Ticks cancelled because the rows changed since the preview: %(count)s. These rows are not published."
         )
@@ -167,9 +179,8 @@ class EntryImport(ImportWizard[str]):
         if self.is_national:
             return risk_import.import_risks(section=section, user=user, file=file, is_dry_run=is_dry_run)
         columns = form.get_mapping() if form.is_valid() else None
-        variety = self.request.POST.get("variety", "")
-        variety = variety if variety in dict(self.varieties) else ""
-        public = set(self.request.POST.getlist("public"))
+        variety = self.choices["variety"] if self.choices["variety"] in dict(self.varieties) else ""
+        public = set(self.choices["public"])
         return importer.import_entries(
             section=section,
             user=user,

@@ -25,9 +25,15 @@ from boucle.before.plans.sections.forms import (
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.fields import TextField
+from boucle.foundation.core.forms import ButtonForm, CommandForm
 from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.views import form_actions
+
+
+class ArchiveForm(ButtonForm):
+    why = TextField()
 
 
 @member_view("GET", "POST")
@@ -175,7 +181,7 @@ def archive_section(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Archive a section, after confirmation."""
     section, user = views.get_managed_section(request, reference)
     if request.method == "POST":
-        note = request.POST.get("why", "")[:1000]
+        note = ArchiveForm.parse(request)["why"][:1000]
         form_actions.run_with_message(
             request,
             _("It has been removed from the plan."),
@@ -280,6 +286,6 @@ def toggle_measure_retired(request: MemberRequest, reference: str, number: int) 
     """Retire a measure, or reinstate it."""
     section, user = views.get_writable_section(request, reference)
     measure = get_object_or_404(section.measures, pk=number, card=None)
-    actions.retire_measure(measure=measure, user=user, is_retired=request.POST.get("do") != "return")
+    actions.retire_measure(measure=measure, user=user, is_retired=CommandForm.parse(request)["do"] != "return")
     views.flash_saved(request)
     return redirect("plans:measures", reference)

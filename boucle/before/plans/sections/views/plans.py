@@ -16,8 +16,14 @@ from boucle.before.plans.models import Plan
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections import summary
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.fields import ListField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
+
+
+class OpeningForm(ButtonForm):
+    section = ListField()
 
 
 @member_view("GET")
@@ -89,7 +95,7 @@ def open_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
         published = queries.list_sections().published().filter(plan=plan).order_by("contribution__title")
         context = {"plan": plan, "published": published, "reviewed": reviewed.order_by("pk")}
         return views.render_plan_page(request, "plans/work/open.html", context)
-    ticked = set(request.POST.getlist("section"))
+    ticked = set(OpeningForm.parse(request)["section"])
     chosen = [section for section in reviewed.order_by("pk") if section.contribution.reference in ticked]
     sections_actions.open_plan_with_sections(plan=plan, user=user, sections=chosen)
     messages.success(request, _("The plan is public: everyone can see each section you publish."))

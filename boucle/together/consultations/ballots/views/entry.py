@@ -15,6 +15,7 @@ from django.views.decorators.http import require_http_methods
 from boucle.foundation.core import page_cache, tokens
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.actions import rate_limits
 from boucle.together.consultations.ballots import codes, cookies, queries
 from boucle.together.consultations.ballots.actions import answers, participants
@@ -188,7 +189,7 @@ def _render_join_form(
 @require_http_methods(["GET", "HEAD", "POST"])
 def request_new_link(request: HttpRequest) -> HttpResponseBase:
     """Email a new private link to an invited address. The response is the same whether it is known or not."""
-    form = LostLinkForm(request.POST if request.method == "POST" else None)
+    form = LostLinkForm(form_actions.get_post_data(request))
     status = 200
     if form.is_valid():
         if rate_limits.consume_join_quota(request):

@@ -5,7 +5,6 @@ from collections.abc import Callable
 from typing import Any
 
 from django import forms
-from django.contrib import messages
 from django.http import HttpResponseBase
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
@@ -146,12 +145,23 @@ def enter_paper_ballot(request: MemberRequest, reference: str) -> HttpResponseBa
         )
     items = lookups.list_round_items(round_)
     form = PaperBallotForm(form_actions.get_post_data(request), consultation=consultation, items=items)
-    if form_actions.run_form_action(form, lambda: _record_from_form(round_, user, form)):
+
+    def save(data: dict[str, Any]) -> str:
+        _record_from_form(round_, user, form)
         count = turnout.count_turnout(consultation, round_).on_paper
         message = ngettext("Counted: %(count)s paper ballot so far.", "Counted: %(count)s paper ballots so far.", count)
-        messages.success(request, message % {"count": count})
-        return layout.redirect_to_route("paper", consultation)
-    return layout.render_page(request, consultation, "facilitate/paper", {"form": form, "current_round": round_})
+        return message % {"count": count}
+
+    return layout.form_page(
+        request,
+        consultation,
+        "facilitate/paper",
+        form,
+        save=save,
+        success=str,
+        next_route="paper",
+        current_round=round_,
+    )
 
 
 def _record_from_form(round_: Round, user: Any, form: PaperBallotForm) -> None:

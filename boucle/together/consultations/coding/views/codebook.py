@@ -13,9 +13,9 @@ from django.utils.translation import gettext_lazy
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core.fields import textarea
-from boucle.foundation.core.forms import ModelForm
-from boucle.foundation.core.params import get_post_int, parse_int
+from boucle.foundation.core.fields import IdField, LineField, textarea
+from boucle.foundation.core.forms import CommandForm, ModelForm
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations import rules
@@ -27,6 +27,11 @@ from boucle.together.consultations.enums import Method, Side
 from boucle.together.consultations.models import Code, Consultation, Item
 from boucle.together.consultations.setup.actions import team
 from boucle.together.consultations.views.facilitate import layout
+
+
+class CodebookCommandForm(CommandForm):
+    email = LineField()
+    key = IdField()
 
 
 class CodeForm(ModelForm):
@@ -104,10 +109,10 @@ class CoderAgreement:
 def codebook(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show and edit the codebook, with coding progress, inter-coder agreement and derived items."""
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI, rules.check_code_answers)
-    form = CodeForm(request.POST if request.POST.get("do") == "code" else None)
-    item_form = ItemForm(
-        request.POST if request.POST.get("do") == "item" else None, codes=queries.list_codes(consultation)
-    )
+    command = CodebookCommandForm.parse(request)
+    posted = {command["do"]: request.POST}  # only the form whose button was pressed is bound
+    form = CodeForm(posted.get("code"))
+    item_form = ItemForm(posted.get("item"), codes=queries.list_codes(consultation))
     if form_actions.run_form_action(
         form, lambda: codebook_actions.add_code(consultation=consultation, user=user, **form.cleaned_data)
     ):
@@ -117,8 +122,8 @@ def codebook(request: MemberRequest, reference: str) -> HttpResponseBase:
     if form_actions.run_form_action(item_form, lambda: new.append(_save_new_item(consultation, user, item_form))):
         messages.success(request, _("Proposal created: choose the quotes to go with it."))
         return redirect("consultations:quotes", consultation.contribution.reference, new[0].number)
-    if request.POST.get("do") in ("coder", "no-coder"):
-        _add_or_remove_coder(request, consultation, user)
+    if command["do"] in ("coder", "no-coder"):
+        _add_or_remove_coder(request, consultation, user, command)
         return layout.redirect_to_route("coding", consultation)
 
     return layout.render_page(
@@ -145,15 +150,15 @@ def _build_codebook_context(
     }
 
 
-def _add_or_remove_coder(request: HttpRequest, consultation: Consultation, user: User) -> None:
-    if request.POST["do"] == "coder":
-        email = request.POST.get("email", "")
+def _add_or_remove_coder(request: HttpRequest, consultation: Consultation, user: User, command: dict[str, Any]) -> None:
+    if command["do"] == "coder":
+        email = command["email"]
         message = _("%(email)s may read the answers: an email says how.") % {"email": email}
         form_actions.run_with_message(
             request, message, lambda: team.add_coder(consultation=consultation, user=user, email=email)
         )
         return
-    coder = consultation.coders.filter(pk=get_post_int(request, "key")).first()
+    coder = consultation.coders.filter(pk=command["key"]).first()
     if coder is not None:
         message = _("This person can no longer read answers. Their coding is kept.")
         form_actions.run_with_message(request, message, lambda: team.remove_coder(coder=coder, user=user))
@@ -185,18 +190,21 @@ def edit_code(request: MemberRequest, reference: str, number: int) -> HttpRespon
     """Edit or delete a code."""
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI, rules.check_code_answers)
     code = get_object_or_404(queries.list_codes(consultation), pk=number)
-    if request.POST.get("do") == "remove":
+    if CommandForm.parse(request)["do"] == "remove":
         form_actions.run_with_message(
             request, _("The code is removed."), lambda: codebook_actions.remove_code(code=code, user=user)
         )
         return layout.redirect_to_route("coding", consultation)
     form = CodeForm(form_actions.get_post_data(request), instance=code)
-    if form_actions.run_form_action(
-        form, lambda: codebook_actions.update_code(code=code, user=user, **form.cleaned_data)
-    ):
-        layout.flash_saved(request)
-        return layout.redirect_to_route("coding", consultation)
-    return layout.render_page(request, consultation, "coding/code", {"code": code, "form": form})
+    return layout.form_page(
+        request,
+        consultation,
+        "coding/code",
+        form,
+        save=lambda data: codebook_actions.update_code(code=code, user=user, **data),
+        next_route="coding",
+        code=code,
+    )
 
 
 @member_view("GET", "POST")

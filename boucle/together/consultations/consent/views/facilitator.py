@@ -8,6 +8,8 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.forms import CommandForm
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -24,6 +26,10 @@ from boucle.together.consultations.views import layout
 BoundForms = dict[str, django_forms.Form]
 
 
+class DeskCommandForm(CommandForm):
+    key = LineField()
+
+
 @member_view("GET", "POST")
 def consent_dashboard(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show a consent process's current step and pending work, and handle the facilitator's actions."""
@@ -33,7 +39,8 @@ def consent_dashboard(request: MemberRequest, reference: str) -> HttpResponseBas
         return redirect("consultations:consultation", reference)
     if request.method != "POST":
         return _render_dashboard(request, consultation, {})
-    name, key = request.POST.get("do", ""), request.POST.get("key", "")
+    command = DeskCommandForm.parse(request)
+    name, key = command["do"], command["key"]
     form = _bind_form(consultation, name, request)
     if not form.is_valid():
         return _render_dashboard(request, consultation, {name + key: form}, status=422)

@@ -10,6 +10,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
+from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.together.consultations.ballots import queries as ballots_queries
 from boucle.together.consultations.ballots.views import base
@@ -30,6 +32,11 @@ FORMS: dict[str, type[django_forms.Form]] = {
 }
 
 
+class StepCommandForm(ButtonForm):
+    step = LineField()
+    harmless = LineField()
+
+
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @base.participant_required
@@ -40,10 +47,11 @@ def participant_step(request: HttpRequest, participant: Participant, code: str) 
         return redirect("consultations:take_part", code)
     if request.method != "POST":
         return _render_step(request, consultation, participant, code)
-    if request.POST.get("step") != consultation.step:
+    data = StepCommandForm.parse(request)
+    if data["step"] != consultation.step:
         message = _("The group has since moved to another step. Your input is kept below: copy it if needed.")
         return _render_step(request, consultation, participant, code, error=message, status=STEP_CHANGED_STATUS)
-    form = None if request.POST.get("harmless") else FORMS[consultation.step](request.POST)
+    form = None if data["harmless"] else FORMS[consultation.step](request.POST)
     if form is not None and not form.is_valid():
         return _render_step(request, consultation, participant, code, form=form, status=INVALID_FORM_STATUS)
     try:

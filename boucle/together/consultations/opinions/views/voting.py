@@ -8,7 +8,8 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.foundation.core import text
-from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.fields import IdField, LineField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.ballots.views import base
@@ -18,6 +19,12 @@ from boucle.together.consultations.opinions import actions, queries
 from boucle.together.consultations.views import layout
 
 
+class StatementVoteForm(ButtonForm):
+    item = IdField()
+    value = LineField()
+    back = LineField()
+
+
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @base.participant_required
@@ -25,11 +32,12 @@ def vote_on_statement(request: HttpRequest, participant: Participant, code: str)
     """Show a statement and record a vote on it. An htmx request gets the next statement as a fragment."""
     if request.method != "POST":
         return _render_statement(request, participant, code)
-    item = Item.objects.filter(consultation=participant.consultation, number=get_post_int(request, "item", -1)).first()
-    error_message = _cast_vote_or_get_error(participant, item, request.POST.get("value", ""))
+    data = StatementVoteForm.parse(request)
+    item = Item.objects.filter(consultation=participant.consultation, number=data["item"]).first()
+    error_message = _cast_vote_or_get_error(participant, item, data["value"])
     if error_message:
         return _render_statement(request, participant, code, message=error_message, status=422)
-    if request.POST.get("back"):
+    if data["back"]:
         return redirect("consultations:votes", code)
     if request.headers.get("HX-Request"):
         return _render_statement(request, participant, code)

@@ -6,7 +6,7 @@ from uuid import uuid4
 from django import forms
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.shortcuts import render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
@@ -249,9 +249,11 @@ def edit_settings(request: MemberRequest, reference: str) -> HttpResponseBase:
     settings = forms.model_to_dict(consultation, setup_consultation.EDITABLE_SETTINGS)
     initial = {"title": consultation.contribution.title, "text": consultation.contribution.text, **settings}
     form = SettingsForm(form_actions.get_post_data(request), initial=initial)
-    if form_actions.run_form_action(
-        form, lambda: setup_consultation.update_settings(consultation=consultation, user=user, **form.cleaned_data)
-    ):
-        layout.flash_saved(request)
-        return redirect("consultations:facilitate", reference)
-    return layout.render_page(request, consultation, "facilitate/settings", {"form": form})
+    return layout.form_page(
+        request,
+        consultation,
+        "facilitate/settings",
+        form,
+        save=lambda data: setup_consultation.update_settings(consultation=consultation, user=user, **data),
+        next_route="facilitate",
+    )

@@ -17,6 +17,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import ImageField, LineField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.budget import actions as budget_actions
 from boucle.together.consultations.budget import queries as budget_queries
@@ -50,6 +51,11 @@ FIELDS_BY_TYPE: dict[ItemType, tuple[str, ...]] = {
 }
 TYPE_SPECIFIC_FIELDS = tuple(dict.fromkeys(name for names in FIELDS_BY_TYPE.values() for name in names))
 MAX_SCALE_POINTS, MAX_OPTIONS, MAX_LINES, MAX_TEXT_LENGTH = 21, 40, 500, 600
+
+
+class ItemCommandForm(ButtonForm):
+    type = LineField()
+    way = LineField()
 
 
 def _split_lines(value: str) -> list[str]:
@@ -225,7 +231,7 @@ def _save_item(consultation: Consultation, user: User, form: ItemForm, item: Ite
 def item_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List a consultation's items and add one. `?type=scale` selects the form."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
-    type_ = _parse_item_type(consultation, request.POST.get("type") or request.GET.get("type", ""))
+    type_ = _parse_item_type(consultation, ItemCommandForm.parse(request)["type"] or request.GET.get("type", ""))
     form = _build_item_form(consultation, type_, form_actions.get_post_data(request), request.FILES or None)
     if form_actions.run_form_action(form, lambda: _save_item(consultation, user, form)):
         messages.success(request, _("Added. You can add more."))
@@ -250,7 +256,7 @@ def _render_items(
 def import_items(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Add one item per line, skipping duplicates."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
-    type_ = _parse_item_type(consultation, request.POST.get("type", ""))
+    type_ = _parse_item_type(consultation, ItemCommandForm.parse(request)["type"])
     form = ImportItemsForm(request.POST)
     results: list[items.ImportResult] = []
     if not form_actions.run_form_action(
@@ -288,10 +294,15 @@ def edit_item(request: MemberRequest, reference: str, number: int) -> HttpRespon
         needs_cost=budget_queries.needs_cost(consultation),
         initial=_build_initial(item),
     )
-    if form_actions.run_form_action(form, lambda: _save_item(consultation, user, form, item)):
-        layout.flash_saved(request)
-        return layout.redirect_to_route("items", consultation)
-    return layout.render_page(request, consultation, "facilitate/item", {"item": item, "form": form})
+    return layout.form_page(
+        request,
+        consultation,
+        "facilitate/item",
+        form,
+        save=lambda data: _save_item(consultation, user, form, item),
+        next_route="items",
+        item=item,
+    )
 
 
 @member_view("POST")
@@ -308,7 +319,7 @@ def move_item(request: MemberRequest, reference: str, number: int) -> HttpRespon
     """Move an item one position up or down."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     item = get_object_or_404(_list_items(consultation), number=number)
-    is_up = request.POST.get("way") == "up"
+    is_up = ItemCommandForm.parse(request)["way"] == "up"
     form_actions.run_with_message(
         request, _("The order has changed."), lambda: items.move_item(item=item, user=user, is_up=is_up)
     )

@@ -7,11 +7,17 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.fields import IdField, LineField
+from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations import rules
 from boucle.together.consultations.setup.actions import duplicate, team
 from boucle.together.consultations.views.facilitate import layout
+
+
+class TeamForm(ButtonForm):
+    remove = IdField()
+    email = LineField()
 
 
 class CopyForm(forms.Form):
@@ -33,12 +39,13 @@ def copy_consultation(request: MemberRequest, reference: str) -> HttpResponseBas
 def edit_team(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Add a co-facilitator by email address, or remove one."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
-    if "remove" in request.POST:
-        coder = get_object_or_404(consultation.coders, pk=get_post_int(request, "remove"))
+    data = TeamForm.parse(request)
+    if data["remove"] is not None:
+        coder = get_object_or_404(consultation.coders, pk=data["remove"])
         message = _("This person is no longer a co-facilitator.")
         form_actions.run_with_message(request, message, lambda: team.remove_coder(coder=coder, user=user))
     else:
-        email = request.POST.get("email", "")
+        email = data["email"]
         form_actions.run_with_message(
             request,
             _("%(email)s is a co-facilitator. An email with the link to this page is queued.") % {"email": email},

@@ -16,6 +16,7 @@ from django.utils.translation import gettext_lazy
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import form_pages
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout as situations_layout
 from boucle.foundation.territories import queries as territories_queries
@@ -83,6 +84,31 @@ def render_page(
     can_coordinate = accounts_rules.can_coordinate(request.user, consultation.contribution.territory_id)
     shared = {"row": consultation, "tabs": _list_tabs(request, consultation), "can_coordinate": can_coordinate}
     return render(request, f"consultations/{template}.html", {**shared, "Stage": Stage, **context}, status=status)
+
+
+def form_page(
+    request: HttpRequest,
+    consultation: Consultation,
+    template: str,
+    form: BaseForm,
+    *,
+    save: Callable[[dict[str, Any]], Any],
+    next_route: str,
+    **options: Any,
+) -> HttpResponse:
+    """Run `form_pages.form_page` under the facilitator's tabs, then go to the consultation's page `next_route`."""
+    options.setdefault("success", _("Your changes are saved."))
+    return form_pages.form_page(
+        request,
+        form,
+        save=save,
+        next_url=lambda _saved: redirect_to_route(next_route, consultation),
+        template=template,
+        renderer=lambda request, name, context, *, status: render_page(
+            request, consultation, name, context, status=status
+        ),
+        **options,
+    )
 
 
 def _list_tabs(request: HttpRequest, consultation: Consultation) -> list[Tab]:
