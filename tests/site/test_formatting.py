@@ -7,8 +7,8 @@ import pytest
 from django.template import Context, Template
 from django.utils import translation
 
-from boucle.foundation.core import clock
-from boucle.site.templatetags import formatting
+from boucle.foundation.core import clock, formatting
+from boucle.site.templatetags import formatting as filters
 from config import translations
 
 NOW = datetime(2027, 1, 19, 9, 40, tzinfo=UTC)  # a Tuesday, 10:40 in Paris
@@ -35,28 +35,28 @@ def plain(text: str) -> str:
 )
 def test_a_day_is_written_in_full(value: datetime, french: str, english: str) -> None:
     with translation.override("fr"):
-        assert formatting.day(value) == french
+        assert formatting.format_long_date(value) == french
     with translation.override("en"):
-        assert formatting.day(value) == english
+        assert formatting.format_long_date(value) == english
 
 
 def test_a_short_day_names_its_year_only_when_it_is_another() -> None:
     with translation.override("fr"):
-        assert formatting.short_day(date(2027, 1, 14)) == "14 janvier"
-        assert formatting.short_day(date(2026, 11, 24)) == "24 novembre 2026"
+        assert formatting.format_short_date(date(2027, 1, 14)) == "14 janvier"
+        assert formatting.format_short_date(date(2026, 11, 24)) == "24 novembre 2026"
 
 
 @pytest.mark.parametrize(("minute", "french"), [(40, "10 h 40"), (5, "10 h 05"), (0, "10 h")])
 def test_an_hour_is_written_as_people_say_it(minute: int, french: str) -> None:
     with translation.override("fr"):
-        assert plain(formatting.hour(NOW.replace(minute=minute))) == french
+        assert plain(formatting.format_time(NOW.replace(minute=minute))) == french
 
 
 def test_a_datetime_has_its_day_and_its_hour() -> None:
     with translation.override("fr"):
-        assert plain(formatting.day_and_hour(NOW)) == "mardi 19 janvier 2027, 10 h 40"
+        assert plain(formatting.format_long_datetime(NOW)) == "mardi 19 janvier 2027, 10 h 40"
     with translation.override("en"):
-        assert formatting.day_and_hour(NOW) == "Tuesday 19 January 2027, 10:40"
+        assert formatting.format_long_datetime(NOW) == "Tuesday 19 January 2027, 10:40"
 
 
 @pytest.mark.parametrize(
@@ -78,7 +78,7 @@ def test_a_datetime_has_its_day_and_its_hour() -> None:
 )
 def test_how_long_ago_follows_the_calendar(value: datetime, french: str) -> None:
     with translation.override("fr"):
-        assert formatting.ago(value) == french
+        assert formatting.format_age(value) == french
 
 
 @pytest.mark.parametrize(
@@ -93,8 +93,8 @@ def test_how_long_ago_follows_the_calendar(value: datetime, french: str) -> None
 )
 def test_waiting_time_is_formatted_as_a_duration(span: timedelta, french: str) -> None:
     with translation.override("fr"):
-        assert plain(formatting.duration(span)) == french
-        assert plain(formatting.duration(NOW - span)) == french
+        assert plain(formatting.format_elapsed(span)) == french
+        assert plain(formatting.format_elapsed(NOW - span)) == french
 
 
 @pytest.mark.parametrize(
@@ -111,18 +111,18 @@ def test_waiting_time_is_formatted_as_a_duration(span: timedelta, french: str) -
 )
 def test_a_distance_is_as_exact_as_a_walk_needs(metres: float, french: str) -> None:
     with translation.override("fr"):
-        assert plain(formatting.kilometres(metres)) == french
+        assert plain(formatting.format_distance(metres)) == french
 
 
 @pytest.mark.parametrize(
     "word",
     [
-        formatting.day,
-        formatting.short_day,
-        formatting.hour,
-        formatting.day_and_hour,
-        formatting.ago,
-        formatting.kilometres,
+        formatting.format_long_date,
+        formatting.format_short_date,
+        formatting.format_time,
+        formatting.format_long_datetime,
+        formatting.format_age,
+        formatting.format_distance,
     ],
 )
 def test_a_missing_value_is_formatted_as_empty(word: Callable[[None], str]) -> None:
@@ -130,9 +130,30 @@ def test_a_missing_value_is_formatted_as_empty(word: Callable[[None], str]) -> N
 
 
 def test_a_name_inside_a_sentence_starts_in_lowercase() -> None:
-    assert formatting.lowerfirst("Se réchauffer") == "se réchauffer"
+    assert filters.lowerfirst("Se réchauffer") == "se réchauffer"
 
 
 def test_user_text_gets_french_spacing_and_other_values_are_unchanged() -> None:
     shown = Template("{{ title|spaced }} {{ count|spaced }}").render(Context({"title": "Et <b> ?", "count": 3}))
     assert shown == "Et &lt;b&gt;\u202f? 3"
+
+
+@pytest.mark.parametrize(
+    ("format_value", "value", "french", "english"),
+    [
+        (formatting.format_integer, 1199.6, "1 200", "1,200"),
+        (formatting.format_number, 2.46, "2,5", "2.5"),
+        (formatting.format_number, 99.96, "100", "100"),
+        (formatting.format_number, -0.01, "0", "0"),
+        (formatting.format_decimal, 0.679, "0,68", "0.68"),
+        (formatting.format_percentage, 0.666, "67 %", "67%"),
+        (formatting.format_duration, 59.7, "1 h", "1 h"),
+        (formatting.format_duration, 125, "2 h 05", "2 h 05"),
+    ],
+)
+def test_numbers_are_rounded_not_truncated(
+    format_value: Callable[[float], str], value: float, french: str, english: str
+) -> None:
+    for language, expected in (("fr", french), ("en", english)):
+        with translation.override(language):
+            assert " ".join(format_value(value).split()) == expected

@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import formatting
 from boucle.standby.journals import changes
 from boucle.standby.journals.changes import Change, Row
 
@@ -149,7 +149,7 @@ def _format_value(field: Any, value: Any) -> str:
         target = field.related_model._base_manager.filter(pk=value).first()
         return (target.name or target.email) if isinstance(target, User) else str(target or value)
     if isinstance(value, datetime):
-        return formats.date_format(timezone.localtime(value), "SHORT_DATETIME_FORMAT")
+        return formatting.format_numeric_datetime(value)
     if isinstance(value, bool):
         return _("yes") if value else _("no")
     if isinstance(value, bytes):

@@ -9,10 +9,10 @@ from boucle.before.dominos.files import downloads
 from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.models import Computed, Inventory
 from boucle.before.dominos.models.computed import Stage
-from boucle.before.dominos.queries import formatting
 from boucle.before.dominos.runs import actions as runs_actions
 from boucle.before.dominos.runs import causes, fairness, losses, results, simulation, snapshot
 from boucle.before.dominos.runs.simulation import Run
+from boucle.foundation.core import formatting
 from tests import scenes
 from tests.factories import dominos
 
@@ -57,7 +57,7 @@ def test_summaries_are_generated_from_the_figures() -> None:
     assert losses.summarise_run(found, losses.list_affected(found)) == (
         "Par ricochet, 7\xa0400 personnes perdent le téléphone et 5\xa0200 l’eau. La première fonction vitale cède à"
         " 17\xa0h\xa030\xa0: Relais du Ry."
-    ).replace("7\xa0400", formatting.format_number(7400)).replace("5\xa0200", formatting.format_number(5200))
+    ).replace("7\xa0400", formatting.format_integer(7400)).replace("5\xa0200", formatting.format_integer(5200))
 
 
 def test_a_snapshot_shows_what_is_down_what_holds_and_what_fails_next() -> None:

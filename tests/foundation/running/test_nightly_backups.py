@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from pytest_django import Settings
 
-from boucle.foundation.core import background, clock
+from boucle.foundation.core import background, clock, formatting
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.running.backups import dump, retention
 from boucle.foundation.running.queries import diagnostics
@@ -77,7 +77,7 @@ def test_the_worker_backs_up_in_the_background_and_the_doctor_reports_the_age(
     assert "BOUCLE_COPIES" in diagnostics.diagnose_backups().remedy  # beside the database: lost with it
     set_clock(clock.now() + timedelta(hours=50))
     assert diagnostics.diagnose_backups().level == "problem"
-    assert diagnostics.format_datetime(copy.made_at) in diagnostics.diagnose_backups().what
+    assert formatting.format_numeric_datetime(copy.made_at) in diagnostics.diagnose_backups().what
 
 
 @pytest.mark.django_db(transaction=True)

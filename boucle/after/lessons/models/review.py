@@ -3,10 +3,10 @@
 from django.conf import settings
 from django.db import models
 from django.db.models import Q
-from django.utils.formats import date_format
 from django.utils.translation import gettext_lazy as _
 
 from boucle.after.lessons.enums import ReviewFormat
+from boucle.foundation.core import formatting
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
@@ -47,4 +47,4 @@ class Review(models.Model):
         return [line.strip(" -•") for line in self.changed.splitlines() if line.strip(" -•")]
 
     def __str__(self) -> str:
-        return f"{self.get_format_display()}, {date_format(self.held_on, 'j F Y')}, {self.territory.name}"
+        return f"{self.get_format_display()}, {formatting.format_date(self.held_on)}, {self.territory.name}"

@@ -1,10 +1,8 @@
 """Render a lesson's public content as Markdown, for notebooks, PDFs and e-books."""
 
 from collections.abc import Iterable, Iterator
-from typing import Any
 
 from django.contrib.auth.models import AnonymousUser
-from django.utils.formats import date_format
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
@@ -13,6 +11,7 @@ from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Check, Decision, Lesson
 from boucle.after.lessons.register import timeline
 from boucle.commons.moderation import engine as moderation_engine
+from boucle.foundation.core import formatting
 from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.tasks.enums import TaskStatus
@@ -53,7 +52,7 @@ def _render_analysis(lesson: Lesson) -> Iterator[str]:
 
 def _render_decision(decision: Decision) -> str:
     body = escape_markdown(decision.body)
-    text = f"**{capfirst(decision.get_verdict_display())}**, {body}, {_format_date(decision.on)}."
+    text = f"**{capfirst(decision.get_verdict_display())}**, {body}, {formatting.format_date(decision.on)}."
     reason = f"**{_('Reason:')}** {escape_markdown(decision.reason)}"
     return _render_section(_("Decision"), [text, escape_markdown(decision.words), reason])
 
@@ -77,7 +76,8 @@ def _render_change(change: timeline.ChangeDisplay) -> str:
     proof = f"{capfirst(_('evidence:'))} {escape_markdown(row.evidence)}" if row.evidence else ""
     legend = f" ({_('additions in bold, deletions struck through')})" if change.pieces else ""
     return _render_section(
-        name, [f"{about}, {_format_date(row.on)}{legend}", moderation_engine.render_markdown(change.pieces), proof]
+        name,
+        [f"{about}, {formatting.format_date(row.on)}{legend}", moderation_engine.render_markdown(change.pieces), proof],
     )
 
 
@@ -87,7 +87,7 @@ def _render_check(check: Check) -> str:
     return _render_section(
         name,
         [
-            f"{capfirst(check.get_method_display())}, {_format_date(check.on)}",
+            f"{capfirst(check.get_method_display())}, {formatting.format_date(check.on)}",
             escape_markdown(check.evidence),
             figure,
         ],
@@ -102,7 +102,3 @@ def _render_list(name: str, lines: Iterable[str]) -> Iterator[str]:
 
 def _render_section(name: str, blocks: Iterable[str]) -> str:
     return "\n\n".join([f"#### {name}", *(block for block in blocks if block.strip())])
-
-
-def _format_date(on: Any) -> str:
-    return date_format(on, "j F Y")

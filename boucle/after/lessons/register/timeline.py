@@ -6,7 +6,6 @@ from itertools import pairwise
 
 from django.db.models import Q
 from django.urls import reverse
-from django.utils.formats import number_format
 from django.utils.translation import gettext as _
 
 from boucle.after.lessons.engine.before_after import Bar, BeforeAfterChart
@@ -15,6 +14,7 @@ from boucle.after.lessons.queries import lookups
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.commons.moderation.queries import versions
 from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import LinkType, State
@@ -136,7 +136,7 @@ def _list_approved_revisions(contribution: Contribution) -> list[Revision]:
 def build_check_chart(check: Check) -> Figure | None:
     if check.before is None or check.after is None:
         return None
-    before, after = _format_number(check.before), _format_number(check.after)
+    before, after = formatting.format_number(check.before), formatting.format_number(check.after)
     params = {"before": before, "after": after, "measure": check.measure}
     headline = _("%(measure)s: %(after)s, against %(before)s before") % params
     return Figure(
@@ -152,7 +152,3 @@ def build_check_chart(check: Check) -> Figure | None:
             rows=((_("before"), before), (_("after"), after)),
         ),
     )
-
-
-def _format_number(value: float) -> str:
-    return number_format(value, 0 if value == int(value) else 1)

@@ -1,10 +1,9 @@
 """Embargo rules for testimonies."""
 
-from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from boucle.after.lessons.models import Testimony
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -28,5 +27,5 @@ def check_embargo(contribution: Contribution, verb: str) -> None:
             _("An inquiry is under way: this testimony is kept and stays hidden until the embargo is lifted.")
         )
     raise NotAllowedError(
-        _("This testimony is under embargo until %(day)s.") % {"day": date_format(testimony.embargo_until, "j F Y")}
+        _("This testimony is under embargo until %(day)s.") % {"day": formatting.format_date(testimony.embargo_until)}
     )

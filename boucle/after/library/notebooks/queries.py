@@ -10,7 +10,6 @@ from typing import Any
 from django.conf import settings
 from django.db.models import Case, Count, Q, QuerySet, When
 from django.urls import reverse
-from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from boucle.after.library.articles import images
@@ -20,6 +19,7 @@ from boucle.after.library.enums import ArticleType, Licence
 from boucle.after.library.models import Article, Entry, Notebook
 from boucle.after.library.publications import booklets
 from boucle.after.library.queries import lookups
+from boucle.foundation.core import formatting
 from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
@@ -124,7 +124,7 @@ def build_notebook_booklet(notebook: Notebook) -> Booklet:
     ]
     return Booklet(
         title=notebook.title,
-        subtitle=f"{notebook.territory.name}, {date_format(notebook.changed_at, 'j F Y')}",
+        subtitle=f"{notebook.territory.name}, {formatting.format_date(notebook.changed_at)}",
         address=settings.ORIGIN + reverse("library:notebook", args=[notebook.slug]),
         licence=_("Each text has its own licence, shown below it") if is_mixed else "".join(licences),
         language="fr",

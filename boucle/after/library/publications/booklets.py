@@ -6,7 +6,6 @@ A session's "pieces" are the articles that belong to it.
 from collections.abc import Iterable, Sequence
 
 from django.utils import timezone
-from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from boucle.after.library.articles import detail, images
@@ -15,6 +14,7 @@ from boucle.after.library.engine.booklet import Booklet, Chapter, Figure
 from boucle.after.library.enums import ArticleType, Licence
 from boucle.after.library.models import Article
 from boucle.after.library.queries import lookups
+from boucle.foundation.core import formatting
 from boucle.foundation.documents.engine import escape_markdown
 
 Figures = dict[int, list[Figure]]  # by article id
@@ -58,7 +58,7 @@ def _build_booklet(article: Article, chapters: Iterable[Chapter], figures: Figur
 
 
 def _format_session_date(article: Article) -> str:
-    return date_format(article.held_on, "j F Y") if article.held_on else ""
+    return formatting.format_date(article.held_on) if article.held_on else ""
 
 
 def _format_session_title(article: Article) -> str:
@@ -161,4 +161,4 @@ def _render_piece(article: Article, figures: Figures) -> str:
 
 
 def format_today() -> str:
-    return date_format(timezone.localdate(), "j F Y")
+    return formatting.format_date(timezone.localdate())

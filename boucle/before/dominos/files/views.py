@@ -11,16 +11,17 @@ from django.http import HttpResponse, HttpResponseBase, QueryDict
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
+from boucle.before.dominos import wording
 from boucle.before.dominos.files import parser
 from boucle.before.dominos.files.actions import import_files
 from boucle.before.dominos.files.forms import UploadForm
 from boucle.before.dominos.files.parsed_rows import ParsedFiles
 from boucle.before.dominos.inventory import access
 from boucle.before.dominos.models import Inventory
-from boucle.before.dominos.queries import formatting
 from boucle.commons.opendata.views.wizard import ImportWizard
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import formatting
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.files.cells import weekly_hours
 from boucle.foundation.lifecycle.views import form_actions
@@ -143,7 +144,7 @@ def _format_values(parsed: ParsedFiles) -> list[str]:
         % {
             "service": each.service,
             "supplier": each.supplier,
-            "autonomy": formatting.format_autonomy(*(each.fields[name] for name in ("low", "likely", "high"))),
+            "autonomy": wording.format_autonomy(*(each.fields[name] for name in ("low", "likely", "high"))),
         }
         for each in parsed.needs[:MAX_ROWS_SHOWN]
     ]

@@ -7,11 +7,11 @@ from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.before.dominos import wording
 from boucle.before.dominos.inventory import access
 from boucle.before.dominos.measures.actions import MeasureChange, remove_measure, save_measure
 from boucle.before.dominos.measures.forms import MeasureForm
 from boucle.before.dominos.models import Inventory, Measure
-from boucle.before.dominos.queries import formatting
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle.views import form_actions
@@ -36,7 +36,7 @@ def measure_list(request: MemberRequest, slug: str) -> HttpResponseBase:
 
 def _list_measure_rows(inventory: Inventory) -> list[tuple[Measure, list[tuple[Any, str]]]]:
     measures = inventory.measures.prefetch_related("parts__service", "parts__supplier")
-    return [(each, [(part, formatting.format_start(part.start)) for part in each.parts.all()]) for each in measures]
+    return [(each, [(part, wording.format_start(part.start)) for part in each.parts.all()]) for each in measures]
 
 
 def _add_change(inventory: Inventory, user: User, form: MeasureForm) -> None:

@@ -6,10 +6,11 @@ from datetime import date
 
 from django.utils.translation import gettext as _
 
+from boucle.before.dominos import wording
 from boucle.before.dominos.enums import Confidence
 from boucle.before.dominos.models import Dependency, Provenance, Service
 from boucle.before.dominos.models.provenance import DEPENDENCY_FIGURES, SERVICE_FIGURES, Figure
-from boucle.before.dominos.queries import formatting
+from boucle.foundation.core import formatting
 
 
 @dataclass(frozen=True)
@@ -45,12 +46,12 @@ def format_figure(figure: str, value: str) -> str:
     if not value:
         return _("not that")
     if figure == Figure.PEOPLE:
-        return formatting.format_people(int(value))
+        return formatting.format_people_count(int(value))
     if figure == Figure.FAILURE:
-        return formatting.format_percent(float(value))
+        return formatting.format_percentage(float(value))
     if figure == Figure.AUTONOMY:
         low, likely, high = (int(part) for part in value.split("/"))
-        return formatting.format_autonomy(low, likely, high)
+        return wording.format_autonomy(low, likely, high)
     if figure == Figure.REFILL and not int(value):
         return _("without delay")
     return formatting.format_duration(int(value))

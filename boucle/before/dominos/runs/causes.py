@@ -5,12 +5,13 @@ from itertools import pairwise
 
 from django.utils.translation import gettext as _
 
+from boucle.before.dominos import wording
 from boucle.before.dominos.engine import why
 from boucle.before.dominos.engine.why import Step
 from boucle.before.dominos.models import Dependency, Provenance
-from boucle.before.dominos.queries import formatting
 from boucle.before.dominos.runs.losses import AffectedService
 from boucle.before.dominos.runs.simulation import Run
+from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine.chain import Box, ChainDiagram
 from boucle.foundation.figures.engine.figure import Figure, Table
 
@@ -52,7 +53,7 @@ def explain_loss(run: Run, affected_services: list[AffectedService], code: str =
         affected.service.name,
         Figure(
             key="chain",
-            headline=heading % {"name": affected.service.name, "time": formatting.format_clock(affected.lost[0][0])},
+            headline=heading % {"name": affected.service.name, "time": wording.format_clock(affected.lost[0][0])},
             reading=_("Left: the chain of causes. Right: what else the same cut brings down.")
             if branch
             else _("The chain that leads to it, from the cut down."),
@@ -105,22 +106,20 @@ def _build_boxes(run: Run, steps: list[Step], links: LinkDependencies) -> list[B
     boxes: list[Box] = []
     for index, step in enumerate(steps):
         service = run.town.services[step.service]
-        note = formatting.format_clock(step.start)
+        note = wording.format_clock(step.start)
         if index == len(steps) - 1 and service.people:
-            note = f"{note}, {formatting.format_people(service.people)}"
+            note = f"{note}, {formatting.format_people_count(service.people)}"
         dependency = links.get((steps[index - 1].service, step.service)) if index else None
         boxes.append(Box(service.name, note, _format_wait(dependency) if index else ""))
     return boxes
 
 
 def _format_wait(dependency: Dependency | None) -> str:
-    return (
-        formatting.format_autonomy(dependency.low, dependency.likely, dependency.high) if dependency is not None else ""
-    )
+    return wording.format_autonomy(dependency.low, dependency.likely, dependency.high) if dependency is not None else ""
 
 
 def _describe_chain(run: Run, main: list[Step]) -> str:
-    parts = [f"{run.town.services[step.service].name} : {formatting.format_clock(step.start)}" for step in main]
+    parts = [f"{run.town.services[step.service].name} : {wording.format_clock(step.start)}" for step in main]
     return f"{', '.join(parts)}."
 
 

@@ -7,13 +7,14 @@ from typing import Any
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.before.dominos import wording
 from boucle.before.dominos.engine import measures as dominos_measures
 from boucle.before.dominos.enums import Kind
 from boucle.before.dominos.models import Measure
-from boucle.before.dominos.queries import formatting
 from boucle.before.dominos.runs import results
 from boucle.before.dominos.runs.results import Results
 from boucle.before.dominos.runs.simulation import Run
+from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.horizontal_bars import Level, LevelChart
 
@@ -54,9 +55,9 @@ def build_measures_chart(run: Run, stored: Results) -> Figure | None:
         Level(
             effect.measure.name,
             max(0.0, effect.amount),
-            f"− {formatting.format_number(effect.amount)}"
+            f"− {formatting.format_integer(effect.amount)}"
             if effect.amount >= MIN_PERSON_HOURS
-            else formatting.format_number(0),
+            else formatting.format_integer(0),
             low=max(0.0, effect.band[0]) if effect.band else None,
             high=max(0.0, effect.band[1]) if effect.band else None,
             note=_format_price(effect.measure),
@@ -69,7 +70,7 @@ def build_measures_chart(run: Run, stored: Results) -> Figure | None:
         reading=_format_measures_caption(run, stored),
         title=_("Measures by person-hours saved"),
         description=", ".join(
-            f"{effect.measure.name} {formatting.format_number(effect.amount)}" for effect in effects[:MAX_BARS]
+            f"{effect.measure.name} {formatting.format_integer(effect.amount)}" for effect in effects[:MAX_BARS]
         ),
         picture=LevelChart(levels, top=1.02 * top),
         table=_build_measures_table(effects, stored),
@@ -77,8 +78,8 @@ def build_measures_chart(run: Run, stored: Results) -> Figure | None:
 
 
 def _format_price(measure: Measure) -> str:
-    cost = "" if measure.cost is None else _("%(count)s €") % {"count": formatting.format_number(measure.cost)}
-    return " · ".join(part for part in (cost, formatting.format_availability(measure)) if part)
+    cost = "" if measure.cost is None else _("%(count)s €") % {"count": formatting.format_integer(measure.cost)}
+    return " · ".join(part for part in (cost, wording.format_availability(measure)) if part)
 
 
 def _format_measures_headline(effects: Sequence[MeasureEffect]) -> str:
@@ -88,7 +89,7 @@ def _format_measures_headline(effects: Sequence[MeasureEffect]) -> str:
 
 
 def _format_measures_caption(run: Run, stored: Results) -> str:
-    message = _("Person-hours saved, out of %(count)s.") % {"count": formatting.format_number(run.tally.total)}
+    message = _("Person-hours saved, out of %(count)s.") % {"count": formatting.format_integer(run.tally.total)}
     if stored.row is None:
         return message
     return f"{message} {_('Line: nine draws in ten.')}"
@@ -98,19 +99,19 @@ def _build_measures_table(effects: Sequence[MeasureEffect], stored: Results) -> 
     lines = [
         (
             effect.measure.name,
-            formatting.format_number(effect.amount),
+            formatting.format_integer(effect.amount),
             _format_band(effect.band),
             "–"
             if effect.measure.cost is None
-            else _("%(count)s €") % {"count": formatting.format_number(effect.measure.cost)},
-            formatting.format_availability(effect.measure) or "–",
+            else _("%(count)s €") % {"count": formatting.format_integer(effect.measure.cost)},
+            wording.format_availability(effect.measure) or "–",
         )
         for effect in effects
     ]
     caption = _("Their effects do not all add up.")
     if stored.row is not None:
         drawn = _("%(draws)s draws, seed %(seed)s.")
-        caption = f"{drawn % {'draws': formatting.format_number(stored.row.draws), 'seed': stored.row.seed}} {caption}"
+        caption = f"{drawn % {'draws': formatting.format_integer(stored.row.draws), 'seed': stored.row.seed}} {caption}"
     head = (_("Measure"), _("Saves (p·h)"), _("Between"), _("Cost"), _("When"))
     return Table(caption, head, lines, texts=(4,))
 
@@ -119,8 +120,8 @@ def _format_band(band: tuple[float, float] | None) -> str:
     if band is None:
         return "–"
     return _("%(low)s and %(high)s") % {
-        "low": formatting.format_number(band[0]),
-        "high": formatting.format_number(band[1]),
+        "low": formatting.format_integer(band[0]),
+        "high": formatting.format_integer(band[1]),
     }
 
 
@@ -137,7 +138,7 @@ def format_vital_caution(run: Run, stored: Results) -> str:
     )
     return message % {
         "measure": last.measure.name,
-        "count": formatting.format_number(last.amount),
+        "count": formatting.format_integer(last.amount),
         "name": services[last.vital[0]].name,
     }
 
@@ -148,20 +149,20 @@ def build_breakdown_chart(key: str, rows: Sequence[tuple[str, float]]) -> Figure
         return None
     total = sum(amount for _name, amount in rows)
     is_place = key == "places"
-    levels = [Level(name, amount, formatting.format_number(amount)) for name, amount in rows[:MAX_BARS]]
+    levels = [Level(name, amount, formatting.format_integer(amount)) for name, amount in rows[:MAX_BARS]]
     message = _("%(name)s has the largest knock-on losses") if is_place else _("Who loses most: %(name)s")
     column = _("Commune") if is_place else _("People")
     return Figure(
         key=key,
         headline=message % {"name": rows[0][0]},
-        reading=_("Knock-on person-hours lost, out of %(count)s.") % {"count": formatting.format_number(total)},
+        reading=_("Knock-on person-hours lost, out of %(count)s.") % {"count": formatting.format_integer(total)},
         title=_("Person-hours lost, by commune") if is_place else _("Person-hours lost, by vulnerability"),
-        description=", ".join(f"{name} {formatting.format_number(amount)}" for name, amount in rows[:MAX_BARS]),
+        description=", ".join(f"{name} {formatting.format_integer(amount)}" for name, amount in rows[:MAX_BARS]),
         picture=LevelChart(levels, top=rows[0][1], has_track=True),
         table=Table(
             _("One person without one service for one hour."),
             (column, _("Person-hours")),
-            [(name, formatting.format_number(amount)) for name, amount in rows],
+            [(name, formatting.format_integer(amount)) for name, amount in rows],
         ),
     )
 
@@ -178,27 +179,27 @@ def build_ranking_chart(run: Run, rows: Sequence[dict[str, Any]], *, is_pair: bo
     if not cases:
         return None
     amounts = [(name, more if is_pair else cost) for name, cost, more in cases]
-    levels = [Level(name, amount, formatting.format_number(amount)) for name, amount in amounts[:MAX_BARS]]
+    levels = [Level(name, amount, formatting.format_integer(amount)) for name, amount in amounts[:MAX_BARS]]
     hours = results.CONTINGENCY_MINUTES // 60
     lines: list[tuple[str, ...]]
     if is_pair:
         headline = _("Together worse than apart: %(name)s")
         reading = _("Person-hours that two losses at once cost beyond the sum of each alone, for %(hours)s h.")
         head = [_("Two services"), _("Beyond the sum (p·h)"), _("Both together (p·h)")]
-        lines = [(name, formatting.format_number(more), formatting.format_number(cost)) for name, cost, more in cases]
+        lines = [(name, formatting.format_integer(more), formatting.format_integer(cost)) for name, cost, more in cases]
     else:
         headline = _("Costs most when it is lost alone: %(name)s")
         reading = _("Person-hours lost when it alone is out for %(hours)s h.")
         head, lines = (
             [_("Service"), _("Person-hours")],
-            [(name, formatting.format_number(cost)) for name, cost, _more in cases],
+            [(name, formatting.format_integer(cost)) for name, cost, _more in cases],
         )
     return Figure(
         key="pairs" if is_pair else "single",
         headline=headline % {"name": cases[0][0]},
         reading=reading % {"hours": hours},
         title=_("Two services lost together") if is_pair else _("One service lost alone"),
-        description=", ".join(f"{name} {formatting.format_number(amount)}" for name, amount in amounts[:MAX_BARS]),
+        description=", ".join(f"{name} {formatting.format_integer(amount)}" for name, amount in amounts[:MAX_BARS]),
         picture=LevelChart(levels, top=amounts[0][1], has_track=True),
         table=Table(_("The costliest first."), head, lines),
     )
@@ -214,7 +215,7 @@ def build_tornado_chart(run: Run, rows: Sequence[dict[str, Any]]) -> Figure | No
         Level(
             str(Kind(row["kind"]).label),
             row["least"],
-            formatting.format_number(abs(row["least"] - row["most"])),
+            formatting.format_integer(abs(row["least"] - row["most"])),
             start=row["most"],
             note=_("fed by %(supplier)s: %(spread)s")
             % {"supplier": Kind(row["supplier"]).label, "spread": _format_range(row)},
@@ -222,7 +223,7 @@ def build_tornado_chart(run: Run, rows: Sequence[dict[str, Any]]) -> Figure | No
         for row in rows[:MAX_BARS]
     ]
     count = ngettext("%(count)s family", "%(count)s families", len(rows))
-    count %= {"count": formatting.format_number(len(rows))}
+    count %= {"count": formatting.format_integer(len(rows))}
     return Figure(
         key="tornado",
         headline=_("Autonomy to check first: %(name)s") % {"name": _format_family(rows[0])},
@@ -230,7 +231,7 @@ def build_tornado_chart(run: Run, rows: Sequence[dict[str, Any]]) -> Figure | No
             "Person-hours lost, with the autonomies of one family at their longest, then at their shortest; %(count)s"
             " whose autonomy is not sure. Line: all at their likely value, %(total)s."
         )
-        % {"count": count, "total": formatting.format_number(run.tally.total)},
+        % {"count": count, "total": formatting.format_integer(run.tally.total)},
         title=_("What each autonomy changes"),
         description=", ".join(f"{_format_family(row)} {_format_range(row)}" for row in rows[:MAX_BARS]),
         picture=LevelChart(levels, top=high + padding, bottom=low - padding, mark=run.tally.total, has_track=True),
@@ -238,7 +239,7 @@ def build_tornado_chart(run: Run, rows: Sequence[dict[str, Any]]) -> Figure | No
             _("Person-hours."),
             (_("Family"), _("At their longest"), _("At their shortest")),
             [
-                (_format_family(row), formatting.format_number(row["most"]), formatting.format_number(row["least"]))
+                (_format_family(row), formatting.format_integer(row["most"]), formatting.format_integer(row["least"]))
                 for row in rows
             ],
         ),
@@ -253,4 +254,4 @@ def _format_family(row: dict[str, Any]) -> str:
 
 
 def _format_range(row: dict[str, Any]) -> str:
-    return f"{formatting.format_number(row['most'])}–{formatting.format_number(row['least'])}"
+    return f"{formatting.format_integer(row['most'])}–{formatting.format_integer(row['least'])}"

@@ -6,12 +6,13 @@ import numpy as np
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.before.dominos import wording
 from boucle.before.dominos.engine import equity, tally
 from boucle.before.dominos.enums import Vulnerability
 from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.models import Inventory, Schedule
-from boucle.before.dominos.queries import formatting
 from boucle.before.dominos.runs import simulation
+from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.horizontal_bars import Level, LevelChart
 
@@ -33,7 +34,7 @@ def build_fairness_report(inventory: Inventory, schedule: Schedule, *, is_whole:
     hours = np.zeros(len(town.services))
     for item in season:
         outages = simulation.list_outages(town, list(item.cuts.all()))
-        np.add.at(hours, outages.service, (outages.end - outages.start) / formatting.HOUR)
+        np.add.at(hours, outages.service, (outages.end - outages.start) / wording.HOUR)
     counted = np.array([bool(service.tranche) for service in town.services], bool) | (hours > 0)
     people = town.model.services.people
     fairness = equity.compute_equity(hours[counted], people[counted])
@@ -41,7 +42,7 @@ def build_fairness_report(inventory: Inventory, schedule: Schedule, *, is_whole:
         return None
     places = _compute_hours_by_commune(town, hours, counted)
     schedules_label = ngettext("%(count)s schedule", "%(count)s schedules", len(season)) % {
-        "count": formatting.format_number(len(season))
+        "count": formatting.format_integer(len(season))
     }
     where = f"{schedule.season}, {schedules_label}" if schedule.season else schedules_label
     return Fairness(
@@ -83,7 +84,7 @@ def _build_fairness_chart(places: list[tuple[str, int, float]], mean: float) -> 
             _("People of the services that the rotation can cut."),
             (_("Commune"), _("People"), _("Hours per person")),
             [
-                (name, formatting.format_number(people), formatting.format_decimal(hours, 1))
+                (name, formatting.format_integer(people), formatting.format_decimal(hours, 1))
                 for name, people, hours in places
             ],
         ),
@@ -95,11 +96,11 @@ def _format_fairness_headline(places: list[tuple[str, int, float]], mean: float)
     if hours < 1.1 * mean:
         return _("Every commune is cut about as long")
     message = _("%(name)s is cut %(times)s times as long as the mean")
-    return message % {"name": name, "times": formatting.format_compact(hours / mean)}
+    return message % {"name": name, "times": formatting.format_number(hours / mean)}
 
 
 def _format_hours_cut(hours: float) -> str:
-    return _("%(count)s h") % {"count": formatting.format_compact(hours)} if hours else _("never cut")
+    return _("%(count)s h") % {"count": formatting.format_number(hours)} if hours else _("never cut")
 
 
 def _list_fairness_figures(fairness: equity.Equity) -> list[tuple[str, str, str]]:
@@ -107,8 +108,8 @@ def _list_fairness_figures(fairness: equity.Equity) -> list[tuple[str, str, str]
     assert fairness.gini is not None and fairness.jain is not None
     return [
         (_("outage hours per resident, on average"), formatting.format_decimal(fairness.mean), "h"),
-        (_("of the inhabitants never cut"), formatting.format_number(100 * fairness.never), "%"),
-        (_("the worst off, relative to the mean"), f"× {formatting.format_compact(fairness.worst_to_mean)}", ""),
+        (_("of the inhabitants never cut"), formatting.format_integer(100 * fairness.never), "%"),
+        (_("the worst off, relative to the mean"), f"× {formatting.format_number(fairness.worst_to_mean)}", ""),
         (_("Gini: 0 if all alike"), formatting.format_decimal(fairness.gini), ""),
         (_("Jain: 1 if all alike"), formatting.format_decimal(fairness.jain), ""),
     ]

@@ -6,11 +6,12 @@ import numpy as np
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.before.dominos import wording
 from boucle.before.dominos.engine import tally
 from boucle.before.dominos.models import Schedule, Service
-from boucle.before.dominos.queries import formatting
 from boucle.before.dominos.runs import simulation
 from boucle.before.dominos.runs.simulation import Run, Span
+from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine import timeline
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.timeline import Line, TimelineChart
@@ -85,7 +86,7 @@ def build_timeline_chart(run: Run, affected_services: list[AffectedService], min
             ("f-clay", _("stopped")),
             ("f-warm", _("time of the cut")),
         ],
-        (minute, formatting.format_clock(minute)),
+        (minute, wording.format_clock(minute)),
     )
     return Figure(
         key="timeline",
@@ -120,7 +121,7 @@ def _compute_ticks(start: int, end: int) -> list[tuple[float, str]]:
     hours = (end - start) // 60
     step = 60 * max(1, -(-hours // MAX_TICKS))
     first = start + (-start % step)
-    return [(minute, formatting.format_clock(minute % (24 * 60))) for minute in range(first, end + 1, step)]
+    return [(minute, wording.format_clock(minute % (24 * 60))) for minute in range(first, end + 1, step)]
 
 
 def _format_timeline_headline(run: Run, affected_services: list[AffectedService]) -> str:
@@ -132,17 +133,17 @@ def _format_timeline_headline(run: Run, affected_services: list[AffectedService]
         message = _("The cut lasts %(time)s, and not everything comes back")
         return message % {"time": formatting.format_duration(minutes)}
     message = _("The cut lasts %(time)s, something is missing until %(end)s")
-    return message % {"time": formatting.format_duration(minutes), "end": formatting.format_clock(last)}
+    return message % {"time": formatting.format_duration(minutes), "end": wording.format_clock(last)}
 
 
 def _format_timeline_caption(run: Run, affected_services: list[AffectedService], shown: list[AffectedService]) -> str:
     start, end = simulation.compute_chart_window(run)
     values = {
-        "shown": formatting.format_number(len(shown)),
-        "moved": formatting.format_number(len(affected_services)),
-        "total": formatting.format_number(len(run.town.services)),
-        "start": formatting.format_clock(start),
-        "end": formatting.format_clock(end),
+        "shown": formatting.format_integer(len(shown)),
+        "moved": formatting.format_integer(len(affected_services)),
+        "total": formatting.format_integer(len(run.town.services)),
+        "start": wording.format_clock(start),
+        "end": wording.format_clock(end),
     }
     if len(shown) < len(affected_services):
         message = _(
@@ -158,7 +159,7 @@ def _describe_timeline(affected_services: list[AffectedService]) -> str:
     lost = [affected for affected in affected_services if affected.lost]
     parts = [
         _("%(name)s stops at %(time)s")
-        % {"name": affected.service.name, "time": formatting.format_clock(affected.lost[0][0])}
+        % {"name": affected.service.name, "time": wording.format_clock(affected.lost[0][0])}
         for affected in _pick_chart_rows(lost)
     ]
     return f"{' ; '.join(parts)}." if parts else _("No service stops.")
@@ -168,7 +169,7 @@ def _build_timeline_table(affected_services: list[AffectedService]) -> Table:
     rows = [
         (
             affected.service.name,
-            formatting.format_number(affected.service.people),
+            formatting.format_integer(affected.service.people),
             _format_periods(affected),
             _format_hours_lost(affected),
         )
@@ -178,7 +179,7 @@ def _build_timeline_table(affected_services: list[AffectedService]) -> Table:
     if len(affected_services) > MAX_TABLE_ROWS:
         more = len(affected_services) - MAX_TABLE_ROWS
         message = ngettext("%(count)s other is in the file.", "%(count)s others are in the file.", more)
-        caption = f"{caption} {message % {'count': formatting.format_number(more)}}"
+        caption = f"{caption} {message % {'count': formatting.format_integer(more)}}"
     head = (_("Service"), _("People"), _("States"), _("Person-hours"))
     return Table(caption, head, rows, texts=(2,))
 
@@ -187,13 +188,11 @@ def _format_periods(affected: AffectedService) -> str:
     spans = sorted(
         [(*span, _("reserve")) for span in affected.reserve] + [(*span, _("stopped")) for span in affected.lost]
     )
-    return " ; ".join(
-        f"{word} {formatting.format_clock(low)}–{formatting.format_clock(high)}" for low, high, word in spans
-    )
+    return " ; ".join(f"{word} {wording.format_clock(low)}–{wording.format_clock(high)}" for low, high, word in spans)
 
 
 def _format_hours_lost(affected: AffectedService) -> str:
-    message = formatting.format_number(affected.person_hours)
+    message = formatting.format_integer(affected.person_hours)
     return _("%(count)s (direct)") % {"count": message} if affected.wave == 0 and affected.person_hours else message
 
 
@@ -203,8 +202,8 @@ def format_run_title(schedule: Schedule) -> str:
         return schedule.name
     tranches = sorted({cut.tranche for cut in cuts if cut.tranche})
     values = {
-        "start": formatting.format_clock(min(cut.start for cut in cuts)),
-        "end": formatting.format_clock(max(cut.end for cut in cuts)),
+        "start": wording.format_clock(min(cut.start for cut in cuts)),
+        "end": wording.format_clock(max(cut.end for cut in cuts)),
     }
     if len(tranches) == 1 and all(cut.tranche for cut in cuts):
         return _("If tranche %(name)s is cut from %(start)s to %(end)s") % {"name": tranches[0], **values}
@@ -225,7 +224,7 @@ def summarise_run(run: Run, affected_services: list[AffectedService]) -> str:
 def _summarise_losses(affected_services: list[AffectedService]) -> str:
     people: dict[str, int] = {}
     for affected in affected_services:
-        what = formatting.get_loss_label(affected.service.kind) if affected.wave > 0 else ""
+        what = wording.get_loss_label(affected.service.kind) if affected.wave > 0 else ""
         if what:
             people[what] = people.get(what, 0) + affected.service.people
     worst = sorted(((count, what) for what, count in people.items() if count), reverse=True)[:MAX_LOSSES]
@@ -235,10 +234,10 @@ def _summarise_losses(affected_services: list[AffectedService]) -> str:
         "As a knock-on effect, %(count)s person loses %(what)s",
         "As a knock-on effect, %(count)s people lose %(what)s",
         worst[0][0],
-    ) % {"count": formatting.format_number(worst[0][0]), "what": worst[0][1]}
+    ) % {"count": formatting.format_integer(worst[0][0]), "what": worst[0][1]}
     if len(worst) == 1:
         return f"{first}."
-    second = _("%(count)s %(what)s") % {"count": formatting.format_number(worst[1][0]), "what": worst[1][1]}
+    second = _("%(count)s %(what)s") % {"count": formatting.format_integer(worst[1][0]), "what": worst[1][1]}
     return _("%(first)s and %(second)s.") % {"first": first, "second": second}
 
 
@@ -252,12 +251,12 @@ def _format_first_break(run: Run) -> str:
         return _("No vital function fails.")
     first = next((item for item in breaks if run.town.services[item.service].people), breaks[0])
     message = _("The first vital function fails at %(time)s: %(name)s.")
-    return message % {"time": formatting.format_clock(first.minute), "name": run.town.services[first.service].name}
+    return message % {"time": wording.format_clock(first.minute), "name": run.town.services[first.service].name}
 
 
 def format_cost(run: Run, band: tuple[float, float] | None) -> str:
     """Return a sentence giving the indirect and direct person-hours lost, with the 90% interval if there is one."""
-    values = {"count": formatting.format_number(run.indirect), "direct": formatting.format_number(run.direct)}
+    values = {"count": formatting.format_integer(run.indirect), "direct": formatting.format_integer(run.direct)}
     if band is None:
         message = _("%(count)s knock-on person-hours lost. This excludes the %(direct)s from the cut itself.")
         return message % values
@@ -265,7 +264,7 @@ def format_cost(run: Run, band: tuple[float, float] | None) -> str:
         "%(count)s knock-on person-hours lost, nine times in ten between %(low)s and %(high)s. This excludes the "
         "%(direct)s from the cut itself."
     )
-    return message % {**values, "low": formatting.format_number(band[0]), "high": formatting.format_number(band[1])}
+    return message % {**values, "low": formatting.format_integer(band[0]), "high": formatting.format_integer(band[1])}
 
 
 def list_vital_failures(run: Run) -> list[tuple[str, str, str, str]]:
@@ -273,9 +272,9 @@ def list_vital_failures(run: Run) -> list[tuple[str, str, str, str]]:
     return [
         (
             str(run.town.services[item.service].get_kind_display()),
-            formatting.format_clock(item.minute),
+            wording.format_clock(item.minute),
             run.town.services[item.service].name,
-            formatting.format_number(run.town.services[item.service].people),
+            formatting.format_integer(run.town.services[item.service].people),
         )
         for item in tally.breaks(run.town.model, run.losses)
     ]

@@ -7,12 +7,12 @@ import numpy as np
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.before.dominos import wording
 from boucle.before.dominos.models import Service
-from boucle.before.dominos.queries import formatting
 from boucle.before.dominos.runs import simulation
 from boucle.before.dominos.runs.simulation import Run
 from boucle.commons.maps.queries import background
-from boucle.foundation.core import tiles
+from boucle.foundation.core import formatting, tiles
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.models import Territory
@@ -56,11 +56,11 @@ def build_snapshot(run: Run, minute: int) -> Snapshot:
         StateGroup(
             "success",
             ngettext("%(count)s running", "%(count)s running", count_up)
-            % {"count": formatting.format_number(count_up)},
+            % {"count": formatting.format_integer(count_up)},
             "",
         ),
     ]
-    return Snapshot(minute, formatting.format_clock(minute), lost, on_reserve, groups, *_find_next_break(run, minute))
+    return Snapshot(minute, wording.format_clock(minute), lost, on_reserve, groups, *_find_next_break(run, minute))
 
 
 def _sort_by_people(run: Run, rows: Sequence[int]) -> list[int]:
@@ -69,12 +69,12 @@ def _sort_by_people(run: Run, rows: Sequence[int]) -> list[int]:
 
 
 def _format_stopped(count: int) -> str:
-    return ngettext("%(count)s stopped", "%(count)s stopped", count) % {"count": formatting.format_number(count)}
+    return ngettext("%(count)s stopped", "%(count)s stopped", count) % {"count": formatting.format_integer(count)}
 
 
 def _format_on_reserve(count: int) -> str:
     return ngettext("%(count)s on a reserve", "%(count)s on a reserve", count) % {
-        "count": formatting.format_number(count)
+        "count": formatting.format_integer(count)
     }
 
 
@@ -86,7 +86,7 @@ def _truncate_names(names: list[str]) -> str:
     if len(names) <= MAX_NAMES:
         return ", ".join(names)
     more = len(names) - MAX_NAMES + 1
-    message = ngettext("and %(count)s other", "and %(count)s others", more) % {"count": formatting.format_number(more)}
+    message = ngettext("and %(count)s other", "and %(count)s others", more) % {"count": formatting.format_integer(more)}
     return f"{', '.join(names[: MAX_NAMES - 1])} {message}"
 
 
@@ -116,7 +116,7 @@ def _find_next_break(run: Run, minute: int) -> tuple[str, str]:
         return "", ""
     first = int(later.min())
     rows = run.losses.service[run.losses.start == first]
-    return formatting.format_clock(first), _format_names(run, _sort_by_people(run, rows.tolist()))
+    return wording.format_clock(first), _format_names(run, _sort_by_people(run, rows.tolist()))
 
 
 @dataclass(frozen=True)

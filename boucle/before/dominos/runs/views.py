@@ -6,9 +6,9 @@ from typing import Any
 from django.http import HttpRequest, HttpResponseBase
 from django.views.decorators.http import require_safe
 
+from boucle.before.dominos import wording
 from boucle.before.dominos.inventory import access
 from boucle.before.dominos.models import Inventory, Schedule
-from boucle.before.dominos.queries import formatting
 from boucle.before.dominos.runs import causes, charts, fairness, losses, results, simulation, snapshot
 from boucle.before.dominos.runs.simulation import Run
 from boucle.foundation.core.params import parse_int
@@ -27,9 +27,9 @@ class Slider:
     def labels(self) -> tuple[str, str, str]:
         """The first, current and last minutes, as times of day."""
         return (
-            formatting.format_clock(self.first),
-            formatting.format_clock(self.minute),
-            formatting.format_clock(self.last),
+            wording.format_clock(self.first),
+            wording.format_clock(self.minute),
+            wording.format_clock(self.last),
         )
 
 

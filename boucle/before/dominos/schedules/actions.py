@@ -3,7 +3,6 @@
 from datetime import date, timedelta
 
 from django.db import transaction
-from django.utils import formats
 from django.utils.translation import gettext as _
 
 from boucle.before.dominos import rules
@@ -12,7 +11,7 @@ from boucle.before.dominos.inventory import queries
 from boucle.before.dominos.inventory.actions import bump_revision
 from boucle.before.dominos.models import Cut, Inventory, Schedule, Service
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import text
+from boucle.foundation.core import formatting, text
 from boucle.foundation.core.slugs import build_unique_slug
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
@@ -109,7 +108,7 @@ def _create_day_schedule(
     inventory: Inventory, user: User, day: date, season: str, cuts: list[dominos_schedule.Cut]
 ) -> Schedule:
     tranches = ", ".join(dict.fromkeys(cut.tranche for cut in cuts))
-    name = _("%(day)s, tranche %(names)s") % {"day": formats.date_format(day, "j F Y"), "names": tranches}
+    name = _("%(day)s, tranche %(names)s") % {"day": formatting.format_date(day), "names": tranches}
     created = create_schedule(inventory=inventory, user=user, name=name, day=day, season=season)
     Cut.objects.bulk_create(
         Cut(

@@ -7,9 +7,9 @@ from django.http import HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.before.dominos import wording
 from boucle.before.dominos.inventory import access, queries
 from boucle.before.dominos.models import Inventory, Schedule
-from boucle.before.dominos.queries import formatting
 from boucle.before.dominos.runs import actions as runs_actions
 from boucle.before.dominos.runs import results
 from boucle.before.dominos.schedules.actions import add_cut, add_rotation, create_schedule, remove_schedule
@@ -68,9 +68,7 @@ def schedule_detail(request: MemberRequest, slug: str, schedule: str) -> HttpRes
 def _build_schedule_context(schedule: Schedule) -> dict[str, Any]:
     return {
         "schedule": schedule,
-        "cuts": [
-            (cut, formatting.format_clock(cut.start), formatting.format_clock(cut.end)) for cut in schedule.cuts.all()
-        ],
+        "cuts": [(cut, wording.format_clock(cut.start), wording.format_clock(cut.end)) for cut in schedule.cuts.all()],
         "compute": ComputeForm(),
         "computed": results.find_results(schedule, is_whole=False),
     }

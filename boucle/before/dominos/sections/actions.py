@@ -5,8 +5,8 @@ from uuid import UUID, uuid5
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from boucle.before.dominos import wording
 from boucle.before.dominos.models import Attachment, Measure, Schedule
-from boucle.before.dominos.queries import formatting
 from boucle.before.plans import rules
 from boucle.before.plans.actions import invalidate_pages
 from boucle.before.plans.enums import Speaker
@@ -52,7 +52,7 @@ def copy_measure_to_plan(*, section: Section, measure: Measure, user: User, role
     if existing is not None:
         return existing
     return sections_actions.add_measure(
-        section=section, user=user, title=measure.name, role=role, moment=formatting.format_availability(measure)[:60]
+        section=section, user=user, title=measure.name, role=role, moment=wording.format_availability(measure)[:60]
     )
 
 

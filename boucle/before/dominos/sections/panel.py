@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
+from boucle.before.dominos import wording
 from boucle.before.dominos.models import Attachment, Measure, Schedule
-from boucle.before.dominos.queries import formatting
 from boucle.before.dominos.runs import losses, results, simulation
 from boucle.before.plans.models import Section
 from boucle.foundation.lifecycle.registry import Panel
@@ -57,7 +57,7 @@ def build_attached_run(attachment: Attachment) -> AttachedRun:
         losses.format_cost(run, tuple(stored["bands"]["ricochet"]) if stored else None),
         [SecondaryRisk(name, kind, when) for kind, when, name, _people in losses.list_vital_failures(run)],
         sorted(
-            ((measure, spared.get(measure.pk), formatting.format_availability(measure)) for measure in measures),
+            ((measure, spared.get(measure.pk), wording.format_availability(measure)) for measure in measures),
             key=lambda pair: -(pair[1] or 0),
         ),
     )

@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 
-from django.utils.formats import number_format
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.before.plans.approaches import engine, placements
+from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine.figure import Figure, Table
 
 
@@ -69,8 +69,8 @@ def _format_subject(subject: placements.SubjectPlacements) -> str:
     assert subject.summary is not None
     return _("%(name)s: %(x)s across, %(y)s upwards") % {
         "name": subject.name,
-        "x": _format_integer(subject.summary.x.median),
-        "y": _format_integer(subject.summary.y.median),
+        "x": formatting.format_integer(subject.summary.x.median),
+        "y": formatting.format_integer(subject.summary.y.median),
     }
 
 
@@ -95,17 +95,16 @@ def _build_row(subject: placements.SubjectPlacements) -> list[str]:
     x, y = subject.summary.x, subject.summary.y
     return [
         subject.name,
-        _format_integer(subject.summary.people),
-        _format_integer(x.median),
+        formatting.format_integer(subject.summary.people),
+        formatting.format_integer(x.median),
         _format_quartile_range(x),
-        _format_integer(y.median),
+        formatting.format_integer(y.median),
         _format_quartile_range(y),
     ]
 
 
 def _format_quartile_range(spread: engine.Spread) -> str:
-    return _("%(low)s to %(high)s") % {"low": _format_integer(spread.low), "high": _format_integer(spread.high)}
-
-
-def _format_integer(number: float) -> str:
-    return number_format(round(number), 0, use_l10n=True, force_grouping=True)
+    return _("%(low)s to %(high)s") % {
+        "low": formatting.format_integer(spread.low),
+        "high": formatting.format_integer(spread.high),
+    }

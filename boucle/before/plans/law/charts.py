@@ -8,6 +8,7 @@ from django.utils.translation import ngettext, pgettext
 from boucle.before.plans.law import checklists
 from boucle.before.plans.law.engine import Coverage, EvaluatedChapter, Verdict, WaffleChart, WaffleRow
 from boucle.before.plans.law.regimes import Checklist
+from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine.figure import Figure, Table
 
 
@@ -83,7 +84,7 @@ def _build_coverage_table(checklist: Checklist, coverage: Coverage) -> Table:
     ]
     total_row: list[str | float] = [_("Total"), *(coverage.counts[verdict] for verdict in Verdict)]
     return Table(
-        caption=_("List in force since %(day)s.") % {"day": checklists.format_date(checklist.version.since)},
+        caption=_("List in force since %(day)s.") % {"day": formatting.format_date(checklist.version.since)},
         head=[
             _("Chapter"),
             pgettext("points", "Covered"),

@@ -6,13 +6,13 @@ from functools import lru_cache
 from pathlib import Path
 
 import orjson
-from django.utils import formats, translation
+from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.enums import Content, Discipline, MilestoneType
 from boucle.before.plans.law import regimes
 from boucle.before.plans.law.regimes import BilingualText, Checklist, LegalRegime, Version
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.situations.enums import Phase
 
 REGIMES_DIR = Path(__file__).resolve().parents[1] / "data" / "regimes"
@@ -52,13 +52,9 @@ def get_checklist_error(code: str, since: date) -> str:
         return message % {"code": code[:MAX_ECHO_LENGTH], "known": codes}
     if regime.version(since) is None:
         message = _("The list %(code)s has no version of %(day)s. Its versions: %(known)s.")
-        codes = ", ".join(format_date(version.since) for version in regime.versions)
-        return message % {"code": code.upper(), "day": format_date(since), "known": codes}
+        codes = ", ".join(formatting.format_date(version.since) for version in regime.versions)
+        return message % {"code": code.upper(), "day": formatting.format_date(since), "known": codes}
     return ""
-
-
-def format_date(value: date) -> str:
-    return formats.date_format(value, "DATE_FORMAT")
 
 
 def localize(words: BilingualText) -> str:

@@ -13,6 +13,7 @@ from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law import checklists
 from boucle.before.plans.law.regimes import Checklist
 from boucle.before.plans.models import Plan, Section
+from boucle.foundation.core import formatting
 from boucle.foundation.core.fields import DateField
 
 ChecklistKey = tuple[str, date]
@@ -55,7 +56,7 @@ def _list_version_choices(plan: Plan) -> Iterator[tuple[str, list[tuple[str, str
     for regime in [each for each in known if each.country == plan.territory.country] or known:
         name = f"{regime.code.upper()} · {checklists.localize(regime.name)} ({regime.country})"
         versions = [
-            (f"{regime.code}:{version.since}", f"{regime.code.upper()}, {checklists.format_date(version.since)}")
+            (f"{regime.code}:{version.since}", f"{regime.code.upper()}, {formatting.format_date(version.since)}")
             for version in reversed(regime.versions)
         ]
         yield name, versions

@@ -20,7 +20,7 @@ from boucle.before.plans.models import Plan, Section
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import downloads, page_cache
+from boucle.foundation.core import downloads, formatting, page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
@@ -128,7 +128,7 @@ def compare_checklist_version(request: MemberRequest, slug: str, code: str, sinc
     if request.method == "POST":
         message = _("The plan follows the list %(code)s of %(day)s.") % {
             "code": code.upper(),
-            "day": checklists.format_date(day),
+            "day": formatting.format_date(day),
         }
         form_actions.run_with_message(
             request,

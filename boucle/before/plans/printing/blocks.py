@@ -6,7 +6,7 @@ User input reaches Typst only as data (Markdown as a tree, lines as strings) and
 import base64
 from collections.abc import Sequence
 from dataclasses import dataclass, fields, is_dataclass
-from datetime import date, datetime
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -19,7 +19,7 @@ from django.utils.translation import pgettext
 
 from boucle.before.plans import queries
 from boucle.before.plans.models import Plan
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.core.text import apply_french_spacing
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports as documents_exports
@@ -218,11 +218,7 @@ def _get_static_labels() -> dict[str, str]:
 
 
 def _format_datetime(at: datetime) -> str:
-    return f"{format_date(at)}, {formats.date_format(timezone.localtime(at), 'H:i')}"
-
-
-def format_date(at: date) -> str:
-    return formats.date_format(timezone.localtime(at) if isinstance(at, datetime) else at, "DATE_FORMAT")
+    return f"{formatting.format_date(at)}, {formats.date_format(timezone.localtime(at), 'H:i')}"
 
 
 def get_document_metadata(plan: Plan, *, is_staff: bool, at: datetime | None, url: str = "") -> dict[str, Any]:
@@ -231,5 +227,5 @@ def get_document_metadata(plan: Plan, *, is_staff: bool, at: datetime | None, ur
         "place": plan.territory.name,
         "is_staff": is_staff,
         "url": url or queries.build_plan_url(plan),
-        "state": _("Plan as of %(day)s") % {"day": format_date(at)} if at else _("Plan in preparation"),
+        "state": _("Plan as of %(day)s") % {"day": formatting.format_date(at)} if at else _("Plan in preparation"),
     }

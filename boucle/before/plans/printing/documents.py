@@ -21,6 +21,7 @@ from boucle.before.plans.printing.blocks import Lines, Markdown, Paper, Part, Ta
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.printing.packs import PackTask, RolePack
 from boucle.before.plans.zones import drawing
+from boucle.foundation.core import formatting
 
 EMPTY_ROWS = 5
 
@@ -165,7 +166,7 @@ def build_blank_debrief(plan: Plan, activation: Activation, figures: ActivationS
     metadata = blocks.get_document_metadata(
         plan, is_staff=True, at=None, url=reverse("plans:debrief", args=[activation.pk])
     )
-    metadata["state"] = blocks.format_date(activation.started_at)
+    metadata["state"] = formatting.format_date(activation.started_at)
     title = _("Debrief of “%(name)s”") % {"name": activation.situation.name}
     lede = _("Half a day: three and a half hours, with fewer than twenty of the people involved.")
     return Paper("form", title=title, parts=tuple(_list_debrief_parts(figures)), lede=lede, **metadata)

@@ -16,6 +16,7 @@ from boucle.before.plans.printing import blocks
 from boucle.before.plans.printing.blocks import Block, Markdown, Part
 from boucle.before.plans.printing.content import NumberedSection
 from boucle.before.plans.templatetags.plans_active import after_start
+from boucle.foundation.core import formatting
 
 
 def build_section_part(numbered: NumberedSection) -> Part:
@@ -44,7 +45,7 @@ def _list_metadata(numbered: NumberedSection) -> Iterator[str]:
     if numbered.section.holder:
         yield _("Owner: %(name)s") % {"name": numbered.section.holder}
     if contribution.review_on and not numbered.is_draft:
-        yield _("To review before %(day)s") % {"day": blocks.format_date(contribution.review_on)}
+        yield _("To review before %(day)s") % {"day": formatting.format_date(contribution.review_on)}
     if contribution.number > 1 or not numbered.is_draft:
         yield _("Revision %(number)s") % {"number": contribution.number}
 

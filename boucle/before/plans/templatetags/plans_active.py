@@ -6,6 +6,7 @@ from django.utils.translation import ngettext
 
 from boucle.before.plans.enums import Hazard
 from boucle.before.plans.models import Person
+from boucle.foundation.core import formatting
 from boucle.foundation.lifecycle.models import Contact
 
 register = template.Library()
@@ -51,10 +52,7 @@ def _format_duration(minutes: int) -> str:
     if minutes >= DAY and minutes % DAY == 0:
         days = minutes // DAY
         return ngettext("%(count)s day", "%(count)s days", days) % {"count": days}
-    hours, rest = divmod(minutes, HOUR)
-    if not hours:
-        return f"{rest}\u00a0min"
-    return f"{hours}\u00a0h" + (f"\u00a0{rest:02}" if rest else "")
+    return formatting.format_duration(minutes)
 
 
 @register.simple_tag

@@ -3,7 +3,6 @@
 from typing import Any
 
 from django.urls import reverse
-from django.utils.formats import number_format
 from django.utils.http import urlencode
 from django.utils.text import get_text_list
 from django.utils.translation import gettext as _
@@ -11,6 +10,7 @@ from django.utils.translation import ngettext, pgettext
 
 from boucle.commons.moderation.queries.dashboard import Dashboard, DelayStats
 from boucle.commons.moderation.queries.dashboard_places import CommuneStats
+from boucle.foundation.core import formatting
 from boucle.foundation.territories.models import Territory
 
 MINUTE, HOUR, DAY = 60, 3600, 86_400
@@ -129,7 +129,7 @@ def _format_visits(board: Dashboard) -> str:
         "One page read in a fortnight, %(today)s of them today.",
         "%(pages)s pages read in a fortnight, %(today)s of them today.",
         pages,
-    ) % {"pages": number_format(pages, force_grouping=True), "today": number_format(today, force_grouping=True)}
+    ) % {"pages": formatting.format_integer(pages), "today": formatting.format_integer(today)}
 
 
 def build_appeal(searched: str, territory: Territory) -> dict[str, str]:

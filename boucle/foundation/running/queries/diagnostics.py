@@ -4,7 +4,7 @@ import shutil
 import sqlite3
 import sys
 from collections.abc import Callable, Iterator
-from datetime import datetime, timedelta
+from datetime import timedelta
 from importlib import metadata
 from importlib.util import find_spec
 from pathlib import Path
@@ -17,12 +17,11 @@ from django.db import DatabaseError, connection
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
-from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Scope
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle.models import Delivery
 from boucle.foundation.running.backups import retention
@@ -251,7 +250,11 @@ def diagnose_backups() -> Finding:
     ]
     if not backups:
         return Finding("advice", _("There is no backup yet"), _("The worker makes one each night. Now: boucle backup"))
-    params = {"made_at": format_datetime(backups[0].made_at), "count": len(backups), "folder": folder}
+    params = {
+        "made_at": formatting.format_numeric_datetime(backups[0].made_at),
+        "count": len(backups),
+        "folder": folder,
+    }
     what = _("Last backup: %(made_at)s; backups kept in %(folder)s: %(count)d") % params
     if clock.now() - backups[0].made_at > timedelta(hours=MAX_BACKUP_AGE_HOURS):
         return Finding("problem", what, _("Run boucle backup: it creates a backup or reports why it failed."))
@@ -361,16 +364,15 @@ def diagnose_clock() -> Finding:
     trusted = health.find_clock_jump()
     if trusted is None:
         return Finding("ok", _("The clock is running normally"))
-    params = {"before": format_datetime(trusted), "now": format_datetime(clock.now())}
+    params = {
+        "before": formatting.format_numeric_datetime(trusted),
+        "now": formatting.format_numeric_datetime(clock.now()),
+    }
     return Finding(
         "problem",
         _("The date jumped from %(before)s to %(now)s: scheduled archiving and deletion are paused") % params,
         _("Correct the clock. If it is right, because nothing was running in between, run: boucle clock --right"),
     )
-
-
-def format_datetime(timestamp: datetime) -> str:
-    return formats.date_format(timezone.localtime(timestamp), "SHORT_DATETIME_FORMAT")
 
 
 def _diagnose_outbox() -> Finding:

@@ -5,13 +5,13 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine.figure import Table
 from boucle.foundation.figures.engine.stacks import StackedBarChart
 from boucle.together.consultations.budget import results
 from boucle.together.consultations.engine import allocation
 from boucle.together.consultations.engine.allocation import Reason
 from boucle.together.consultations.models import Consultation, Group
-from boucle.together.consultations.queries import formatting
 
 WINNER_STYLES, LOSER_STYLES = ("f-loop", "f-blue"), ("f-soft", "f-line")  # online, then paper
 

@@ -3,16 +3,16 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from django.utils.formats import date_format
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core import formatting
 from boucle.together.consultations.consent import process, quorum
 from boucle.together.consultations.consent.process import ConsentResult, NumberedRemark, ProposalHistory
 from boucle.together.consultations.decisions import queries as decisions_queries
 from boucle.together.consultations.enums import ConsentStep, ObjectionOutcome
 from boucle.together.consultations.models import Consultation, Objection, Remark
-from boucle.together.consultations.queries import formatting, public
+from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import checklist, report, sections
 from boucle.together.consultations.results.report import Line, Report, Section, Table
 from boucle.together.consultations.results.sections import describe_turnout
@@ -215,4 +215,4 @@ def _list_result_lines(consultation: Consultation, result: ConsentResult) -> Ite
 def _build_review_line(consultation: Consultation) -> Line:
     decision = decisions_queries.find_decision(consultation)
     months = _("%(count)s months after the decision.") % {"count": consultation.rule.get("review_months", 12)}
-    return Line(_("Reconsideration"), date_format(decision.review_on, "j F Y") if decision else months)
+    return Line(_("Reconsideration"), formatting.format_date(decision.review_on) if decision else months)

@@ -3,10 +3,10 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from django.utils.formats import number_format
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.foundation.core import formatting
 from boucle.together.consultations.delphi.item_stats import Feedback
 from boucle.together.consultations.delphi.verdicts import DECISIVE_VERDICTS, JudgedItem
 from boucle.together.consultations.engine.delphi_summary import Summary
@@ -16,15 +16,11 @@ MAX_DECIMALS = 2
 
 
 def format_number(number: float | None) -> str:
-    if number is None:
-        return "–"
-    rounded = round(number, MAX_DECIMALS)
-    decimals = 0 if rounded == int(rounded) else len(f"{rounded:g}".partition(".")[2])
-    return number_format(rounded, decimals, use_l10n=True, force_grouping=True)
+    return "–" if number is None else formatting.format_number(number, MAX_DECIMALS)
 
 
 def format_share(share: float | None) -> str:
-    return "–" if share is None else _("%(share)s %%") % {"share": format_number(round(100 * share))}
+    return "–" if share is None else formatting.format_percentage(share)
 
 
 def get_part_label(name: str) -> str:

@@ -7,6 +7,7 @@ import numpy as np
 from django.utils.translation import gettext as _
 from numpy.typing import NDArray
 
+from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.scatter import Cloud, Point, ScatterPlot
 from boucle.foundation.figures.engine.stacks import Stack, StackedBarChart
@@ -16,7 +17,6 @@ from boucle.together.consultations.engine.representative import DISAGREE
 from boucle.together.consultations.engine.votes import Counts
 from boucle.together.consultations.models import Item
 from boucle.together.consultations.opinions.maps import OpinionMap, OwnPosition
-from boucle.together.consultations.queries import formatting
 
 GROUP_LETTERS = "ABCDE"
 MAX_POINTS = 2000  # more would make the page heavier without showing more

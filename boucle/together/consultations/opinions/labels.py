@@ -3,11 +3,12 @@
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.foundation.core import formatting
 from boucle.together.consultations.engine.opinions import Why
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.opinions.charts import GROUP_LETTERS, StatementChart, get_group_label
 from boucle.together.consultations.opinions.maps import OpinionMap, OwnPosition
-from boucle.together.consultations.queries import formatting, public
+from boucle.together.consultations.queries import public
 
 MAX_RELATIVE_INTERVAL = 0.5  # a group is unstable if its size interval is wider than this share of its size
 MIN_HOLD_SHARE = 0.8  # a group recovered in a smaller share of resamples is unstable

@@ -3,10 +3,10 @@
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.stacks import Stack, StackedBarChart
 from boucle.together.consultations.opinions.maps import OpinionMap
-from boucle.together.consultations.queries import formatting
 
 
 def build_stability_figure(opinion_map: OpinionMap) -> Figure | None:

@@ -10,12 +10,10 @@ from typing import Any
 
 from django.conf import settings
 from django.utils import translation
-from django.utils.formats import date_format
 from django.utils.text import capfirst
-from django.utils.timezone import localtime
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports as documents_exports
 from boucle.together.consultations.models import Consultation
@@ -112,7 +110,7 @@ def render_pdf(report: Report) -> bytes:
 
 
 def format_date(timestamp: Any) -> str:
-    return date_format(localtime(timestamp), "j F Y") if timestamp else "–"
+    return formatting.format_date(timestamp) if timestamp else "–"
 
 
 def split_paragraphs(text: str) -> tuple[str, ...]:

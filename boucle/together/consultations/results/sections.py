@@ -3,14 +3,14 @@
 from collections.abc import Iterator, Sequence
 
 from django.urls import reverse
-from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
+from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine import figure
 from boucle.together.consultations.decisions import queries as decisions_queries
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.queries import formatting, public
+from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import report
 from boucle.together.consultations.results.report import File, Section, Table
 from boucle.together.consultations.setup import rule_text
@@ -117,7 +117,7 @@ def list_decision_sections(consultation: Consultation) -> Iterator[Section]:
         (outcome.item.text, _("selected") if outcome.is_kept else _("not selected"), outcome.reason)
         for outcome in outcomes
     ]
-    values = {"day": report.format_date(decision.decided_at), "review": date_format(decision.review_on, "j F Y")}
+    values = {"day": report.format_date(decision.decided_at), "review": formatting.format_date(decision.review_on)}
     dates = _("Decided on %(day)s; review on %(review)s.") % values
     table = Table("", (_("Proposal"), _("Decision"), _("Reason")), tuple(rows)) if rows else None
     yield Section(_("Decision"), (*report.split_paragraphs(decision.text), dates), table)

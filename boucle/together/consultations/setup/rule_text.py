@@ -3,14 +3,16 @@
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
-from django.utils.formats import number_format
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.foundation.core import formatting
 from boucle.together.consultations.enums import BallotType, Method
 from boucle.together.consultations.models import Consultation
 
 Rule = Mapping[str, Any]
+
+MAX_DECIMALS = 4
 
 
 def describe_rule(consultation: Consultation) -> list[str]:
@@ -24,23 +26,18 @@ def describe_rule(consultation: Consultation) -> list[str]:
 
 
 def _format_count_params(count: float) -> dict[str, str]:
-    return {"count": _format_number(count)}
-
-
-def _format_number(number: float) -> str:
-    decimals = 0 if number == int(number) else len(f"{number:g}".partition(".")[2])
-    return number_format(number, decimals, use_l10n=True, force_grouping=True)
+    return {"count": formatting.format_number(count, MAX_DECIMALS)}
 
 
 def _format_share_params(share: float) -> dict[str, str]:
-    return {"share": _format_number(round(share * 100, 1))}
+    return {"share": formatting.format_number(share * 100)}
 
 
 def _describe_delphi_rule(rule: Rule) -> Iterator[str]:
     low, high = rule.get("scale", (1, 9))
     yield _("Each proposal gets a score from %(low)s to %(high)s, or “no opinion”.") % {
-        "low": _format_number(low),
-        "high": _format_number(high),
+        "low": formatting.format_number(low, MAX_DECIMALS),
+        "high": formatting.format_number(high, MAX_DECIMALS),
     }
     yield from _describe_dispersion_rule(rule.get("consensus") or {})
     yield from _describe_extra_conditions(rule)
@@ -79,8 +76,8 @@ def _describe_extra_conditions(rule: Rule) -> Iterator[str]:
     seventy = rule.get("seventy_fifteen")
     if seventy is not None:
         shares = {
-            "high_share": _format_number(100 * seventy.get("in_at_least", 0.7)),
-            "low_share": _format_number(100 * seventy.get("out_below", 0.15)),
+            "high_share": formatting.format_number(100 * seventy.get("in_at_least", 0.7), MAX_DECIMALS),
+            "low_share": formatting.format_number(100 * seventy.get("out_below", 0.15), MAX_DECIMALS),
         }
         message = _(
             "At least %(high_share)s %% give a high score, and fewer than %(low_share)s %% a low one; or the reverse."

@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.stacks import Stack, StackedBarChart
 from boucle.together.consultations.engine import tally
 from boucle.together.consultations.models import Consultation, Group
-from boucle.together.consultations.queries import formatting
 from boucle.together.consultations.vote.results import ANSWER_KEYS, ChoiceResult, ProposalResult
 
 

@@ -5,11 +5,11 @@ import re
 from pathlib import Path
 from typing import Any
 
-from django.utils import formats, timezone
 from django.utils.translation import get_language
 from odfdo import Cell, Document, Element, Frame, Header, List, ListItem, Paragraph, Row, Table
 from PIL import Image
 
+from boucle.foundation.core import formatting
 from boucle.foundation.core import text as core_text
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
@@ -56,7 +56,7 @@ def render_odt(result: Result, url: str) -> bytes:
 def _list_blocks(result: Result, url: str) -> list[report.Block]:
     workshop = result.board.workshop
     held_at = workshop.held_at or workshop.opened_at
-    day = formats.date_format(timezone.localtime(held_at), "j F Y") if held_at else ""
+    day = formatting.format_date(held_at) if held_at else ""
     return [
         report.Block("paragraph", " · ".join(filter(None, [day, workshop.where]))),
         report.Block("markdown", workshop.contribution.text),

@@ -8,6 +8,7 @@ from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.foundation.core import formatting
 from boucle.together.consultations.models import Quote
 from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Card, Photo
@@ -100,10 +101,6 @@ def build_programme(result: Result) -> list[Block]:
     return [Block("heading", _("Programme"), 2), table]
 
 
-def format_number(value: float) -> str:
-    return str(formats.number_format(value, 0 if value == int(value) else 1))
-
-
 def _format_start(starts_at: datetime | None, with_day: bool) -> str:
     return formats.date_format(timezone.localtime(starts_at), "j F, H:i" if with_day else "H:i") if starts_at else ""
 
@@ -131,7 +128,7 @@ def _build_project(sheet: ProjectSheet) -> Iterator[Block]:
     facts = [
         (_("Working table"), table.name if table else ""),
         (_("Project owner"), sheet.carrier or _("To be decided")),
-        (_("Deadline"), formats.date_format(sheet.due_on, "j F Y") if sheet.due_on else _("To be decided")),
+        (_("Deadline"), formatting.format_date(sheet.due_on) if sheet.due_on else _("To be decided")),
         (_("Progress"), sheet.status),
     ]
     rows = [[[str(label)], text.split("\n")] for label, text in [*facts, *sheet.lines] if text]
@@ -269,7 +266,7 @@ def _build_plane_table(result: StepResult) -> Block:
     rows = [
         [
             [f"{number}. {one.card.text}"],
-            *([[format_number(value)] for value in one.median] if one.median else [["–"], ["–"]]),
+            *([[formatting.format_number(value)] for value in one.median] if one.median else [["–"], ["–"]]),
             [str(len(one.places))],
         ]
         for number, one in enumerate(result.count.tallies, 1)

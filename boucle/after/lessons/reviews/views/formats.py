@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 from django.conf import settings
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.urls import reverse
-from django.utils import formats, timezone, translation
+from django.utils import translation
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 from django.views.decorators.http import require_safe
@@ -16,7 +16,7 @@ from django.views.decorators.http import require_safe
 from boucle.after.lessons import catalogue, rules
 from boucle.after.lessons.queries import facts, lookups
 from boucle.after.lessons.views import base
-from boucle.foundation.core import clock, downloads, page_cache
+from boucle.foundation.core import clock, downloads, formatting, page_cache
 from boucle.foundation.core.text import apply_french_spacing
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports as documents_exports
@@ -73,7 +73,7 @@ def format_duration(minutes: int) -> str:
 def _format_fact(fact: Fact) -> str:
     if fact.figure is None:
         return "–"
-    number = formats.number_format(fact.figure, 0 if fact.figure == int(fact.figure) else 1)
+    number = formatting.format_number(fact.figure)
     return f"{number} {fact.unit}".strip()
 
 
@@ -88,8 +88,7 @@ def _add_french_spaces(value: Any) -> Any:
 def _get_static_labels() -> dict[str, Any]:
     return {
         "language": (translation.get_language() or "fr")[:2],
-        "printed": _("Generated on %(day)s")
-        % {"day": formats.date_format(timezone.localtime(clock.now()), "DATE_FORMAT")},
+        "printed": _("Generated on %(day)s") % {"day": formatting.format_date(clock.now())},
         "scan": _("This worksheet’s page, for entering the review afterwards:"),
         "exercise": _("Exercise"),
         "known": [

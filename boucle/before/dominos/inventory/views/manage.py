@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.before.dominos import wording
 from boucle.before.dominos.enums import Kind
 from boucle.before.dominos.inventory import access, actions, forms, queries
 from boucle.before.dominos.inventory.actions import apply_rules
@@ -17,10 +18,11 @@ from boucle.before.dominos.inventory.forms import InventoryForm
 from boucle.before.dominos.inventory.library import list_rules, preview_rules
 from boucle.before.dominos.inventory.views.public import list_black_start_deadlocks
 from boucle.before.dominos.models import Dependency, Inventory, Service
-from boucle.before.dominos.queries import figures, formatting
+from boucle.before.dominos.queries import figures
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import formatting
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -238,14 +240,13 @@ def library_rules(request: MemberRequest, slug: str) -> HttpResponseBase:
     if request.method == "POST":
         count = apply_rules(inventory=inventory, user=user, codes=codes)
         message = ngettext("%(count)s dependency added.", "%(count)s dependencies added.", count)
-        messages.success(request, message % {"count": formatting.format_number(count)})
+        messages.success(request, message % {"count": formatting.format_integer(count)})
         return access.redirect_to("library", inventory)
     additions = preview_rules(inventory, [rule for rule in rules if rule.code in codes])
     kinds = set(inventory.services.values_list("kind", flat=True))
     context = {
         "rules": [
-            (rule, formatting.format_autonomy(rule.low, rule.likely, rule.high), rule.service in kinds)
-            for rule in rules
+            (rule, wording.format_autonomy(rule.low, rule.likely, rule.high), rule.service in kinds) for rule in rules
         ],
         "codes": codes,
         "additions": additions[:MAX_ADDITIONS_SHOWN],

@@ -1,16 +1,14 @@
 """`boucle undelivered`: list, retry or discard failed emails."""
 
 from argparse import ArgumentParser
-from datetime import datetime
 from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
 from django.db.models import QuerySet
-from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.foundation.core import wakeup
+from boucle.foundation.core import formatting, wakeup
 from boucle.foundation.messages import actions, queries
 from boucle.foundation.messages.actions import outcome
 from boucle.foundation.messages.enums import Template
@@ -65,16 +63,12 @@ def _format_failure(email: OutgoingEmail) -> str:
     reference = email.context.get("reference", "")
     params = {
         "number": email.pk,
-        "written": _format_datetime(email.created_at),
+        "written": formatting.format_numeric_datetime(email.created_at),
         "what": f"{Template(email.template).label} {reference}".strip(),
         "why": email.get_trouble_display(),
         "error": email.error,
-        "next": _("next try: %(date)s") % {"date": _format_datetime(email.next_at)}
+        "next": _("next try: %(date)s") % {"date": formatting.format_numeric_datetime(email.next_at)}
         if email.next_at
         else _("no further attempts"),
     }
     return _("%(number)d  %(written)s  %(what)s: %(why)s (%(error)s); %(next)s") % params
-
-
-def _format_datetime(timestamp: datetime) -> str:
-    return formats.date_format(timezone.localtime(timestamp), "SHORT_DATETIME_FORMAT")

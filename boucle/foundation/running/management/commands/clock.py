@@ -6,6 +6,7 @@ from typing import Any
 from django.core.management.base import BaseCommand
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core import formatting
 from boucle.foundation.running.actions import clock_guard
 from boucle.foundation.running.queries import diagnostics
 
@@ -20,7 +21,7 @@ class Command(BaseCommand):
         if options["right"]:
             self.stdout.write(
                 _("The date is confirmed: %(date)s. Normal operation resumes.")
-                % {"date": diagnostics.format_datetime(clock_guard.confirm_clock())}
+                % {"date": formatting.format_numeric_datetime(clock_guard.confirm_clock())}
             )
             return
         finding = diagnostics.diagnose_clock()

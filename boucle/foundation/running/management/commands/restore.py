@@ -10,10 +10,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
-from boucle.foundation.core import progress
+from boucle.foundation.core import formatting, progress
 from boucle.foundation.running.backups import restore, retention
 from boucle.foundation.running.backups.archive import BackupError, format_file_size, format_filesystem_error
-from boucle.foundation.running.queries import diagnostics
 
 REASON_LABELS = {
     retention.NIGHTLY: lazy("usual backup"),
@@ -59,7 +58,7 @@ class Command(BaseCommand):
             raise CommandError(format_filesystem_error(error)) from error
         if restored.safety_backup:
             self.stdout.write(_("The previous data is backed up here: %(backup)s") % {"backup": restored.safety_backup})
-        made_at = diagnostics.format_datetime(datetime.fromisoformat(restored.manifest["made_at"]))
+        made_at = formatting.format_numeric_datetime(datetime.fromisoformat(restored.manifest["made_at"]))
         params = {"made_at": made_at, "rows": sum(restored.manifest["rows"].values())}
         self.stdout.write(_("Restored the backup of %(made_at)s: %(rows)d rows.") % params)
         self.print_result(restored)

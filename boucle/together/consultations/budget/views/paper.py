@@ -6,12 +6,12 @@ from typing import Any, BinaryIO, cast
 from django import forms
 from django.contrib import messages
 from django.http import HttpResponse, HttpResponseBase, QueryDict
-from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.foundation import files
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import formatting
 from boucle.foundation.files.forms import ColumnMappingForm, SpreadsheetField
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.ballots import validators
@@ -84,7 +84,7 @@ class WithdrawalForm(forms.Form):
 
 def _describe(record: PaperImport) -> str:
     at = record.imported_at
-    time = formats.date_format(timezone.localtime(at), "SHORT_DATETIME_FORMAT") if at else ""
+    time = formatting.format_numeric_datetime(at) if at else ""
     count = ngettext("%(count)d paper ballot", "%(count)d paper ballots", record.ballots) % {"count": record.ballots}
     return " · ".join(filter(None, (record.name, time, count)))
 

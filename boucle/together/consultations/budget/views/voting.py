@@ -7,11 +7,11 @@ from django import forms
 from django.core.exceptions import NON_FIELD_ERRORS
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
-from django.utils import formats
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
+from boucle.foundation.core import formatting
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.ballots import queries as ballots_queries
@@ -138,7 +138,7 @@ class BallotForm(forms.Form):
 
 
 def _format_money(amount: int | None) -> str:
-    return "" if amount is None else f"{formats.number_format(amount, 0, force_grouping=True)}\u00a0€"
+    return "" if amount is None else f"{formatting.format_integer(amount)}\u00a0€"
 
 
 def _get_field_name(item: Item) -> str:

@@ -9,11 +9,12 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import formatting
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.models import Consultation, GroupName
 from boucle.together.consultations.opinions import actions, charts, forms, group_names, labels, maps
-from boucle.together.consultations.queries import formatting, public
+from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import access
 from boucle.together.consultations.views.facilitate import layout
 

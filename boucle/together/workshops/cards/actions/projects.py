@@ -7,11 +7,10 @@ from uuid import UUID
 
 from django.db import transaction
 from django.utils import timezone
-from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import text
+from boucle.foundation.core import formatting, text
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.together.workshops import rules
 from boucle.together.workshops.cards import projects
@@ -89,7 +88,9 @@ def _save_project_sheet(step: Step, edit: SheetEdit, author: Participant | None)
         else:
             fields[name] = merge.merge_text(seen, current, edited, " / " if name in ("title", "carrier") else "\n")
     if replaced:  # somebody else saved another deadline meanwhile: keep it as a note
-        note = _("Other deadline proposed: %(day)s.") % {"day": date_format(datetime.fromisoformat(replaced), "j F Y")}
+        note = _("Other deadline proposed: %(day)s.") % {
+            "day": formatting.format_date(datetime.fromisoformat(replaced))
+        }
         fields["timed"] = f"{fields.get('timed', '')}\n{note}".strip()
     card.text = cards.clean_card_text(fields.pop("title"))
     card.project = {name: value for name, value in fields.items() if value}

@@ -1,32 +1,16 @@
-"""Localised formatting of numbers, times, durations and people."""
+"""The wording of a schedule's times, of reserves and of losses."""
 
 from django.utils import translation
-from django.utils.formats import number_format
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext, pgettext
+from django.utils.translation import pgettext
 
 from boucle.before.dominos.enums import Kind
 from boucle.before.dominos.models import Measure
+from boucle.foundation.core import formatting
 
 NBSP = "\u00a0"
 HOUR, DAY = 60, 24 * 60
 MAX_SHOWN_AS_MINUTES = 120
-
-
-def format_number(number: float) -> str:
-    return number_format(round(number), 0, use_l10n=True, force_grouping=True)
-
-
-def format_decimal(number: float, places: int = 2) -> str:
-    return number_format(number, places, use_l10n=True)
-
-
-def format_compact(number: float) -> str:
-    return format_decimal(number, 0 if round(number, 1) == round(number) else 1)
-
-
-def format_percent(share: float) -> str:
-    return _("%(number)s%%") % {"number": format_number(100 * share)}
 
 
 def format_clock(minute: int) -> str:
@@ -53,34 +37,18 @@ def format_availability(measure: Measure) -> str:
     return ", ".join(filter(None, (measure.delay, *hours)))
 
 
-def format_duration(minutes: float) -> str:
-    minutes = round(minutes)
-    if minutes < HOUR:
-        return f"{minutes}{NBSP}min"
-    hours, left = divmod(minutes, HOUR)
-    return f"{format_number(hours)}{NBSP}h" + (f"{NBSP}{left:02}" if left else "")
-
-
 def format_autonomy(low: int, likely: int, high: int) -> str:
     if not high:
         return _("no reserve")
     if low == likely == high:
-        return format_duration(likely)
+        return formatting.format_duration(likely)
     if high <= MAX_SHOWN_AS_MINUTES:
         return f"{likely}{NBSP}min ({low}–{high})"
     if not any(time % HOUR for time in (low, likely, high)):
         return f"{likely // HOUR}{NBSP}h ({low // HOUR}–{high // HOUR})"
-    return f"{format_duration(likely)} ({format_duration(low)}–{format_duration(high)})"
-
-
-def format_people(count: int) -> str:
-    return ngettext("%(count)s person", "%(count)s people", count) % {"count": format_number(count)}
-
-
-def join_names(names: list[str]) -> str:
-    if len(names) < 2:
-        return "".join(names)
-    return _("%(first)s and %(last)s") % {"first": ", ".join(names[:-1]), "last": names[-1]}
+    return (
+        f"{formatting.format_duration(likely)} ({formatting.format_duration(low)}–{formatting.format_duration(high)})"
+    )
 
 
 def get_loss_label(kind: str) -> str:
