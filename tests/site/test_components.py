@@ -7,7 +7,7 @@ import pytest
 from django import forms
 from django.contrib.messages.storage.cookie import CookieStorage
 from django.core.exceptions import ValidationError
-from django.template import engines
+from django.template import Context, Template, engines
 
 from boucle.foundation.lifecycle.views.form_actions import form_page
 from boucle.site.registry import hazards
@@ -95,3 +95,9 @@ def test_the_gallery_exists_only_in_the_demo(db, client, settings):
     assert client.get("/demo/components/").status_code == 404
     settings.BOUCLE = {**settings.BOUCLE, "DEMO": True}
     assert read_main(client.get("/demo/components/")).names("heading")[0] == "Components"
+
+
+def test_a_table_leaves_out_a_column_named_none_and_shows_its_note():
+    source = '{% table "Nom" None "Rue" note="Deux par jour" %}<tr><td>Léa</td><td>Haute</td></tr>{% endtable %}'
+    table = Template(source).render(Context())
+    assert table.count("<th ") == 2 and '<td data-label="Rue">Haute' in table and "<caption>Deux par jour" in table

@@ -276,11 +276,13 @@ def event(content: SafeString, when: Text, **attributes: Any) -> SafeString:
 
 
 @register.simple_block_tag
-def table(content: SafeString, *columns: Text, caption: Text = "", **attributes: Any) -> SafeString:
+def table(content: SafeString, *columns: Text, caption: Text = "", note: Text = "", **attributes: Any) -> SafeString:
     """Render rows under their column names. On a phone each row is a block, and each cell shows its column's name.
 
     A column named "" holds the row's action. A column whose first cell has the class `number` is aligned with it.
+    A column named None is left out. `caption` names the table for screen readers; `note` does so visibly.
     """
+    columns = tuple(name for name in columns if name is not None)
     rows, numbers = _label_cells(content, columns)
     action = format_html('<span class="visually-hidden">{}</span>', _("Action"))
     heads = [
@@ -289,7 +291,7 @@ def table(content: SafeString, *columns: Text, caption: Text = "", **attributes:
     return format_html(
         '<table class="table"{}>{}<thead><tr>{}</tr></thead><tbody>{}</tbody></table>',
         _format_attributes(attributes),
-        _wrap('<caption class="visually-hidden">{}</caption>', caption),
+        _wrap("<caption>{}</caption>", note) or _wrap('<caption class="visually-hidden">{}</caption>', caption),
         format_html_join("", '<th scope="col"{}>{}</th>', heads),
         rows,
     )

@@ -158,7 +158,7 @@ def _resume_with_code(request: HttpRequest, workshop: Workshop) -> HttpResponseB
     )
 
 
-def _redirect_with_cookie(workshop: Workshop, secret: str) -> HttpResponseBase:
+def _redirect_with_cookie(workshop: Workshop, secret: str) -> HttpResponse:
     response = redirect("workshops:take_part", workshop.code)
     cookies.set_participant_cookie(response, workshop, secret)
     return response
