@@ -14,9 +14,10 @@ from boucle.during.exchange.models import Match, Need
 from boucle.during.exchange.queries.callbacks import select_callbacks
 from boucle.during.exchange.volunteers import actions as volunteers
 from boucle.foundation.core import clock
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.factories import accounts
+from tests.factories import accounts, contributions
 from tests.factories import exchange as factories
 from tests.factories.exchange import read, staff_path
 
@@ -152,3 +153,14 @@ def test_the_board_says_who_wrote_an_alarm(place: Territory, staff: Client) -> N
     match = agree(place, factories.need(place)[0], "Inès")
     notes.send_note(match=match, is_helper=True, text="Venez\n\nvite", declares_danger=True)
     assert "Message du bénévole — Venez vite" in read(staff, f"/t/{place.slug}/neighbours/board/")
+
+
+def test_a_call_for_volunteers_links_to_a_public_page_when_the_commune_has_none(place: Territory) -> None:
+    factories.need(place)
+    territories_actions.open_territory(territory=contributions.metropole())
+    Territory.objects.filter(pk=place.pk).update(is_open=False)
+    staff = Client()
+    staff.force_login(accounts.coordinator(place))
+    page = read(staff, f"/t/{place.slug}/neighbours/board/?view=shortages")
+    [path] = re.findall(r"http://[^/]+(/t/[\w-]+/neighbours/offer/)", page)
+    assert Client().get(path).status_code == 200

@@ -60,6 +60,7 @@ class BulkForm(forms.Form):
     reason = forms.ChoiceField(
         label=_("Reason, shown to the authors"), choices=[NO_REASON, *Reason.choices], required=False
     )
+    reason.is_conditional = True  # type: ignore[attr-defined]  # hides “optional”: a rejection needs it
     vue = forms.ChoiceField(choices=Tab.choices, required=False)
 
     def clean(self) -> dict[str, Any]:

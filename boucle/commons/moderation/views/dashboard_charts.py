@@ -24,7 +24,9 @@ QUIET_DAYS = 3  # a commune inactive for this long is flagged
 
 def build_charts(board: Dashboard) -> dict[str, Any]:
     return {
-        "flow_figure": _build_flow_chart(board.flow),
+        "flow_figure": _build_flow_chart(board.flow)
+        if any(day.proposed or day.published for day in board.flow)
+        else None,
         "delays_figure": _build_delays_chart(board) if board.by_theme else None,
         "places_figure": _build_communes_chart(board) if board.communes else None,
     }

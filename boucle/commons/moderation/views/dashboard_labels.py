@@ -24,9 +24,17 @@ def build_labels(board: Dashboard) -> dict[str, Any]:
         "median": _split_duration(board.delay.median),
         "median_note": _format_median_note(board),
         "p90": _split_duration(board.delay.p90),
-        "p90_note": _format_p90_note(board),
+        "p90_note": _("the limit that you set: %(hours)d h") % {"hours": board.scope.decision_hours},
         "searches_title": _format_searches_title(board),
         "visits_summary": _format_visits(board),
+        "csv_labels": {
+            "flow": _("The days (CSV)"),
+            "delays": _("The delays (CSV)"),
+            "communes": _("The communes (CSV)"),
+            "searches": _("The searches (CSV)"),
+            "visits": _("The visits (CSV)"),
+            "coverage": _("The coverage (CSV)"),
+        },
     }
 
 
@@ -83,19 +91,11 @@ def _format_backlog(board: Dashboard) -> str:
 
 
 def _format_median_note(board: Dashboard) -> str:
-    if board.delay.median is None:
-        return _("no decision in seven days")
     if board.delay.decided == 1:
         return _("on one decision only")
     if board.before.median is None:
         return _("on %(count)d decisions") % {"count": board.delay.decided}
     return _("it was %(time)s the week before") % {"time": format_duration(board.before.median)}
-
-
-def _format_p90_note(board: Dashboard) -> str:
-    if board.delay.p90 is None:
-        return _("too few decisions to say: ten are needed, there are %(count)d") % {"count": board.delay.decided}
-    return _("the limit that you set: %(hours)d h") % {"hours": board.scope.decision_hours}
 
 
 def format_silent_title(communes: list[CommuneStats], total: int) -> str:

@@ -53,7 +53,8 @@ def dispatch_board(request: MemberRequest, slug: str) -> HttpResponseBase:
     context = {**build_board_context(territory, user, view), "has_no_phone": not find_help_phone(territory)}
     if view == "shortages":
         context["shortages"] = queries.list_shortages(territory, user)
-        context["offer_url"] = build_shared_url(request, reverse("exchange:offer_help", args=[territory.slug]))
+        home = territories_queries.find_nearest_open(territory)  # a commune may have no public pages of its own
+        context["offer_url"] = build_shared_url(request, reverse("exchange:offer_help", args=[home.slug]))
     else:
         select = queries.select_closed_needs if view == "closed" else queries.select_board_needs
         context["page"] = Paginator(select(territory, user), queries.PAGE_SIZE).get_page(request.GET.get("page"))

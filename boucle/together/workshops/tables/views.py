@@ -69,8 +69,7 @@ def edit_table(request: MemberRequest, reference: str, number: int) -> HttpRespo
         return redirect(back_url)
     return form_actions.form_page(
         request,
-        TableForm,
-        form_options={"table": table},
+        TableForm(form_actions.get_post_data(request), table=table),
         save=lambda data: actions.update_table(table=table, user=user, details=actions.TableDetails(**data)),
         success=_("Your changes are saved."),
         next_url=back_url,
