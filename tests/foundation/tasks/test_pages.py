@@ -157,6 +157,13 @@ def test_an_unknown_button_changes_nothing(task: Task) -> None:
     assert task.steps.count() == 1
 
 
+def test_control_characters_in_a_button_s_fields_are_dropped(task: Task) -> None:
+    client = client_for(accounts.coordinator(task.territory))
+    assert tap(client, task, "finish\x00", seen=f"{task.version}\x00").status_code == 302
+    task.refresh_from_db()
+    assert task.standing == TaskStatus.DONE
+
+
 def test_an_exercise_task_has_a_ribbon(place: Territory) -> None:
     task = tasks_factories.task(place, situation=contributions.situation(place, nature=Nature.EXERCISE))
     html = client_for(accounts.referent(place)).get(task_url(task)).content.decode()
