@@ -80,7 +80,7 @@ def play_evening(evening: Evening) -> None:
     sign_report(evening, "Le barrage est intact : la rumeur est démentie.")
     expect(evening.mayor.locator("h1")).to_contain_text("2")
     follow(evening.mayor, "Synthèse")
-    expect(evening.mayor.locator(".spot-road, .spot-task")).to_have_count(2)
+    expect(evening.mayor.locator("g.spot-road, g.spot-task")).to_have_count(2)
     evening.look(evening.mayor)
     follow(evening.mayor, "Débriefing")
     expect(evening.mayor.locator("main")).to_contain_text("longue interruption")
