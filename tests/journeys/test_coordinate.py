@@ -89,7 +89,7 @@ def close(page: Page, place: Territory, made: Situation) -> None:
         box.uncheck()
     page.get_by_label("Il reste : Manger et faire ses courses").check()
     page.get_by_role("button", name="Voir le récapitulatif").click()
-    expect(page.get_by_role("main")).to_contain_text("fiches archivées")
+    expect(page.get_by_role("main")).to_contain_text("Fiches archivées")
     assert not Situation.objects.get(pk=made.pk).is_closed
     page.get_by_role("button", name="Clôturer la situation").click()
     page.get_by_role("link", name="Site public").click()

@@ -2,7 +2,9 @@
 
 import dataclasses
 import itertools
+from dataclasses import replace
 from xml.etree import ElementTree
+from xml.etree.ElementTree import Element
 
 import pytest
 from django.template import engines
@@ -198,3 +200,10 @@ def test_a_linked_bar_has_its_figures_in_its_label() -> None:
     assert link.attrib["href"] == "?mois=1"
     assert link.attrib["aria-label"] == "13: 11, 10"
     assert svg.attrib["role"] == "group"
+
+
+def test_a_limit_at_the_right_edge_keeps_its_label_inside_the_chart() -> None:
+    svg = Element("svg")
+    replace(RANGES, rows=[replace(RANGES.rows[0], extreme=12)], limit=48).draw(svg)
+    [label] = [each for each in svg.iter("text") if each.text == RANGES.limit_label]
+    assert (label.get("x"), label.get("class", "").split()[0]) == ("100%", "e")

@@ -172,13 +172,17 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
     }
     if "who" in request.GET or need.is_urgent or reported:
         helpers = [match.offer_id for match in matches if match.is_reported or match == active_match]
-        helper_contacts = list(Contact.objects.filter(contribution__in=helpers))
-        lifecycle_actions.log_contact_access(contacts=helper_contacts, reader=user)
-        contacts = lifecycle_actions.access_contacts(contribution=need.contribution, reader=user)
-        context |= {"shows_contacts": True, "contacts": contacts, "helpers": helper_contacts}
+        context |= _build_contact_context(need, helpers, user)
     if need.stage == Stage.WAITING and need.is_open:
         context |= _build_candidate_context(need, sensitivities)
     return context
+
+
+def _build_contact_context(need: Need, offer_ids: list[int], user: User) -> dict[str, object]:
+    helpers = list(Contact.objects.filter(contribution__in=offer_ids))
+    lifecycle_actions.log_contact_access(contacts=helpers, reader=user)
+    contacts = lifecycle_actions.access_contacts(contribution=need.contribution, reader=user)
+    return {"shows_contacts": True, "contacts": contacts, "helpers": helpers}
 
 
 def _build_queue_context(request: HttpRequest, user: User) -> dict[str, object]:

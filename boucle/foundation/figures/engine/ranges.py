@@ -37,7 +37,8 @@ class RangeChart:
         if self.limit is not None:
             share = shapes.format_percent(self.limit / top)
             shapes.add_element(svg, "line", "limit", x1=share, x2=share, y1=16, y2=self.height - 6)
-            shapes.add_text(svg, "m b k halo", self.limit_label, x=share, y=10)
+            anchor = "e" if self.limit == top else "m"  # at the right edge, a centred label would be cut
+            shapes.add_text(svg, f"{anchor} b k halo", self.limit_label, x=share, y=10)
         for index, span in enumerate(self.rows):
             self.draw_row(svg, span, FIRST_ROW + ROW_STEP * index, top)
 
