@@ -169,7 +169,8 @@ def test_an_earlier_emergency_or_visit_is_closed_only_by_a_caller_who_saw_it(cal
     url = f"/neighbours/call/{second.pk}/"
     assert caller.post(url, {"outcome": "fine"}).url == f"/neighbours/call/{first.pk}/"
     assert f"welfare_call:{first.pk}" in [item.key for item in exchange.items("welfare_call")]
-    page = caller.get(url).text
-    assert "Volets fermés" in page and f'name="seen" value="{first.version}"' in page
-    caller.post(url, {"outcome": "fine", "seen": first.version})
+    page = caller.get(url, follow=True)  # in a crisis, the person's page on its list of people
+    assert "Volets fermés" in page.text
+    seen_at = page.context["party"].status_at.isoformat()
+    caller.post(page.request["PATH_INFO"], {"status": "well", "seen_at": seen_at})
     assert len(exchange.items("welfare_call")) == 2

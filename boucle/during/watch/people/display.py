@@ -3,11 +3,13 @@
 from dataclasses import dataclass
 from typing import Any
 
+from django.utils.timesince import timesince
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.enums import Instruction, PartyKind, PartyStatus
 from boucle.during.watch.models import Party
 from boucle.during.watch.people import engine, queries
+from boucle.foundation.core import clock
 
 UNANSWERED = "unanswered"  # a button's value that is not a status
 ICONS = {"person": "user-round", "household": "users", "site": "building-2", "address": "door-closed"}
@@ -34,6 +36,10 @@ class Row:
         if party.current == PartyStatus.TO_WARN and (party.since or party.status_at) and not party.instruction:
             return _("News needed")
         return f"{label} ({party.place})" if party.place and party.current == party.status else label
+
+    @property
+    def age(self) -> str:
+        return _("%(time)s ago") % {"time": timesince(self.party.status_at, clock.now(), depth=1)}
 
     @property
     def is_open(self) -> bool:

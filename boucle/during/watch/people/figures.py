@@ -25,12 +25,12 @@ class KeyFigure:
     tone: str = ""
 
 
-def list_figures(room: Room, tally: Tally) -> list[KeyFigure]:
-    url, declared = reverse("watch:people", args=[room.pk]), tally.self_declared
-    by_themselves = ngettext("%(count)d self-declared", "%(count)d self-declared", declared) % {"count": declared}
-    note = " · ".join(filter(None, [format_age(tally.oldest_at), by_themselves if declared else ""]))
-    safe = KeyFigure(tally.safe, tally.total, _("people safe"), f"{url}?show=known", note)
-    return [*list_open_figures(room, tally), *([safe] if tally.total else [])]
+def describe_safe(tally: Tally) -> str:
+    """Say how many people are safe, and how far that can be trusted."""
+    count = tally.self_declared
+    declared = ngettext("%(count)d self-declared", "%(count)d self-declared", count) % {"count": count}
+    parts = [_("Safe: %(count)d") % {"count": tally.safe}, declared if count else "", format_age(tally.oldest_at)]
+    return " · ".join(filter(None, parts)) if tally.safe else ""
 
 
 def list_open_figures(room: Room, tally: Tally) -> list[KeyFigure]:

@@ -123,7 +123,7 @@ class RoundForm(forms.Form):
         label=gettext_lazy("Ask again"),
         help_text=gettext_lazy("Twice as often for people on life support."),
         coerce=int,
-        empty_value=0,
+        empty_value=None,
         choices=[
             (6, gettext_lazy("every 6 hours")),
             (12, gettext_lazy("every 12 hours")),
@@ -164,11 +164,11 @@ class DeclarationForm(HelpRequestForm):
             (PartyStatus.REFUSES.value, gettext_lazy("We are staying")),
         ],
         widget=forms.RadioSelect,
-        required=False,
+        error_messages={"required": gettext_lazy("Choose one of these answers.")},
     )
     address = LineField(
         label=gettext_lazy("Home address"),
-        required=False,
+        error_messages={"required": gettext_lazy("Give your address or your number, so that you can be found.")},
         widget=forms.TextInput(attrs={"autocomplete": "street-address"}),
     )
     name = LineField(
@@ -182,10 +182,11 @@ class DeclarationForm(HelpRequestForm):
 
     def clean(self) -> dict[str, Any]:
         data = super().clean()
-        if not (data.get("address") or data.get("phone") or data.get("name")):
-            self.add_error("address", _("Give your address or your number, so that you can be found."))
-        if not (data.get("status") or data.get("note")):
-            self.add_error("status", _("Choose one of these answers."))
+        # A call for help is accepted with anything that may lead to its author.
+        for name, fallbacks in (("address", ("phone", "name")), ("status", ("note",))):
+            if name in self.errors and any(map(data.get, fallbacks)):
+                del self.errors[name]
+                data[name] = ""
         return data
 
     def build_draft(self) -> PartyDraft:

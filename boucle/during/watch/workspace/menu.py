@@ -99,7 +99,7 @@ SECTIONS = (
         pgettext_lazy("workspace", "People"),
         "users",
         (
-            Page(_("People to account for"), "watch:people", (f"{WATCH}.people",)),
+            Page(_("Who is where"), "watch:people", (f"{WATCH}.people",)),
             Page(
                 _("Emergency shelters"),
                 "watch:shelters",

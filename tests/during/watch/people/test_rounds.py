@@ -70,7 +70,7 @@ def test_existing_calls_and_registers_migrate_to_the_same_statuses(crew, mayor):
     for name, outcomes in {"Aimé": ["again", "fine"], "Odile": ["emergency"], "Paul": ["fine", "visit"]}.items():
         page = reverse("exchange:one_call", args=[Callee.objects.get(contact__name__startswith=name).pk])
         for outcome in outcomes:
-            mayor.post(page, {"outcome": outcome, "heard": "Noté"})
+            mayor.post(page, {"outcome": outcome, "heard": "Sa fille passe ce soir"})
     check_in(crew, "Paul Blanc", size=3, phone="06 39 98 00 04")
     columns = (
         "key",
@@ -90,4 +90,8 @@ def test_existing_calls_and_registers_migrate_to_the_same_statuses(crew, mayor):
     assert set(Party.objects.values_list(*columns)) == expected
     status.refresh(Party.objects.values_list("pk", flat=True))
     assert set(Party.objects.values_list(*columns)) == expected
-    assert find(crew, "Aimé").updates.count() == 2 and find(crew, "Aimé").expires_at
+    assert list(find(crew, "Aimé").updates.values_list("status", "note")) == [
+        ("", "Sa fille passe ce soir"),
+        ("well", "Sa fille passe ce soir"),
+    ]
+    assert find(crew, "Aimé").expires_at

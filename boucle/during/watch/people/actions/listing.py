@@ -69,7 +69,7 @@ def add_parties(*, situation: Situation, drafts: Sequence[Party]) -> list[Party]
         return []
     actions.lock_room(actions.get_or_create_room(situation))
     listed = Party.objects.filter(situation=situation)
-    stored = {}
+    stored: dict[str, Party] = {}
     for start in range(0, len(drafts), status.CHUNK_SIZE):
         keys = [draft.key for draft in drafts[start : start + status.CHUNK_SIZE]]
         stored |= {party.key: party for party in listed.filter(key__in=keys)}

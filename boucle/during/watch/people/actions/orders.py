@@ -152,7 +152,9 @@ def remove_from_zone(*, party: Party, user: User) -> None:
 
 
 @transaction.atomic
-def start_round(*, room: Room, user: User, is_for_all: bool = False, hours: int = 0, script: str = "") -> None:
+def start_round(
+    *, room: Room, user: User, is_for_all: bool = False, hours: int | None = None, script: str = ""
+) -> None:
     """Ask again for news of the register's people, or of everybody. `hours` sets how often rounds then repeat."""
     rules.check_enter(room, user)
     situation = _lock_open_room(room).situation

@@ -48,7 +48,11 @@ def record(*, party: Party, report: Report) -> Party:
     """Add the report to the party's history, and return the party as it now is. A report is never refused."""
     root = Party.objects.select_related("situation").get(pk=party.merged_into_id or party.pk)
     # A team that corrects its own mark knows it, even on a page that could not be reloaded since.
-    if report.team and root.updates.filter(team=report.team, at=root.status_at, status=root.status).exists():
+    if (
+        report.team
+        and root.status_at
+        and root.updates.filter(team=report.team, at=root.status_at, status=root.status).exists()
+    ):
         report = replace(report, seen_at=root.status_at)
     values, now = vars(report), clock.acted_at()
     updates = [StatusUpdate(party=root, at=now, **values)]

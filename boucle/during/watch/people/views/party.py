@@ -20,6 +20,7 @@ from boucle.during.watch.people.actions import calls, listing, orders, reports
 from boucle.during.watch.people.forms import CountsForm, StatusForm
 from boucle.during.watch.people.views.people import redirect_to_next_call
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core import phones
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.views import form_actions
 
@@ -78,13 +79,15 @@ def _build_context(ctx: RoomContext, party: Party) -> dict[str, Any]:
     return {
         "party": party,
         "row": display.Row(party),
-        "phones": party.phones.splitlines(),
+        "phones": [
+            phones.format_for_display(each, ctx.room.situation.territory.country) for each in party.phones.splitlines()
+        ],
         "remarks": list(dict.fromkeys(each.remarks for each in (party, *merged) if each.remarks)),
         "merged": list(map(display.Row, merged)),
         "similar": list(map(display.Row, similar)),
         "requests": queries.list_similar_requests(party),
         "history": queries.select_history(party)[:MAX_HISTORY],
-        "callee": callees[0] if callees else None,
+        "callee": max(callees, key=lambda each: (each.is_urgent, each.needs_help), default=None),
         "other_calls": queries.exclude_own_calls(select_other_open_calls(callees[0]), party) if callees else [],
         "alerts": [build_alert_texts(call.alert)[0] for call in alert_calls.order_by("-alert")[:1]],
         "shelters": queries.list_open_shelters(ctx.room),

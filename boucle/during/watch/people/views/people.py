@@ -40,7 +40,8 @@ def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
     ctx = get_room_context(request, number)
     situation, search = ctx.room.situation, SearchForm(form_actions.get_post_data(request))
     tally = queries.count_parties(situation)
-    context: dict[str, Any] = {"tally": tally, "search": search, "figures": figures.list_figures(ctx.room, tally)}
+    context: dict[str, Any] = {"tally": tally, "search": search, "safe": figures.describe_safe(tally)}
+    context["figures"] = figures.list_open_figures(ctx.room, tally)
     if search.is_valid():
         found = [
             party
