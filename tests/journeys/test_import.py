@@ -60,7 +60,7 @@ def run_import(page: Page, live_server: LiveServer, territory: Territory, file: 
     while jobs.process_imports():
         pass
     page.wait_for_selector("#bilan")
-    assert str(ROWS + 1) in page.inner_text("#bilan")
+    assert page.get_by_role("main").get_by_text(str(ROWS + 1), exact=True).first.is_visible()
     assert Contribution.objects.filter(state="published").count() == ROWS + 1
 
 
