@@ -56,8 +56,7 @@ STATED: dict[str, tuple[Any, Any]] = {
         accounts_actions.INVITATION_DAYS,
     ),
     "To accept, follow this link. It works once, for seven days:": (7, accounts_actions.INVITATION_DAYS),
-    "Words that at least five people searched for in a fortnight, with no fiche to show. Nobody is tracked: rare "
-    "words are not kept, and no search is linked to anyone.": (
+    "Searches made at least five times in a fortnight, with no result. None is linked to a person.": (
         (5, 14),
         (search_enums.MIN_SEARCHERS, dashboard_searches.SEARCH_DAYS),
     ),

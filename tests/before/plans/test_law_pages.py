@@ -133,7 +133,7 @@ def test_an_unknown_checklist_is_reported_and_the_others_are_shown(plan: Plan) -
     plan_law_factories.stored(plan, "pcs", date(2020, 1, 1))
     page = read(plan)
     assert insert_no_break_spaces("Liste légale « psc » inconnue") in page
-    assert "La liste PCS n’a pas de version du 1 janvier 2020." in page
+    assert "La liste PCS n’a pas de version du 1er janvier 2020." in page
     assert "0 point sur 38 est couvert" in page
     assert "Vérifier les contacts" in page
 
@@ -229,7 +229,7 @@ def test_a_manager_chooses_a_checklist(bare_plan: Plan) -> None:
         ("", "Choisissez une liste."),
         ("pcs", "Choisissez une liste et la date de sa version."),
         ("psc:2022-12-10", "Liste légale « psc » inconnue. Listes disponibles : DICRIM, PCS"),
-        ("pcs:2020-01-01", "La liste PCS n’a pas de version du 1 janvier 2020. Ses versions : 16 septembre 2005"),
+        ("pcs:2020-01-01", "La liste PCS n’a pas de version du 1er janvier 2020. Ses versions : 16 septembre 2005"),
     ],
 )
 def test_an_unknown_checklist_or_date_is_reported(bare_plan: Plan, chosen: str, sentence: str) -> None:
@@ -255,7 +255,7 @@ def test_an_unknown_version_is_rejected_with_a_message() -> None:
     plan = plan_law_factories.plan_with_checklist(code="pcs", version=NEWEST)
     client = client_for(plans_factories.manager(plan))
     for day, sentence in (
-        ("2020-01-01", "La liste PCS n’a pas de version du 1 janvier 2020."),
+        ("2020-01-01", "La liste PCS n’a pas de version du 1er janvier 2020."),
         ("hier", "Date non valide : hier."),
     ):
         answer = client.post(plan_url(plan, "law_version", "pcs", day), follow=True)
@@ -277,9 +277,7 @@ def test_a_version_that_this_installation_lost_can_be_left(bare_plan: Plan) -> N
         insert_no_break_spaces("La version suivie par le plan n’est plus disponible : la comparaison est impossible.")
         in page
     )
-    assert (
-        "La liste PCS n’a pas de version du 1 janvier 2020." in client.get(plan_url(plan, "law_lists")).content.decode()
-    )
+    assert "La liste PCS n’a pas de version du 1er janvier 2020." in client.get(plan_url(plan, "law_lists")).text
     client.post(plan_url(plan, "law_version", "pcs", NEWEST))
     assert Regime.objects.get().version == NEWEST
 
