@@ -120,7 +120,7 @@ def test_the_page_is_for_the_crew_and_has_a_fixed_number_of_queries(
     client = Client()
     client.force_login(crew.phone)
     client.get(handover_url(crew))
-    with django_assert_max_num_queries(80):
+    with django_assert_max_num_queries(60):
         page = client.get(handover_url(crew)).content.decode()
     assert "Rappeler 11" in page and "12 engagements, 12 lignes à pointer" in page
     client.force_login(crew.outsider)

@@ -116,7 +116,9 @@ def fill(apps, schema_editor):
                     fields["place"] = update.get("place", "")
             if fields["kind"] == "person" and fields.get("status") == "well":
                 fields["expires_at"] = seen_at + (ROUND / 2 if fields["is_fragile"] else ROUND)
-            keys = [(fields["situation"].pk, each) for each in (*fields["phones"].splitlines(), fields["name_key"]) if each]
+            keys = [
+                (fields["situation"].pk, each) for each in (*fields["phones"].splitlines(), fields["name_key"]) if each
+            ]
             similar = next((earlier[key] for key in keys if key in earlier), None)
             party = select("watch.Party").create(similar_to_id=similar, **fields)
             listed |= dict.fromkeys(keys, party.pk)

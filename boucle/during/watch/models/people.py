@@ -61,7 +61,8 @@ class Party(models.Model):
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["situation", "key"], name="party_once")]
         indexes = [
-            models.Index(fields=["situation", "status", "kind"], name="party_status"),
+            models.Index(fields=["situation", "kind", "status", "instruction"], name="party_tally"),
+            models.Index(fields=["status"], name="party_status"),
             models.Index(fields=["expires_at"], condition=models.Q(expires_at__isnull=False), name="party_expiry"),
         ]
 

@@ -12,7 +12,7 @@ from boucle.during.exchange.models import Callee
 from boucle.during.exchange.queries.callees import OPEN_CALLEE, URGENT_CALLEE
 from boucle.during.watch.enums import PartyKind, PartyStatus, StatusSource, ZoneKind
 from boucle.during.watch.models import Party, Zone
-from boucle.during.watch.people import engine
+from boucle.during.watch.people import engine, queries
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 
@@ -44,7 +44,9 @@ def _build_party_source() -> ItemSource:
     urgent_calls = Callee.objects.filter(
         OPEN_CALLEE, URGENT_CALLEE, campaign__situation=OuterRef("situation"), contact=OuterRef("contact")
     )
-    parties = Party.objects.filter(~Exists(urgent_calls), status__in=engine.GRAVE, merged_into=None)
+    parties = Party.objects.filter(
+        ~Exists(urgent_calls), ~queries.IS_RELEASED, status__in=engine.GRAVE, merged_into=None
+    )
     gravest = Case(*(When(status=status, then=at) for at, status in enumerate(engine.GRAVE)))
     return ItemSource(
         kind="party",

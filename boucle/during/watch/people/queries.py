@@ -27,6 +27,9 @@ IS_OPEN = Q(current__in=(*engine.GRAVE, PartyStatus.TO_WARN)) | Q(
     current=PartyStatus.WARNED, instruction=Instruction.LEAVE
 )
 IS_ADDRESS = Q(kind=PartyKind.ADDRESS)
+IS_NAMED = Q(kind__in=(PartyKind.PERSON, PartyKind.HOUSEHOLD, PartyKind.SITE))  # not negated, so that it uses the index
+# Nobody can tell an empty house that it may come back: the alert does that. Its row stays, for marks sent late.
+IS_RELEASED = IS_ADDRESS & Q(instruction=Instruction.RETURN) & ~Q(status__in=(*engine.EMERGENCIES, *engine.CASUALTIES))
 TABS = {
     "open": IS_OPEN,
     "known": ~IS_OPEN & ~Q(current__in=engine.CASUALTIES),
@@ -77,7 +80,7 @@ def select_all(situation: Situation) -> QuerySet[Party]:
 
 def select_parties(situation: Situation) -> QuerySet[Party]:
     """Select one row for each party: rows that were confirmed to be the same as another are left out."""
-    return select_all(situation).filter(merged_into=None)
+    return select_all(situation).filter(merged_into=None).exclude(IS_RELEASED)
 
 
 def rank(parties: QuerySet[Party]) -> QuerySet[Party]:
@@ -88,7 +91,14 @@ def rank(parties: QuerySet[Party]) -> QuerySet[Party]:
 
 
 def count_parties(situation: Situation) -> Tally:
-    tally, parties = Tally(), select_parties(situation).order_by()
+    tally, parties = Tally(), select_parties(situation).filter(IS_NAMED).order_by()
+    # Addresses are many, but never expire or merge, so the index alone counts them.
+    doors = Party.objects.filter(IS_ADDRESS, ~IS_RELEASED, situation=situation).order_by()
+    for status, instruction, count in doors.values_list("status", "instruction").annotate(count=Count("*")):
+        tally.rows[_get_tab(status, instruction)] += count
+        tally.addresses += count
+        tally.open_addresses += count * is_open(status, instruction)
+        tally.grave_addresses[status] += count * (status in engine.GRAVITY)
     columns = ("kind", "current", "instruction", "source")
     totals = {"rows": Count("id"), "people": Sum("headcount"), "evacuated": Sum("evacuated"), "at": Min("status_at")}
     for group in parties.values(*columns).annotate(similar=Count("similar_to"), **totals):
@@ -103,21 +113,21 @@ def count_parties(situation: Situation) -> Tally:
 def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
     status, rows = group["current"], group["rows"]
     opens = is_open(status, group["instruction"])
-    tally.rows["open" if opens else "casualties" if status in engine.CASUALTIES else "known"] += rows
+    tally.rows[_get_tab(status, group["instruction"])] += rows
     tally.rows["similar"] += group["similar"]
     tally.evacuated += group["evacuated"]
     if status in engine.SAFE and group["source"] != StatusSource.SHELTER:
         tally.oldest_at = min(tally.oldest_at or group["at"], group["at"])
-    if group["kind"] == PartyKind.ADDRESS:
-        tally.addresses += rows
-        tally.open_addresses += rows * opens
-        tally.grave_addresses[status] += rows * (status in engine.GRAVITY)
-    elif group["kind"] == PartyKind.SITE:
+    if group["kind"] == PartyKind.SITE:
         tally.has_sites = True
     else:
         tally.people[status] += group["people"]
         tally.open_people += group["people"] * opens
         tally.self_declared += group["people"] * (status in engine.SAFE and group["source"] in engine.SELF_DECLARED)
+
+
+def _get_tab(status: str, instruction: str) -> str:
+    return "open" if is_open(status, instruction) else "casualties" if status in engine.CASUALTIES else "known"
 
 
 def is_open(status: str, instruction: str) -> bool:
@@ -127,7 +137,7 @@ def is_open(status: str, instruction: str) -> bool:
 
 def select_registered(situation: Situation) -> QuerySet[Party]:
     """Select one row for each person of the register of vulnerable people who is on the list."""
-    return select_all(situation).filter(key__startswith="register:")
+    return select_all(situation).filter(kind=PartyKind.PERSON, key__startswith="register:")
 
 
 def count_registered(situation: Situation) -> tuple[int, int, datetime | None]:
@@ -142,7 +152,7 @@ def count_registered(situation: Situation) -> tuple[int, int, datetime | None]:
 
 
 def select_to_call(situation: Situation) -> QuerySet[Party]:
-    return select_parties(situation).filter(Q(current=PartyStatus.TO_WARN)).exclude(phones="")
+    return select_parties(situation).filter(IS_NAMED, Q(current=PartyStatus.TO_WARN)).exclude(phones="")
 
 
 def search(situation: Situation, query: str) -> QuerySet[Party]:

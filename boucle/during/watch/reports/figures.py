@@ -125,7 +125,7 @@ def compute_figures(
 ) -> list[Figure]:
     """Compute the current figures, for a user who may see everything in the room."""
     counts: list[Callable[[], Iterable[Figure]]] = [
-        lambda: _build_people_figures(room, evacuated),
+        lambda: build_people_figures(room, evacuated),
         lambda: build_open_item_figures(room),
         lambda: _build_log_figures(room, since, now),
         lambda: _build_task_figures(room, since, now),
@@ -166,7 +166,7 @@ def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
     return _build_figure("people.evacuated", _("People evacuated"), count, page, _("or more"))
 
 
-def build_tally_figures(room: Room) -> Iterator[Figure]:
+def _build_tally_figures(room: Room) -> Iterator[Figure]:
     """Yield the casualties, who is not accounted for, and how old the good news is."""
     tally, page = people_queries.count_parties(room.situation), reverse("watch:people", args=[room.pk])
     for name, label in CASUALTY_LABELS.items():
@@ -183,12 +183,12 @@ def build_tally_figures(room: Room) -> Iterator[Figure]:
         yield _build_figure("people.age", _("Age of the oldest good news, at most"), max(hours, 1), page, "h")
 
 
-def _build_people_figures(room: Room, evacuated: int | None) -> Iterator[Figure]:
+def build_people_figures(room: Room, evacuated: int | None) -> Iterator[Figure]:
     counts, shelters = people.count_people(room), reverse("watch:shelters", args=[room.pk])
     items = f"{reverse('watch:open_items')}?situation={room.pk}"
     calls = reverse("watch:people", args=[room.pk])
     yield build_evacuated_figure(room, evacuated)
-    yield from build_tally_figures(room)
+    yield from _build_tally_figures(room)
     yield _build_figure(
         "people.sheltered", _("People in shelters"), counts.sheltered, shelters, other=counts.other_sheltered
     )

@@ -221,7 +221,7 @@ def _count_waiting(situation: Situation) -> dict[str, int]:
             "watch:tasks": Task.objects.open().filter(situation=situation),
             "watch:resources": resources_queries.select_idle_commitments(situation.pk),
             "exchange:board": needs,
-            "watch:people": parties.filter(people_queries.IS_OPEN).exclude(people_queries.IS_ADDRESS),
+            "watch:people": parties.filter(people_queries.IS_NAMED, people_queries.IS_OPEN),
             "exchange:campaigns": callees.exclude(campaign__situation=situation),
         }
     )

@@ -838,7 +838,8 @@ CREATE INDEX "watch_party_taken_by_id_dd53fcd0" ON "watch_party" ("taken_by_id")
 CREATE INDEX "watch_party_zone_id_87c2d8d1" ON "watch_party" ("zone_id");
 CREATE INDEX "watch_party_merged_into_id_7b96e244" ON "watch_party" ("merged_into_id");
 CREATE INDEX "watch_party_similar_to_id_e311e958" ON "watch_party" ("similar_to_id");
-CREATE INDEX "party_status" ON "watch_party" ("situation_id", "status", "kind");
+CREATE INDEX "party_tally" ON "watch_party" ("situation_id", "kind", "status", "instruction");
+CREATE INDEX "party_status" ON "watch_party" ("status");
 CREATE INDEX "party_expiry" ON "watch_party" ("expires_at") WHERE "expires_at" IS NOT NULL;
 CREATE UNIQUE INDEX "workshops_card_became_card_id_contribution_id_195eaece_uniq" ON "workshops_card_became" ("card_id", "contribution_id");
 CREATE INDEX "workshops_card_became_card_id_df36ed68" ON "workshops_card_became" ("card_id");

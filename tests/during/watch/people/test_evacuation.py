@@ -147,6 +147,14 @@ def test_a_growing_zone_keeps_what_is_known_and_the_return_is_an_order(crew, may
     assert "vous pouvez rentrer" in mayor.get(url(find(crew, "Aimé"))).text and read_figures(crew)["evacuated"] == 1
 
 
+def test_a_call_for_help_from_a_door_counts_even_if_it_arrives_after_the_return(crew, mayor):
+    zone = evacuate(crew)
+    door = f"{give_streets(mayor, crew)}{find(crew, '1 Chemin').pk}/"
+    mayor.post(reverse("watch:act_on_zone", args=[crew.room.pk, zone.pk]), {"end": 1})
+    Client().post(door, {"status": "help"})
+    assert (tally(crew).addresses, tally(crew).count("help")) == (1, 1)
+
+
 def test_names_are_for_members_are_logged_and_are_purged(crew, mayor):
     evacuate(crew)
     party = find(crew, "Aimé")

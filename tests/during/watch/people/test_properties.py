@@ -93,7 +93,8 @@ class Crisis:
         status.expire_statuses()
 
     def check(self):
-        rows, tally = list(queries.select_all(self.situation).select_related("stay")), town.tally(self.crew)
+        rows, tally = queries.select_all(self.situation).select_related("stay"), town.tally(self.crew)
+        rows = list(rows.exclude(queries.IS_RELEASED))
         assert sum(tally.rows[tab] for tab in ("open", "known", "casualties")) == len(rows) - len(self.groups)
         assert tally.safe + tally.open_people + tally.people["warned"] >= tally.total - tally.count(*engine.CASUALTIES)
         total = 0

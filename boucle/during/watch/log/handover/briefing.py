@@ -17,7 +17,6 @@ from boucle.during.watch.orders import queries as orders_queries
 from boucle.during.watch.reports import figures
 from boucle.during.watch.reports import queries as reports_queries
 from boucle.during.watch.shelters import queries as shelters_queries
-from boucle.foundation.accounts.models import User
 
 TIME_FORMAT = "%d/%m %H:%M"
 
@@ -41,10 +40,10 @@ class Briefing:
         return [*self.in_force, *self.shelters, self.report]
 
 
-def load_briefing(room: Room, user: User, handover: Handover) -> Briefing:
+def load_briefing(room: Room, handover: Handover) -> Briefing:
     last = reports_queries.find_last_signed(room)
-    computed = figures.compute_figures(room, user, handover.now, handover.now, last.evacuated if last else None)
-    people = figures.list_people_figures(figures.ComparedFigure(each, None) for each in computed)
+    computed = figures.build_people_figures(room, last.evacuated if last else None)
+    people = [figures.ComparedFigure(each, None) for each in computed]
     shelters = shelters_queries.select_shelters(room).filter(closed_at=None)
     return Briefing(
         people=[each for each in people if each.figure.value is not None or each.figure.other],

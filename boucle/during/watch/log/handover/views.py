@@ -21,7 +21,7 @@ def handover_detail(request: HttpRequest, number: int) -> HttpResponseBase:
         return redirect("watch:board" if request.GET.get("back") == "overview" else "watch:handover", number)
     is_pdf = "pdf" in request.GET
     handover = queries.load_handover(ctx.room, limit=exports.MAX_LINES) if is_pdf else queries.load_handover(ctx.room)
-    state = briefing.load_briefing(ctx.room, ctx.user, handover)
+    state = briefing.load_briefing(ctx.room, handover)
     if is_pdf:
         return HttpResponse(exports.render_handover_pdf(ctx.room, handover, state), content_type="application/pdf")
     context = {"handover": handover, "briefing": state, "places": queries.list_role_seats(ctx.room)}

@@ -36,7 +36,7 @@ KIND_PRECEDENCE = (PartyKind.SITE, PartyKind.PERSON, PartyKind.HOUSEHOLD)  # for
 def describe(situation: Situation, name: str, numbers: Iterable[str], address: str, remarks: str) -> dict[str, Any]:
     """Return the `IDENTITY` fields of a party."""
     country = situation.territory.country
-    dialable = (each for written in numbers if written for each in phones.list_numbers(written, country) or [written])
+    dialable = (each for written in numbers if written for each in _read_numbers(written, country))
     return {
         "name": text.clean_line(name)[:160],
         "name_key": build_name_key(name) if name else "",
@@ -45,6 +45,11 @@ def describe(situation: Situation, name: str, numbers: Iterable[str], address: s
         "remarks": remarks,
         "is_fragile": bool(remarks and LIFE_SUPPORT.search(text.fold(remarks))),
     }
+
+
+def _read_numbers(written: str, country: str) -> list[str]:
+    is_e164 = written.startswith("+") and written[1:].isdecimal()  # parsing thousands of these again takes a second
+    return [written] if is_e164 else phones.list_numbers(written, country) or [written]
 
 
 def build_registered(situation: Situation, contact: Contact, numbers: Sequence[str], remarks: str) -> Party:

@@ -128,14 +128,11 @@ def order_return(*, zone: Zone) -> None:
             party.zone = other
         bulk_update(held, ["zone"])
     zone.parties.update(instruction=Instruction.RETURN)
-    # Nobody can tell an empty house that it may come back: the alert does that.
-    plain = Q(kind=PartyKind.ADDRESS) & ~Q(status__in=(*engine.EMERGENCIES, *engine.CASUALTIES))
-    zone.parties.filter(plain).delete()
     lapsed = Q(status=PartyStatus.REFUSES) | Q(status=PartyStatus.TRANSPORT, source=StatusSource.ORDER)
     lifted = {"status": PartyStatus.TO_WARN, "source": StatusSource.ORDER, "at": now}
     parties = zone.parties.filter(merged_into=None)
     ended = [StatusUpdate(party=each, seen_at=each.status_at, **lifted) for each in parties.filter(lapsed)]
-    status.ask_again(parties=parties.exclude(lapsed), source=StatusSource.ORDER)
+    status.ask_again(parties=parties.exclude(lapsed | queries.IS_ADDRESS), source=StatusSource.ORDER)
     status.add_updates(ended)
     status.announce(situation.pk)
 
@@ -159,7 +156,7 @@ def start_round(
     rules.check_enter(room, user)
     situation = _lock_open_room(room).situation
     Room.objects.filter(pk=room.pk).update(round_hours=hours or room.round_hours)
-    parties = situation.parties.filter(merged_into=None)
+    parties = queries.select_parties(situation)
     status.ask_again(parties=parties if is_for_all else parties.filter(kind="person"), source=StatusSource.ROUND)
     running = Callee.objects.filter(campaign__situation=situation, campaign__ended_at=None)
     register = RegisteredPerson.objects.filter(match_within([situation.territory_id], "territory"))
