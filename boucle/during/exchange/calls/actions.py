@@ -140,14 +140,8 @@ def record_call(
     locked, now = Callee.objects.get(pk=callee.pk), clock.acted_at()
     locked.campaign, note = campaign, text.clean(heard)[:MAX_NOTE_LENGTH]
     is_unanswered = outcome == Outcome.AGAIN and not has_answered
-    ends_emergency = locked.outcome == Outcome.EMERGENCY and knows_emergency and outcome in SAFE_OUTCOMES
     locked.attempts.create(user=user, outcome=outcome, is_unanswered=is_unanswered, note=note, at=now)
-    if ends_emergency:
-        locked.attempts.update(is_reviewed=True)
-    elif _is_alarming(locked, outcome, note):
-        flag_callee_as_urgent(callee=locked, is_announced=False)
-    if locked.outcome != Outcome.EMERGENCY or ends_emergency:
-        _set_outcome_and_escalate(locked, outcome, is_unanswered=is_unanswered)
+    _apply_outcome(locked, outcome, note, is_unanswered=is_unanswered, knows_emergency=knows_emergency)
     locked.heard, locked.calls = note[:500] or locked.heard, locked.calls + 1
     _schedule_next_call(locked, hours, is_unanswered=is_unanswered)
     locked.taken_by = locked.taken_until = None
@@ -160,6 +154,16 @@ def record_call(
         Campaign.objects.filter(pk=campaign.pk).update(ended_at=None, counts={}, handed_to="")
     _announce_if_all_called(locked)
     return locked
+
+
+def _apply_outcome(callee: Callee, outcome: Outcome, note: str, *, is_unanswered: bool, knows_emergency: bool) -> None:
+    ends_emergency = callee.outcome == Outcome.EMERGENCY and knows_emergency and outcome in SAFE_OUTCOMES
+    if ends_emergency:
+        callee.attempts.update(is_reviewed=True)
+    elif _is_alarming(callee, outcome, note):
+        flag_callee_as_urgent(callee=callee, is_announced=False)
+    if callee.outcome != Outcome.EMERGENCY or ends_emergency:
+        _set_outcome_and_escalate(callee, outcome, is_unanswered=is_unanswered)
 
 
 def _propagate_safe_outcome(callee: Callee, user: User | None, seen: Container[str]) -> None:

@@ -5,7 +5,7 @@ from typing import Any
 
 from django import forms
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.during.exchange.calls.views import CampaignForm
 from boucle.during.watch.enums import PartyKind, PartyStatus, StatusSource
@@ -91,7 +91,7 @@ class CountsForm(forms.Form):
 
 
 class PartyForm(KeyedForm):
-    name = LineField(label=gettext_lazy("Name"), max_length=160)
+    name = LineField(label=pgettext_lazy("party", "Name"), max_length=160)
     kind = forms.TypedChoiceField(
         label=gettext_lazy("Who"),
         coerce=PartyKind,
