@@ -7,15 +7,16 @@ from django.db.models import Q
 from boucle.before.plans.models import Activation
 from boucle.during.exchange.models import Match
 from boucle.during.watch.alerts import queries as alerts_queries
-from boucle.during.watch.models import Notice, PublicAlert, Room, Shelter
+from boucle.during.watch.models import MunicipalOrder, Notice, PublicAlert, Room, Shelter
 from boucle.during.watch.open_items.queries import ItemGroup, list_open_items
+from boucle.during.watch.orders import queries as orders_queries
 from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
 
 # Items of these kinds cannot be resolved once the situation is closed. Items of other kinds still can.
-FROZEN_KINDS = ("alert", "situation_report", "log_entry", "recipient", "worsening")
+FROZEN_KINDS = ("alert", "situation_report", "log_entry", "recipient", "worsening", "evacuation")
 
 
 @dataclass(frozen=True)
@@ -27,6 +28,7 @@ class Inventory:
     alerts: list[PublicAlert]  # in force, or expired without being lifted
     notices: list[Notice]
     shelters: list[Shelter]
+    orders: list[MunicipalOrder]  # in force
     activation: Activation | None  # still running
 
     @property
@@ -48,7 +50,7 @@ class Inventory:
 
     @property
     def needs_warning(self) -> bool:
-        return bool(self.urgent_count or self.frozen)
+        return bool(self.urgent_count or self.frozen or self.orders)
 
 
 def load_open_inventory(room: Room) -> Inventory:
@@ -62,6 +64,7 @@ def load_open_inventory(room: Room) -> Inventory:
         alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_shown(alert)],
         notices=list(notices_queries.select_in_force().filter(Q(signal__room=room) | Q(zone__room=room))),
         shelters=list(room.shelters.filter(closed_at=None)),
+        orders=list(orders_queries.select_in_force(room)),
         activation=Activation.objects.filter(situation=situation, ended_at=None).first(),
     )
 

@@ -75,6 +75,8 @@ def get_label(status: str, instruction: str) -> str:
         return _("No answer")
     if instruction == Instruction.RETURN and status in (PartyStatus.WARNED, PartyStatus.WELL):
         return _("Told they may go home") if status == PartyStatus.WARNED else _("Back home")
+    if instruction == Instruction.RETURN and status == PartyStatus.TO_WARN:
+        return _("To tell of the return")
     if instruction == Instruction.LEAVE and status == PartyStatus.WARNED:
         return _("Warned, still there")
     return str(PartyStatus(status).label)

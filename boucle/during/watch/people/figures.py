@@ -38,7 +38,8 @@ def list_open_figures(room: Room, tally: Tally) -> list[KeyFigure]:
     url, grave = reverse("watch:people", args=[room.pk]), tally.count(*engine.GRAVE)
     figures = []
     if tally.total:
-        note = _("in difficulty: %(count)d") % {"count": grave} if grave else format_age(tally.oldest_at)
+        parts = ((_("in difficulty: %(count)d"), grave), (_("to tell of the return: %(count)d"), tally.to_tell))
+        note = " · ".join(label % {"count": count} for label, count in parts if count) or format_age(tally.oldest_at)
         tone = "danger" if grave else "warning" if tally.open_people else ""
         figures.append(KeyFigure(tally.open_people, tally.total, _("people not accounted for"), url, note, tone))
     if tally.addresses:

@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.during.exchange.calls.views import CampaignForm
 from boucle.during.watch.enums import PartyKind, PartyStatus, StatusSource
+from boucle.during.watch.people import engine
 from boucle.during.watch.people.actions.reports import PartyDraft, Report
 from boucle.during.watch.people.display import UNANSWERED
 from boucle.during.watch.workspace.forms import KeyedForm
@@ -66,7 +67,8 @@ class StatusForm(forms.Form):
             status="" if is_unanswered else data["status"],
             is_unanswered=is_unanswered,
             seen_at=data["seen_at"],
-            place=data["place"][:200],
+            # The field is prefilled with the last known place, which says nothing of somebody who is missing.
+            place=data["place"][:200] if "place" in self.changed_data or data["status"] in engine.OUT else "",
             note=data["note"][:MAX_NOTE_LENGTH],
             **{"source": data["source"] or StatusSource.STAFF, **author},
         )
@@ -178,7 +180,8 @@ class DeclarationForm(HelpRequestForm):
     size = LineField(
         label=gettext_lazy("Number of people"), required=False, widget=forms.TextInput(attrs={"inputmode": "numeric"})
     )
-    note = TextField(label=gettext_lazy("Where you are going, or what you need"), required=False, widget=textarea(2))
+    place = LineField(label=gettext_lazy("Where you are going"), required=False)
+    note = TextField(label=gettext_lazy("A problem, or somebody left behind?"), required=False, widget=textarea(2))
 
     def clean(self) -> dict[str, Any]:
         data = super().clean()
@@ -205,4 +208,5 @@ class DeclarationForm(HelpRequestForm):
         # Somebody who only wrote a note must be read by a person.
         status = data["status"] or PartyStatus.HELP
         size = "" if data["size"].isdecimal() else data["size"]  # such as "2 adults and a baby"
-        return Report(source=StatusSource.SELF, status=status, note=f"{data['note']} {size}".strip()[:MAX_NOTE_LENGTH])
+        note = f"{data['note']} {size}".strip()[:MAX_NOTE_LENGTH]
+        return Report(source=StatusSource.SELF, status=status, place=data["place"][:200], note=note)

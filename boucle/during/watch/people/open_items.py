@@ -10,7 +10,7 @@ from django.utils.translation import ngettext
 
 from boucle.during.exchange.models import Callee
 from boucle.during.exchange.queries.callees import OPEN_CALLEE, URGENT_CALLEE
-from boucle.during.watch.enums import PartyKind, PartyStatus, StatusSource, ZoneKind
+from boucle.during.watch.enums import Instruction, PartyKind, PartyStatus, StatusSource, ZoneKind
 from boucle.during.watch.models import Party, Zone
 from boucle.during.watch.people import engine, queries
 from boucle.foundation.core import clock
@@ -20,6 +20,10 @@ MAX_IDLE = timedelta(minutes=30)  # of an evacuation in which nobody is marked
 REFUSAL_DELAY = timedelta(hours=2)  # before somebody must go back
 # An alarming SMS and a request for help are already emergencies of their own.
 HAS_OWN_ITEM = Q(source__in=(StatusSource.SMS, StatusSource.REQUEST), status=PartyStatus.HELP)
+IS_WAITING = Q(merged_into=None) & (
+    Q(instruction=Instruction.LEAVE, status__in=(PartyStatus.TO_WARN, PartyStatus.WARNED))
+    | (Q(instruction=Instruction.RETURN, status=PartyStatus.TO_WARN) & queries.IS_NAMED & ~Q(source=StatusSource.ROUND))
+)
 IS_URGENT = Q(status__in=engine.EMERGENCIES) & ~HAS_OWN_ITEM
 
 
@@ -86,10 +90,9 @@ def _build_party_item(party: Party) -> OpenItem:
 
 
 def _build_evacuation_source() -> ItemSource:
-    parties = Party.objects.filter(zone=OuterRef("pk"), merged_into=None).order_by().values("zone")
-    waiting = parties.filter(status__in=(PartyStatus.TO_WARN, PartyStatus.WARNED))
+    parties = Party.objects.filter(zone=OuterRef("pk"), situation=OuterRef("room"))
     zones = Zone.objects.filter(
-        Exists(waiting), kind=ZoneKind.EVACUATED, ended_at=None, room__situation__closed_at=None
+        Exists(parties.filter(IS_WAITING)), kind=ZoneKind.EVACUATED, room__situation__closed_at=None
     )
     return ItemSource(
         kind="evacuation",
@@ -103,10 +106,13 @@ def _build_evacuation_source() -> ItemSource:
 
 
 def _build_evacuation_item(zone: Zone) -> OpenItem:
-    is_waiting = Q(status__in=(PartyStatus.TO_WARN, PartyStatus.WARNED), merged_into=None)
-    found = zone.parties.aggregate(count=Count("pk", filter=is_waiting), marked=Max("status_at"), tried=Max("tried_at"))
+    parties = zone.parties.filter(situation=zone.room_id)
+    found = parties.aggregate(count=Count("pk", filter=IS_WAITING), marked=Max("status_at"), tried=Max("tried_at"))
     due_at = max(filter(None, [zone.created_at, found["marked"], found["tried"]])) + MAX_IDLE
     status = ngettext("%(count)d door not cleared", "%(count)d doors not cleared", found["count"])
+    if zone.ended_at:
+        status = _("to tell of the return: %(count)d")
+        due_at = max(due_at, zone.ended_at + MAX_IDLE)
     return OpenItem(
         key=f"evacuation:{zone.pk}",
         title=zone.title,

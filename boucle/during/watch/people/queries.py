@@ -20,7 +20,7 @@ from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories.queries import match_within
+from boucle.foundation.territories.queries import match_containing, match_within
 
 # Somebody who was told to evacuate is not accounted for until they have left.
 IS_OPEN = Q(current__in=(*engine.GRAVE, PartyStatus.TO_WARN)) | Q(
@@ -34,6 +34,7 @@ TABS = {
     "open": IS_OPEN,
     "known": ~IS_OPEN & ~Q(current__in=engine.CASUALTIES),
     "casualties": Q(current__in=engine.CASUALTIES),
+    "return": IS_NAMED & Q(instruction=Instruction.RETURN) & ~Q(current__in=(PartyStatus.WELL, *engine.CASUALTIES)),
     "similar": Q(similar_to__isnull=False),
 }
 
@@ -45,6 +46,7 @@ class Tally:
     people: Counter[str] = field(default_factory=Counter)  # by status
     rows: Counter[str] = field(default_factory=Counter)  # by tab
     open_people: int = 0
+    to_tell: int = 0  # among the open people: that they may go home
     addresses: int = 0
     open_addresses: int = 0
     evacuated: int = 0
@@ -115,6 +117,9 @@ def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
     opens = is_open(status, group["instruction"])
     tally.rows[_get_tab(status, group["instruction"])] += rows
     tally.rows["similar"] += group["similar"]
+    if group["instruction"] == Instruction.RETURN and status not in (PartyStatus.WELL, *engine.CASUALTIES):
+        tally.rows["return"] += rows
+        tally.to_tell += group["people"] * (status == PartyStatus.TO_WARN)
     tally.evacuated += group["evacuated"]
     if status in engine.SAFE and group["source"] != StatusSource.SHELTER:
         tally.oldest_at = min(tally.oldest_at or group["at"], group["at"])
@@ -165,15 +170,37 @@ def search(situation: Situation, query: str) -> QuerySet[Party]:
     return rank(select_parties(situation).filter(pk__in=found))
 
 
+def select_overlapping(situation: Situation) -> QuerySet[Situation]:
+    """Select the other open real crises that may list the same people. An exercise has none."""
+    place = situation.territory_id
+    others = Situation.objects.public().filter(
+        match_within([place], "territory") | match_containing(place, "territory")
+    )
+    return (
+        others.filter(closed_at=None).exclude(pk=situation.pk) if situation.nature in PUBLIC_NATURES else others.none()
+    )
+
+
 def list_searched_situations(situation: Situation) -> list[Situation]:
-    """A relative does not know which crisis listed somebody, so a real crisis also searches the other open ones."""
-    others = Situation.objects.public().filter(match_within([situation.territory_id], "territory"), closed_at=None)
-    return [situation, *(others.exclude(pk=situation.pk) if situation.nature in PUBLIC_NATURES else ())]
+    """A relative does not know which crisis listed somebody. A wider territory's crises may not be read from here."""
+    return [situation, *select_overlapping(situation).filter(match_within([situation.territory_id], "territory"))]
+
+
+def select_twins(party: Party) -> QuerySet[Party]:
+    """Select the same person, site or address on the lists of overlapping crises."""
+    keys = Party.objects.filter(match_group(party)).values("key")
+    found = Party.objects.filter(situation__in=select_overlapping(party.situation), key__in=keys)
+    return Party.objects.filter(pk__in=found.values(root=Coalesce("merged_into", "id"))).select_related("situation")
 
 
 def list_open_shelters(room: Room) -> list[Shelter]:
     """Return the shelters to which people may be sent."""
-    return [each for each in select_shelters(room).filter(closed_at=None) if not each.is_full]
+    shelters = [each for each in select_shelters(room).filter(closed_at=None) if not each.is_full]
+    keys = [f"shelter:{each.pk}" for each in shelters]
+    lists = [room.situation, *select_overlapping(room.situation)]
+    evacuated = Party.objects.filter(situation__in=lists, key__in=keys, instruction=Instruction.LEAVE)
+    unsafe = set(evacuated.values_list("key", flat=True))
+    return [each for each, key in zip(shelters, keys, strict=True) if key not in unsafe]
 
 
 def list_streets(situation: Situation, names: list[str] | None = None) -> list[dict[str, Any]]:

@@ -174,6 +174,8 @@ def _build_tally_figures(room: Room) -> Iterator[Figure]:
         yield _build_figure(f"people.{name}", label, tally.count(name), address)
     if tally.total:
         yield _build_figure("people.unaccounted", _("Listed people not accounted for"), tally.open_people, page)
+    if tally.to_tell:
+        yield _build_figure("people.to_tell", _("Of these, to be told that they may go home"), tally.to_tell, page)
     if tally.addresses:
         yield _build_figure("people.addresses", _("Addresses still to clear"), tally.open_addresses, page)
     if tally.self_declared:

@@ -121,15 +121,16 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
         return
     if zone.notice is not None:
         rules.check_publish(zone.room, user)
-        notices_actions.archive_as_over(notice=zone.notice, user=user)
-        _log_publication(zone, _("End published: “%(title)s”.") % {"title": zone.title}, user, role)
-    else:
-        draft = entries.EntryDraft(_("Ended: “%(title)s”.") % {"title": zone.title}, is_follow_up=True)
-        entries.create_entry(room=zone.room, draft=draft, user=user, role=role)
     zone.ended_at = clock.now()
     zone.save(update_fields=["ended_at"])
-    if zone.kind == ZoneKind.EVACUATED:
-        orders.order_return(zone=zone)
+    is_held = zone.kind == ZoneKind.EVACUATED and orders.order_return(zone=zone)
+    text = _("End published: “%(title)s”.") if zone.notice else _("Ended: “%(title)s”.")
+    text = (_("Ended, but another zone still holds all or part of it: “%(title)s”.") if is_held else text) % vars(zone)
+    if zone.notice is not None:
+        notices_actions.archive_as_over(notice=zone.notice, user=user, is_certain=not is_held)
+        _log_publication(zone, text, user, role)
+    else:
+        entries.create_entry(room=zone.room, draft=entries.EntryDraft(text, is_follow_up=True), user=user, role=role)
     invalidate_pages(zone.room.situation)  # an alert may name it, even if it has no notice
     outdated.review_after_zone_end(zone)
 

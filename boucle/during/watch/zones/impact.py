@@ -98,7 +98,7 @@ class Impact:
                 each,
                 self.contains_address(each.address, each.section.plan.territory)
                 if each.lat is None
-                else self._contains_place(each.address, each.section.plan.territory_id, each.lat, each.lon),
+                else self.contains_place(each.address, each.section.plan.territory_id, each.lat, each.lon),
             )
             for each in stakes.select_related("section__plan__territory", "contact").order_by("name", "pk")
         )
@@ -117,13 +117,13 @@ class Impact:
             verdicts += zip((row[0] for row in located), are_inside, strict=True)
             rows = rows.filter(lat=None)
         rest = rows.values_list("destination", "address", "territory", "lat", "lon")
-        verdicts += [(row[0], self._contains_place(*row[1:])) for row in rest]
+        verdicts += [(row[0], self.contains_place(*row[1:])) for row in rest]
         inside_last = sorted(verdicts, key=lambda each: (False, None, True).index(each[1]))
         return _group_by_verdict(dict(inside_last).items())
 
     def list_subscribers_inside(self) -> list[AlertSubscriber]:
         rows = self._select_subscribers()
-        return [each for each in rows if self._contains_place(each.address, each.territory_id, each.lat, each.lon)]
+        return [each for each in rows if self.contains_place(each.address, each.territory_id, each.lat, each.lon)]
 
     def list_houses(self) -> list[address_base.House]:
         """Return the zone's houses. A named street that the address base lacks is one house."""
@@ -160,13 +160,13 @@ class Impact:
     def contains_address(self, address: str, territory: Territory) -> bool | None:
         position = self._locator.locate(address, territory) if self.is_drawn else None
         if position is None:
-            return self._contains_place(address, territory.pk, None, None)
-        is_inside = self._contains_place(address, territory.pk, position.lat, position.lon)
+            return self.contains_place(address, territory.pk, None, None)
+        is_inside = self.contains_place(address, territory.pk, position.lat, position.lon)
         # The street crosses the zone, but the house is not in the address base. It may be inside or outside.
         is_doubtful = not is_inside and not position.is_exact and position.street in (self.addresses or ())
         return None if is_doubtful else is_inside
 
-    def _contains_place(self, address: str, territory_id: int, lat: float | None, lon: float | None) -> bool | None:
+    def contains_place(self, address: str, territory_id: int, lat: float | None, lon: float | None) -> bool | None:
         """Return whether this place is in the zone, or None if that cannot be known."""
         if self.is_outage:
             return self._verdict_by_territory.get(territory_id, False)

@@ -19,6 +19,7 @@ from boucle.during.watch.models import AlertSubscriber, DoorTeam, Party, PartyAc
 from boucle.during.watch.people import engine, queries
 from boucle.during.watch.people.actions import status
 from boucle.during.watch.shelters.queries import build_name_key
+from boucle.during.watch.subscribers import streets
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones, text
 from boucle.foundation.core.actions import bulk_insert, bulk_update
@@ -88,7 +89,10 @@ def add_parties(*, situation: Situation, drafts: Sequence[Party]) -> list[Party]
 
 
 def propose_links(situation: Situation, parties: Sequence[Party]) -> None:
-    """Mark each party that has the phone number or the name of another. Only a person may confirm it."""
+    """Mark each party that has the phone number or the name of another, or comes from a site.
+
+    Only a person may confirm it.
+    """
     if not any(party.name or party.phones for party in parties):
         return
     index = defaultdict(list)
@@ -97,6 +101,7 @@ def propose_links(situation: Situation, parties: Sequence[Party]) -> None:
         for token in {*row.name_key.split(), *row.phones.splitlines()}:
             index[token].append(row)
     new_ids = {party.pk for party in parties}
+    sites = list(Party.objects.filter(situation=situation, kind=PartyKind.SITE))
     for party in parties:
         words, numbers = set(party.name_key.split()), set(party.phones.splitlines())
         scores = {
@@ -107,7 +112,15 @@ def propose_links(situation: Situation, parties: Sequence[Party]) -> None:
             if (score := _score(words, numbers, row))
         }
         party.similar_to_id = max(scores, key=lambda pk: (scores[pk], -pk), default=None)
+        if party.stay_id and not scores:
+            party.similar_to_id = next((site.pk for site in sites if _comes_from(party, site)), None)
     bulk_update([party for party in parties if party.similar_to_id], ["similar_to"])
+
+
+def _comes_from(stay: Party, site: Party) -> bool:
+    """A camper gives the campsite, or its address, as their own."""
+    words = set(text.tokenize(f"{stay.name} {stay.address}"))
+    return any(key and set(key) <= words for key in map(streets.list_key_words, (site.name, site.address)))
 
 
 def _may_be_same(key: str, other: str) -> bool:

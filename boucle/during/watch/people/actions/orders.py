@@ -17,6 +17,7 @@ from boucle.during.watch.models import DoorTeam, Party, Room, StatusUpdate, Zone
 from boucle.during.watch.people import addresses, engine, queries
 from boucle.during.watch.people.actions import listing, status
 from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.shelters.queries import select_shelters
 from boucle.during.watch.zones.impact import Impact
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
@@ -87,6 +88,12 @@ def _build_named_parties(room: Room, impact: Impact) -> list[tuple[Party, bool]]
         for site in sites
         if (site.people or site.variety in OCCUPIED_SITES) and (is_real or site.variety not in NEVER_OPEN_STAKES)
     ]
+    # Its occupants are listed already. The entry makes staff move them, and stops others from being sent there.
+    for shelter in select_shelters(room).filter(closed_at=None):
+        if impact.contains_place(shelter.address, shelter.territory_id, shelter.lat, shelter.lon):
+            remarks = _("This shelter is inside the zone. Close it, and transfer its occupants.")
+            identity = listing.describe(situation, shelter.name, [shelter.phone], shelter.address, remarks)
+            found.append((Party(key=f"shelter:{shelter.pk}", kind=PartyKind.SITE, size=0, **identity), True))
     if not is_real:  # an exercise names no real person
         return found
     for people, is_unlocated in ((impact.people.inside, False), (impact.people.unlocated, True)):
@@ -112,21 +119,17 @@ def _cannot_leave_alone(party: Party) -> bool:
 
 
 @transaction.atomic
-def order_return(*, zone: Zone) -> None:
-    """Lift an ended zone's order: its people are to be told that they may go home, unless another zone holds them."""
-    situation, now = zone.room.situation, clock.now()
-    for other in addresses.select_evacuated_zones(situation):
-        impact = Impact(other)
-        keys = {f"address:{house.address}" for house in impact.list_houses()}
-        held = [
-            party
-            for party in zone.parties.all()
-            if party.key in keys
-            or (party.kind != PartyKind.ADDRESS and impact.contains_address(party.address, situation.territory))
-        ]
-        for party in held:
-            party.zone = other
-        bulk_update(held, ["zone"])
+def order_return(*, zone: Zone) -> bool:
+    """Lift an ended zone's order: its people are to be told that they may go home.
+
+    Those whom another zone holds, in any crisis, pass to that zone. Return whether there are any.
+    """
+    situation, now, impact = zone.room.situation, clock.now(), Impact(zone)
+    stays = situation.parties.filter(instruction="", merged_into=None).exclude(stay=None).exclude(address="")
+    from_zone = [each.pk for each in stays if impact.contains_address(each.address, situation.territory)]
+    situation.parties.filter(pk__in=from_zone).update(zone=zone, instruction=Instruction.LEAVE)
+    lists = [situation, *queries.select_overlapping(situation)]
+    held = [_pass_parties(zone, other) for each in lists for other in addresses.select_evacuated_zones(each)]
     zone.parties.update(instruction=Instruction.RETURN)
     lapsed = Q(status=PartyStatus.REFUSES) | Q(status=PartyStatus.TRANSPORT, source=StatusSource.ORDER)
     lifted = {"status": PartyStatus.TO_WARN, "source": StatusSource.ORDER, "at": now}
@@ -135,6 +138,21 @@ def order_return(*, zone: Zone) -> None:
     status.ask_again(parties=parties.exclude(lapsed | queries.IS_ADDRESS), source=StatusSource.ORDER)
     status.add_updates(ended)
     status.announce(situation.pk)
+    return any(held)
+
+
+def _pass_parties(zone: Zone, other: Zone) -> int:
+    impact, territory = Impact(other), zone.room.situation.territory
+    keys = {f"address:{house.address}" for house in impact.list_houses()}
+    held = [
+        party
+        for party in zone.parties.all()
+        if party.key in keys or (party.kind != PartyKind.ADDRESS and impact.contains_address(party.address, territory))
+    ]
+    for party in held:
+        party.zone = other
+    bulk_update(held, ["zone"])
+    return len(held)
 
 
 @transaction.atomic

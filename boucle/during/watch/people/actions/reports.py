@@ -12,7 +12,7 @@ from boucle.during.watch import actions
 from boucle.during.watch.enums import Instruction, PartyKind, PartyStatus, StatusSource
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Party, StatusUpdate
-from boucle.during.watch.people import addresses, engine
+from boucle.during.watch.people import addresses, engine, queries
 from boucle.during.watch.people.actions import calls, listing, status
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -47,13 +47,30 @@ class PartyDraft:
 def record(*, party: Party, report: Report) -> Party:
     """Add the report to the party's history, and return the party as it now is. A report is never refused."""
     root = Party.objects.select_related("situation").get(pk=party.merged_into_id or party.pk)
+    saved = _record_on_list(root, report)
+    for twin in queries.select_twins(root):
+        # Where somebody is holds in every crisis. Having been warned holds only for the same order.
+        is_whereabouts = report.status in (*engine.OUT, *engine.GRAVITY)
+        if is_whereabouts or twin.instruction == root.instruction:
+            has_seen = (twin.status, report.seen_at) == (root.status, root.status_at)
+            _record_on_list(twin, replace(report, seen_at=twin.status_at if has_seen else None))
+    return saved
+
+
+def _find_seen_at(party: Party, report: Report) -> datetime | None:
+    """Return the date of the status that the report may replace, even if that one is graver."""
+    if party.counts and party.counts["missing"] and report.counts is None:
+        return None  # only new counts say that a site's missing people were found
+    if not report.team or party.status_at is None:
+        return report.seen_at
     # A team that corrects its own mark knows it, even on a page that could not be reloaded since.
-    if (
-        report.team
-        and root.status_at
-        and root.updates.filter(team=report.team, at=root.status_at, status=root.status).exists()
-    ):
-        report = replace(report, seen_at=root.status_at)
+    if party.updates.filter(team=report.team, at=party.status_at, status=party.status).exists():
+        return party.status_at
+    return None if party.status in ("missing", *engine.CASUALTIES) else report.seen_at  # an empty house ends neither
+
+
+def _record_on_list(root: Party, report: Report) -> Party:
+    report = replace(report, seen_at=_find_seen_at(root, report))
     values, now = vars(report), clock.acted_at()
     updates = [StatusUpdate(party=root, at=now, **values)]
     # Whoever ends an emergency has read it, and may well repeat its words in their note.

@@ -1,6 +1,7 @@
 """Write what welfare calls, alert calls, shelters and SMS say about people to their status."""
 
 from collections.abc import Iterable, Sequence
+from itertools import pairwise
 from typing import Any
 
 from django.db import transaction
@@ -10,7 +11,7 @@ from boucle.during.exchange.enums import Outcome
 from boucle.during.exchange.models import Callee, Campaign
 from boucle.during.watch.enums import PartyKind, PartyStatus, StatusSource
 from boucle.during.watch.models import AlertCall, AlertSubscriber, Household, Party, StatusUpdate
-from boucle.during.watch.people import engine
+from boucle.during.watch.people import engine, queries
 from boucle.during.watch.people.actions import calls, listing, status
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
@@ -53,7 +54,7 @@ def record_welfare_call(
     if callee.outcome == Outcome.EMERGENCY:
         update.status = PartyStatus.HELP
     elif callee.is_safe:
-        update.status = PartyStatus.WELL
+        update.status = "" if party.is_evacuating and party.status in engine.OUT else PartyStatus.WELL
     elif party.status == PartyStatus.WELL:
         update.status = PartyStatus.TO_WARN
     if callee.outcome in (Outcome.REFERRED, Outcome.VISIT) and not note:
@@ -94,26 +95,15 @@ def record_alert_call(*, call: AlertCall, user: User, is_reached: bool) -> None:
 @transaction.atomic
 def sync_stays(*, situation: Situation, stays: Sequence[Household], user: User | None = None) -> None:
     """Follow these entries of a shelter's register: arrivals, corrections, transfers and departures."""
-    drafts = [
-        Party(
-            key=f"stay:{stay.form_key}",
-            kind=PartyKind.HOUSEHOLD,
-            stay=stay,
-            size=stay.size,
-            **listing.describe(situation, stay.name, [stay.phone], stay.address, ""),
-        )
-        for stay in stays
-    ]
-    # After a transfer, a household stays on the list of the crisis that received it.
-    known = {party.stay_id: party for party in Party.objects.filter(stay__in=stays)}
-    new = [draft for draft in drafts if draft.stay_id not in known]
-    known |= {party.stay_id: party for party in listing.add_parties(situation=situation, drafts=new)}
-    shelter_updates = StatusUpdate.objects.filter(party__in=known.values(), source=StatusSource.SHELTER)
+    _list_stays(situation, stays)
+    parties, by_id = list(Party.objects.filter(stay__in=stays)), {stay.pk: stay for stay in stays}
+    shelter_updates = StatusUpdate.objects.filter(party__in=parties, source=StatusSource.SHELTER)
     last = {each.party_id: (each.status, each.place) for each in shelter_updates.order_by("pk")}
     updates = []
-    for stay, draft in zip(stays, drafts, strict=True):
-        party = known[stay.pk]
-        if party is not draft:
+    for party in parties:
+        stay = by_id[party.stay_id or 0]
+        if party.pk in last:
+            draft = _build_stay(situation, stay)
             fields = {name: getattr(draft, name) for name in ("name", "name_key", "phones", "address", "size")}
             Party.objects.filter(pk=party.pk).exclude(**fields).update(**fields)
         update = _build_stay_update(party, stay, is_first=party.pk not in last)
@@ -121,9 +111,29 @@ def sync_stays(*, situation: Situation, stays: Sequence[Household], user: User |
             update.user = user
             updates.append(update)
     StatusUpdate.objects.bulk_create(updates)
-    for party in status.refresh(party.pk for party in known.values()):
+    for party in status.refresh(party.pk for party in parties):
         if party.contact_id or party.subscriber_id:
             calls.align_calls(party, user)
+
+
+def _list_stays(situation: Situation, stays: Sequence[Household]) -> None:
+    """List new stays in their shelter's crisis, and in each overlapping crisis that may be looking for them.
+
+    After a transfer, a household stays on the lists that it was on.
+    """
+    listed = set(Party.objects.filter(stay__in=stays).values_list("stay", flat=True))
+    new = [stay for stay in stays if stay.pk not in listed]
+    others = list(queries.select_overlapping(situation).order_by("pk")) if new else []
+    home = others.pop() if situation.is_closed and others else situation  # a shelter outlives its crisis
+    listing.add_parties(situation=home, drafts=[_build_stay(home, stay) for stay in new])
+    for other in others:
+        added = listing.add_parties(situation=other, drafts=[_build_stay(other, stay) for stay in new])
+        Party.objects.filter(pk__in=[each.pk for each in added], similar_to=None).delete()
+
+
+def _build_stay(situation: Situation, stay: Household) -> Party:
+    identity = listing.describe(situation, stay.name, [stay.phone], stay.address, "")
+    return Party(key=f"stay:{stay.form_key}", kind=PartyKind.HOUSEHOLD, stay=stay, size=stay.size, **identity)
 
 
 def _build_stay_update(party: Party, stay: Household, *, is_first: bool) -> StatusUpdate:
@@ -139,9 +149,10 @@ def _build_stay_update(party: Party, stay: Household, *, is_first: bool) -> Stat
 
 def merge_stays(*, kept: Household, other: Household) -> None:
     """Follow a shelter's confirmation that two entries are one household."""
-    parties = list(Party.objects.filter(stay__in=[kept, other]))
-    if len(parties) == 2 and parties[0].situation_id == parties[1].situation_id:
-        listing.link(party=parties[0], other=parties[1])
+    parties = list(Party.objects.filter(stay__in=[kept, other]).order_by("situation", "pk"))
+    for first, second in pairwise(parties):
+        if first.situation_id == second.situation_id:
+            listing.link(party=first, other=second)
     status.refresh(party.pk for party in parties)
 
 

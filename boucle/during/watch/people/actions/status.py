@@ -9,7 +9,7 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 
 from boucle.during.exchange.calls import actions as calls_actions
-from boucle.during.watch.enums import PartyKind, PartyStatus, StatusSource
+from boucle.during.watch.enums import Instruction, PartyKind, PartyStatus, StatusSource
 from boucle.during.watch.models import Party, Room, StatusUpdate
 from boucle.during.watch.people import engine
 from boucle.foundation.core import clock
@@ -84,7 +84,7 @@ def _compute(root: Party, group: list[Party], updates: list[StatusUpdate], hours
     people = sum(row.size for row in group if row.kind == PartyKind.PERSON)
     others = [row.size for row in group if row.stay_id is None]
     root.headcount = max(people, sum(stay.size for stay in stays), *others, 0)
-    if is_site:
+    if is_site and root.instruction != Instruction.RETURN:
         _count_site(root, sum(stay.size for stay in stays if stay.left_at is None))
     is_followed = root.kind == PartyKind.PERSON and not root.is_evacuating and not state.is_lasting
     root.expires_at = None

@@ -107,7 +107,8 @@ def door_detail(request: HttpRequest, pk: int, key: str, door: int) -> HttpRespo
     if team is None:
         return _render_closed(request)
     party = get_object_or_404(queries.select_all(team.situation).exclude(street=""), pk=door)
-    form, back = StatusForm(form_actions.get_post_data(request)), reverse("watch:doors", args=[pk, key])
+    form = StatusForm(form_actions.get_post_data(request), initial={"place": party.place})
+    back = reverse("watch:doors", args=[pk, key])
     back += f"?{urlencode({'street': party.street})}#door-{party.pk}"
     if form.is_valid():
         reports.record(party=party, report=form.build_report(source=StatusSource.DOOR, team=team.name))

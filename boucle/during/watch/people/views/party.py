@@ -35,7 +35,7 @@ def party_detail(request: HttpRequest, number: int, pk: int) -> HttpResponseBase
     party, data = _get_party(ctx, pk), form_actions.get_post_data(request)
     has_counts = data is not None and "expected" in data and party.kind == PartyKind.SITE
     source = StatusSource.CALL if party.phones and party.status not in engine.GRAVE else StatusSource.STAFF
-    form = StatusForm(None if has_counts else data, initial={"source": source})
+    form = StatusForm(None if has_counts else data, initial={"source": source, "place": party.place})
     counts = CountsForm(
         data if has_counts else None, initial={"expected": party.headcount, **display.Row(party).counts}
     )

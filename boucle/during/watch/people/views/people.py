@@ -28,6 +28,7 @@ FORM_METHODS = ["GET", "HEAD", "POST"]
 TAB_LABELS = {
     "open": pgettext_lazy("list of people", "To follow up"),
     "known": pgettext_lazy("list of people", "Accounted for"),
+    "return": pgettext_lazy("list of people", "Not home yet"),
     "casualties": pgettext_lazy("list of people", "Casualties"),
     "similar": pgettext_lazy("list of people", "Listed twice?"),
 }

@@ -138,11 +138,15 @@ def end_notice(*, notice: Notice, user: User, role: str = "") -> Notice:
     return notice
 
 
-def archive_as_over(*, notice: Notice, user: User) -> None:
-    """Set the notice's end to now and archive it, in the caller's transaction. Does nothing unless it is published."""
+def archive_as_over(*, notice: Notice, user: User, is_certain: bool = True) -> None:
+    """Set the notice's end to now and archive it, in the caller's transaction. Does nothing unless it is published.
+
+    Without `is_certain` it gets no end, so the public reads that it may still be true.
+    """
     row = Contribution.objects.get(pk=notice.pk)
     if row.state == State.PUBLISHED:
-        _correct_notice(notice, {"until": clock.now().isoformat()}, user)
+        if is_certain:
+            _correct_notice(notice, {"until": clock.now().isoformat()}, user)
         lifecycle_actions.archive(contribution=row, by=Principal(user=user), reason=Reason.OUTDATED)
 
 

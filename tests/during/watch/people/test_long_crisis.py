@@ -1,0 +1,91 @@
+"""Zones that grow, crises that overlap, and shelters that outlive them."""
+
+from dataclasses import replace
+from uuid import uuid4
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from boucle.during.watch import actions
+from boucle.during.watch.closure.queries import load_open_inventory
+from boucle.during.watch.models import Shelter
+from boucle.during.watch.people import queries
+from boucle.during.watch.shelters.actions import register
+from boucle.during.watch.zones import actions as zones_actions
+from boucle.foundation.core import clock
+from boucle.foundation.situations.models import Situation
+from tests.during.watch.people.test_evacuation import give_streets, say
+from tests.during.watch.people.town import check_in, evacuate, find, tally, url
+from tests.factories import situations
+from tests.roles import read_main
+
+
+@pytest.fixture
+def storm(crew):
+    situation = situations.situation(crew.room.situation.territory, by=crew.mayor, name="Tempête")
+    return replace(crew, room=actions.get_or_create_room(situation))
+
+
+def arrive_from(crew, address, size):
+    drafts = [register.HouseholdDraft("Famille Morvan", size, address=address)]
+    register.check_in(shelter=Shelter.objects.first(), user=crew.mayor, drafts=drafts, form_key=uuid4())
+    return find(crew, "Morvan")
+
+
+def test_campers_in_a_shelter_are_proposed_for_their_campsite_and_then_counted_once(crew, mayor):
+    evacuate(crew)
+    stay = arrive_from(crew, "camping des pins", 5)
+    assert stay.similar_to == find(crew, "Camping")
+    mayor.post(url(stay, "party_link"), {"other": stay.similar_to_id})
+    assert (tally(crew).total, tally(crew).evacuated) == (304, 5)
+
+
+def test_an_empty_campsite_does_not_find_its_missing_camper(crew, mayor):
+    evacuate(crew)
+    mayor.post(url(find(crew, "Camping")), {"expected": 12, "left": 11, "arrived": 0, "missing": 1})
+    say(mayor, find(crew, "Aimé"), "missing")
+    for party in (find(crew, "Camping"), find(crew, "Aimé")):
+        mark = {"status": "left", "seen_at": party.status_at.isoformat()}
+        Client().post(f"{give_streets(mayor, crew)}{party.pk}/", mark)
+    say(mayor, find(crew, "Camping"), "left")
+    assert tally(crew).count("missing") == 2
+
+
+def test_a_shelter_inside_the_zone_is_an_emergency_and_nobody_is_sent_there(crew, mayor):
+    Shelter.objects.update(address="3 chemin de la Court")
+    evacuate(crew)
+    assert (find(crew, "Gymnase").status, tally(crew).total) == ("transport", 304)
+    assert "Gymnase" not in read_main(mayor.get(url(find(crew, "Aimé")))).get("region", "À dire").text
+
+
+def test_news_reaches_both_crises_and_nobody_goes_home_into_the_other_ones_zone(crew, storm, mayor):
+    first, second = evacuate(crew), evacuate(storm, "chemin de la Court")
+    zones_actions.publish_zone(zone=first, user=crew.mayor)
+    say(mayor, find(storm, "Félix"), "arrived", place="chez son fils")
+    assert (find(crew, "Félix").status, find(crew, "Félix").place) == ("arrived", "chez son fils")
+    zones_actions.end_zone(zone=first, user=crew.mayor)
+    assert [find(crew, name).instruction for name in ("Félix", "Camping")] == ["leave", "return"]
+    assert "encore valable" in mayor.get(reverse("watch:notice", args=[first.notice.contribution.reference])).text
+    zones_actions.end_zone(zone=second, user=crew.mayor)
+    assert find(crew, "Félix").instruction == "return"
+
+
+def test_a_shared_shelter_tells_the_crisis_that_looks_for_somebody(crew, storm):
+    evacuate(storm)
+    for name in ("Aimé Feraud", "Zoé Inconnue"):
+        check_in(crew, name)
+    assert [each.name for each in queries.select_parties(storm.room.situation).exclude(stay=None)] == ["Aimé Feraud"]
+    Situation.objects.filter(pk=crew.room.pk).update(closed_at=clock.now(), closed_by=crew.mayor)
+    check_in(crew, "Léon Tardif")
+    assert tally(crew).total == 2 and find(storm, "Tardif").status == "arrived"
+
+
+def test_the_return_lists_who_is_not_home_yet_until_the_crisis_closes(crew, mayor):
+    zone = evacuate(crew)
+    arrive_from(crew, "1 chemin de la Court", 2)
+    zones_actions.end_zone(zone=zone, user=crew.mayor)
+    page = read_main(mayor.get(reverse("watch:people", args=[crew.room.pk]), {"show": "return"}))
+    assert len(page.get("region", "Personnes à suivre").all("listitem")) == 5 and "Morvan" in page.text
+    assert tally(crew).to_tell == 304
+    assert "evacuation" in [group.kind for group in load_open_inventory(crew.room).frozen]
