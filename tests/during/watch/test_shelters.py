@@ -243,15 +243,16 @@ def test_a_report_leads_with_people_and_says_what_it_does_not_know(crew, mayor):
 
     report = drafts.get_or_create_draft(room=crew.room, user=crew.mayor)
     unknown = read(report)[0]
-    assert read(report) == [unknown] * 5 and report.figures[0]["value"] is None
+    assert read(report) == [unknown] * 8 and report.figures[0]["value"] is None
     arrive(mayor, open_typed(mayor, crew.room), needs="couches")
-    assert read(drafts.refresh_figures(report=report, user=crew.mayor)) == ["3 ou plus", "3", unknown, unknown, "1"]
+    expected = ["3 ou plus", "0", "0", "0", "0", "3", unknown, unknown, "1"]  # the zeros: casualties, unaccounted
+    assert read(drafts.refresh_figures(report=report, user=crew.mayor)) == expected
     drafts.update_draft(report=report, user=crew.mayor, draft=drafts.ReportDraft(evacuated=40))
     report = drafts.refresh_figures(report=report, user=crew.mayor)
     report.number, report.signed_by, report.signed_at = 1, crew.press, clock.now()
     assert emails._build_email_context(report)["people"][0]["value"] == "40" and pdf.export_pdf(report)
     assert "observationText>Personnes évacuées : 40" in edxl.export_xml(report).decode()
-    report.figures = report.figures[5:]  # as signed before these figures existed
+    report.figures = report.figures[9:]  # as signed before these figures existed
     assert not read(report) and "Personnes évacuées" not in edxl.export_xml(report).decode() and pdf.export_pdf(report)
 
 
@@ -329,7 +330,7 @@ def test_a_registered_person_in_a_shelter_is_pointed_out_but_not_marked_safe(cre
     page = arrive(mayor, open_typed(mayor, crew.room), "Mme Le Gall", phone="04 65 71 00 11").text
     assert reverse("exchange:registered_person", args=[territory.slug, registered[0].pk]) in page
     hints = [
-        "avant d’envoyer une équipe" in mayor.get(reverse("exchange:one_call", args=[each.pk])).text
+        "Les mêmes personnes" in mayor.get(reverse("exchange:one_call", args=[each.pk]), follow=True).text
         for each in campaign.callees.order_by("pk")
     ]
     assert hints == [True, False]

@@ -65,7 +65,7 @@ def with_open_shelters(room: Room, initial: dict[str, Any]) -> dict[str, Any]:
 
     Shelter instructions copied from an earlier alert are removed first.
     """
-    shelters = [each for each in shelters_queries.select_shelters(room).filter(closed_at=None) if not each.is_full]
+    shelters = shelters_queries.list_available(room)
     names = [", ".join(filter(None, [each.name, each.address])) for each in shelters[:MAX_SHELTERS]]
     main = phrases.list_languages(room.situation.territory.country)[0][0]
     fields = {"steps": main} | {f"steps_{code}": code for code in initial.get("languages", ()) if code != main}

@@ -145,7 +145,7 @@ def _list_people_facts(room: Room) -> list[Fact]:
     declared = room.reports.exclude(signed_at=None).aggregate(most=Max("evacuated"))["most"]
     evacuated = max(declared or 0, count_evacuated(room, tally) or 0)
     facts = [Fact(_("People evacuated"), evacuated, "", page)] if evacuated else []
-    facts += [Fact(label, tally.count(name), "", page) for name, label in CASUALTY_LABELS.items()]
+    facts += [Fact(label, tally.count(name), "", page) for name, label in CASUALTY_LABELS.items() if tally.rows.total()]
     safe, total, _oldest_at = people_queries.count_registered(room.situation)
     if total:
         facts.append(Fact(_("Vulnerable people to call"), total, "", page))

@@ -59,5 +59,5 @@ def build_initial(room: Room, kind: OrderKind) -> dict[str, Any]:
 
 
 def _suggest_shelter(room: Room) -> str:
-    opened = [each for each in shelters_queries.select_shelters(room).filter(closed_at=None) if not each.is_full]
+    opened = shelters_queries.list_available(room)
     return " ; ".join(", ".join(filter(None, [each.name, each.address])) for each in opened[:2])

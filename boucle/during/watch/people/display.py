@@ -6,7 +6,7 @@ from typing import Any
 from django.utils.timesince import timesince
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.enums import Instruction, PartyKind, PartyStatus
+from boucle.during.watch.enums import Instruction, PartyKind, PartyStatus, StatusSource
 from boucle.during.watch.models import Party
 from boucle.during.watch.people import engine, queries
 from boucle.foundation.core import clock
@@ -26,14 +26,15 @@ class Row:
     @property
     def title(self) -> str:
         party = self.party
-        number = _("Person no. %(number)d") % {"number": party.pk}
+        number = _("Entry no. %(number)s") % {"number": party.pk}
         return str(party.name or party.address or party.phones.partition("\n")[0] or number)
 
     @property
     def status(self) -> str:
         party = self.party
         label = get_label(party.current, party.instruction)
-        if party.current == PartyStatus.TO_WARN and (party.since or party.status_at) and not party.instruction:
+        is_order = party.is_evacuating or (party.instruction and party.source in ("", StatusSource.ORDER))
+        if party.current == PartyStatus.TO_WARN and (party.since or party.status_at) and not is_order:
             return _("News needed")
         return f"{label} ({party.place})" if party.place and party.current == party.status else label
 

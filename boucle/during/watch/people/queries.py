@@ -13,9 +13,9 @@ from boucle.during.exchange.enums import Outcome
 from boucle.during.exchange.models import Callee, Need
 from boucle.during.exchange.queries.needs import select_open_needs
 from boucle.during.watch.enums import Instruction, PartyKind, PartyStatus, StatusSource
-from boucle.during.watch.models import AlertCall, Party, Room, Shelter, StatusUpdate
+from boucle.during.watch.models import AlertCall, Party, StatusUpdate
 from boucle.during.watch.people import engine
-from boucle.during.watch.shelters.queries import MIN_PHONE_DIGITS, build_name_key, select_shelters
+from boucle.during.watch.shelters.queries import MIN_PHONE_DIGITS, build_name_key
 from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -46,7 +46,7 @@ class Tally:
     people: Counter[str] = field(default_factory=Counter)  # by status
     rows: Counter[str] = field(default_factory=Counter)  # by tab
     open_people: int = 0
-    to_tell: int = 0  # among the open people: that they may go home
+    to_tell: int = 0  # that they may go home; they had left, so they are not among the open people
     addresses: int = 0
     open_addresses: int = 0
     evacuated: int = 0
@@ -109,6 +109,7 @@ def count_parties(situation: Situation) -> Tally:
         for status, count in engine.split_site(site.headcount, site.status, site.counts).items():
             tally.people[status] += count
             tally.open_people += count * is_open(status, site.instruction)
+    tally.open_people -= tally.to_tell
     return tally
 
 
@@ -119,7 +120,8 @@ def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
     tally.rows["similar"] += group["similar"]
     if group["instruction"] == Instruction.RETURN and status not in (PartyStatus.WELL, *engine.CASUALTIES):
         tally.rows["return"] += rows
-        tally.to_tell += group["people"] * (status == PartyStatus.TO_WARN)
+        if (status, group["source"]) == (PartyStatus.TO_WARN, StatusSource.ORDER):
+            tally.to_tell += group["evacuated"]
     tally.evacuated += group["evacuated"]
     if status in engine.SAFE and group["source"] != StatusSource.SHELTER:
         tally.oldest_at = min(tally.oldest_at or group["at"], group["at"])
@@ -191,16 +193,6 @@ def select_twins(party: Party) -> QuerySet[Party]:
     keys = Party.objects.filter(match_group(party)).values("key")
     found = Party.objects.filter(situation__in=select_overlapping(party.situation), key__in=keys)
     return Party.objects.filter(pk__in=found.values(root=Coalesce("merged_into", "id"))).select_related("situation")
-
-
-def list_open_shelters(room: Room) -> list[Shelter]:
-    """Return the shelters to which people may be sent."""
-    shelters = [each for each in select_shelters(room).filter(closed_at=None) if not each.is_full]
-    keys = [f"shelter:{each.pk}" for each in shelters]
-    lists = [room.situation, *select_overlapping(room.situation)]
-    evacuated = Party.objects.filter(situation__in=lists, key__in=keys, instruction=Instruction.LEAVE)
-    unsafe = set(evacuated.values_list("key", flat=True))
-    return [each for each, key in zip(shelters, keys, strict=True) if key not in unsafe]
 
 
 def list_streets(situation: Situation, names: list[str] | None = None) -> list[dict[str, Any]]:

@@ -171,11 +171,11 @@ def _build_tally_figures(room: Room) -> Iterator[Figure]:
     tally, page = people_queries.count_parties(room.situation), reverse("watch:people", args=[room.pk])
     for name, label in CASUALTY_LABELS.items():
         address = page if name == "missing" else f"{page}?show=casualties"
-        yield _build_figure(f"people.{name}", label, tally.count(name), address)
+        yield _build_figure(f"people.{name}", label, tally.count(name) if tally.rows.total() else None, address)
     if tally.total:
         yield _build_figure("people.unaccounted", _("Listed people not accounted for"), tally.open_people, page)
     if tally.to_tell:
-        yield _build_figure("people.to_tell", _("Of these, to be told that they may go home"), tally.to_tell, page)
+        yield _build_figure("people.to_tell", _("Evacuees to be told that they may go home"), tally.to_tell, page)
     if tally.addresses:
         yield _build_figure("people.addresses", _("Addresses still to clear"), tally.open_addresses, page)
     if tally.self_declared:

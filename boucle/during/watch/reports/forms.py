@@ -59,7 +59,7 @@ class ReportForm(forms.Form):
     confidence = forms.ChoiceField(label=_("Reliability of the information"), choices=CONFIDENCES, required=False)
     evacuated = forms.IntegerField(
         label=_("Total people evacuated"),
-        help_text=_("Empty: the report counts only those who came to a shelter."),
+        help_text=_("Empty: the report counts those who are known to have left."),
         min_value=0,
         max_value=10_000_000,
         required=False,

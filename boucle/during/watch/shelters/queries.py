@@ -7,8 +7,19 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID, uuid5
 
-from django.db.models import BooleanField, Exists, ExpressionWrapper, F, OuterRef, Q, QuerySet, Sum, Value
-from django.db.models.functions import Replace
+from django.db.models import (
+    BooleanField,
+    CharField,
+    Exists,
+    ExpressionWrapper,
+    F,
+    OuterRef,
+    Q,
+    QuerySet,
+    Sum,
+    Value,
+)
+from django.db.models.functions import Cast, Concat, Replace
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
@@ -16,11 +27,13 @@ from django.utils.translation import ngettext
 
 from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Refuge
-from boucle.during.watch.models import Household, Room, Shelter, Signal
+from boucle.during.watch.enums import Instruction
+from boucle.during.watch.models import Household, Party, Room, Shelter, Signal
 from boucle.during.watch.queries import is_exercise
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import cache_by_revision, match_containing, match_within
 
@@ -52,11 +65,11 @@ def select_real_shelters(territory: Territory) -> QuerySet[Shelter]:
 
 
 def list_public_shelters(territory: Territory) -> list[PublicShelter]:
-    """Return the open shelters, even if their crisis is closed.
+    """Return the open shelters, even if their crisis is closed, except those inside an evacuated zone.
 
     Full shelters come last. Otherwise, the territory's own shelters come before those of other territories.
     """
-    shelters = select_real_shelters(territory).filter(closed_at=None).select_related("fiche")
+    shelters = select_real_shelters(territory).filter(~_match_evacuated(), closed_at=None).select_related("fiche")
     return [
         PublicShelter(
             name=each.name,
@@ -89,6 +102,17 @@ def select_shelters(room: Room) -> QuerySet[Shelter]:
         return room.shelters.select_related("room__situation")
     nearby = select_real_shelters(room.situation.territory)
     return nearby.filter(Q(room=room) | Q(closed_at=None)).select_related("room__situation")
+
+
+def list_available(room: Room) -> list[Shelter]:
+    """Return the shelters to which people may be sent."""
+    return [each for each in select_shelters(room).filter(~_match_evacuated(), closed_at=None) if not each.is_full]
+
+
+def _match_evacuated() -> Exists:
+    key = Concat(Value("shelter:"), Cast(OuterRef("pk"), CharField()))
+    running = Situation.objects.filter(closed_at=None)
+    return Exists(Party.objects.filter(situation__in=running, key=key, instruction=Instruction.LEAVE))
 
 
 def list_unopened_refuges(room: Room) -> list[Refuge]:

@@ -121,8 +121,6 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
         return
     if zone.notice is not None:
         rules.check_publish(zone.room, user)
-    zone.ended_at = clock.now()
-    zone.save(update_fields=["ended_at"])
     is_held = zone.kind == ZoneKind.EVACUATED and orders.order_return(zone=zone)
     text = _("End published: “%(title)s”.") if zone.notice else _("Ended: “%(title)s”.")
     text = (_("Ended, but another zone still holds all or part of it: “%(title)s”.") if is_held else text) % vars(zone)
@@ -131,8 +129,11 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
         _log_publication(zone, text, user, role)
     else:
         entries.create_entry(room=zone.room, draft=entries.EntryDraft(text, is_follow_up=True), user=user, role=role)
+    zone.ended_at = clock.now()
+    zone.save(update_fields=["ended_at"])
     invalidate_pages(zone.room.situation)  # an alert may name it, even if it has no notice
-    outdated.review_after_zone_end(zone)
+    if not is_held:
+        outdated.review_after_zone_end(zone)
 
 
 @transaction.atomic

@@ -12,6 +12,7 @@ from boucle.during.watch.closure.queries import load_open_inventory
 from boucle.during.watch.models import Shelter
 from boucle.during.watch.people import queries
 from boucle.during.watch.shelters.actions import register
+from boucle.during.watch.shelters.queries import list_public_shelters
 from boucle.during.watch.zones import actions as zones_actions
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
@@ -57,6 +58,7 @@ def test_a_shelter_inside_the_zone_is_an_emergency_and_nobody_is_sent_there(crew
     evacuate(crew)
     assert (find(crew, "Gymnase").status, tally(crew).total) == ("transport", 304)
     assert "Gymnase" not in read_main(mayor.get(url(find(crew, "Aimé")))).get("region", "À dire").text
+    assert list_public_shelters(crew.room.situation.territory) == []
 
 
 def test_news_reaches_both_crises_and_nobody_goes_home_into_the_other_ones_zone(crew, storm, mayor):
@@ -84,8 +86,12 @@ def test_a_shared_shelter_tells_the_crisis_that_looks_for_somebody(crew, storm):
 def test_the_return_lists_who_is_not_home_yet_until_the_crisis_closes(crew, mayor):
     zone = evacuate(crew)
     arrive_from(crew, "1 chemin de la Court", 2)
+    say(mayor, find(crew, "Aimé"), "arrived", place="chez sa fille")
+    assert "Aucune alerte" in mayor.get(reverse("watch:people", args=[crew.room.pk])).text
     zones_actions.end_zone(zone=zone, user=crew.mayor)
     page = read_main(mayor.get(reverse("watch:people", args=[crew.room.pk]), {"show": "return"}))
     assert len(page.get("region", "Personnes à suivre").all("listitem")) == 5 and "Morvan" in page.text
-    assert tally(crew).to_tell == 304
+    assert (tally(crew).to_tell, tally(crew).open_people) == (1, 303) and "chez sa fille" in page.text
+    say(mayor, find(crew, "Morvan"), "well")
+    assert (find(crew, "Morvan").status, Shelter.objects.get().occupancy) == ("well", 0)
     assert "evacuation" in [group.kind for group in load_open_inventory(crew.room).frozen]

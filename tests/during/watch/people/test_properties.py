@@ -96,7 +96,8 @@ class Crisis:
         rows, tally = queries.select_all(self.situation).select_related("stay"), town.tally(self.crew)
         rows = list(rows.exclude(queries.IS_RELEASED))
         assert sum(tally.rows[tab] for tab in ("open", "known", "casualties")) == len(rows) - len(self.groups)
-        assert tally.safe + tally.open_people + tally.people["warned"] >= tally.total - tally.count(*engine.CASUALTIES)
+        counted = tally.safe + tally.open_people + tally.to_tell + sum(tally.people[each] for each in engine.CASUALTIES)
+        assert 0 <= tally.total - counted <= tally.people["warned"] and tally.open_people >= 0
         total = 0
         for root in (row for row in rows if row.pk not in self.groups):
             group = [row for row in rows if self.groups.get(row.pk, row.pk) == root.pk]

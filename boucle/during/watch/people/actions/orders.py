@@ -120,7 +120,7 @@ def _cannot_leave_alone(party: Party) -> bool:
 
 @transaction.atomic
 def order_return(*, zone: Zone) -> bool:
-    """Lift an ended zone's order: its people are to be told that they may go home.
+    """Lift a zone's order: its people are to be told that they may go home.
 
     Those whom another zone holds, in any crisis, pass to that zone. Return whether there are any.
     """
@@ -129,7 +129,8 @@ def order_return(*, zone: Zone) -> bool:
     from_zone = [each.pk for each in stays if impact.contains_address(each.address, situation.territory)]
     situation.parties.filter(pk__in=from_zone).update(zone=zone, instruction=Instruction.LEAVE)
     lists = [situation, *queries.select_overlapping(situation)]
-    held = [_pass_parties(zone, other) for each in lists for other in addresses.select_evacuated_zones(each)]
+    others = [other for each in lists for other in addresses.select_evacuated_zones(each) if other != zone]
+    held = [_pass_parties(zone, other) for other in others]
     zone.parties.update(instruction=Instruction.RETURN)
     lapsed = Q(status=PartyStatus.REFUSES) | Q(status=PartyStatus.TRANSPORT, source=StatusSource.ORDER)
     lifted = {"status": PartyStatus.TO_WARN, "source": StatusSource.ORDER, "at": now}
@@ -207,7 +208,7 @@ def assign_streets(*, room: Room, user: User, name: str, streets: Sequence[str])
     team.streets, team.link_key = sorted([*team.streets, *streets]), team.link_key or ids.generate_secret()
     team.save()
     entry = _("Door to door, %(team)s: %(streets)s.") % {"team": team.name, "streets": ", ".join(streets)}
-    entries.create_entry(room=room, draft=entries.EntryDraft(entry[:2000]), user=user)
+    entries.create_entry(room=room, draft=entries.EntryDraft(entry[:2000], is_follow_up=True), user=user)
     return team
 
 

@@ -11,9 +11,10 @@ from boucle.during.exchange.models import Need
 from boucle.during.watch import actions
 from boucle.during.watch.enums import Instruction, PartyKind, PartyStatus, StatusSource
 from boucle.during.watch.log.actions import entries
-from boucle.during.watch.models import Party, StatusUpdate
+from boucle.during.watch.models import Household, Party, StatusUpdate
 from boucle.during.watch.people import addresses, engine, queries
 from boucle.during.watch.people.actions import calls, listing, status
+from boucle.during.watch.shelters.actions import register
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.danger import detector
@@ -47,6 +48,10 @@ class PartyDraft:
 def record(*, party: Party, report: Report) -> Party:
     """Add the report to the party's history, and return the party as it now is. A report is never refused."""
     root = Party.objects.select_related("situation").get(pk=party.merged_into_id or party.pk)
+    if report.status == PartyStatus.WELL and root.instruction == Instruction.RETURN:  # back home
+        stays = Party.objects.filter(queries.match_group(root)).values("stay")
+        for stay in Household.objects.filter(pk__in=stays, left_at=None):
+            register.set_presence(household=stay, user=report.user, is_present=False)
     saved = _record_on_list(root, report)
     for twin in queries.select_twins(root):
         # Where somebody is holds in every crisis. Having been warned holds only for the same order.
@@ -76,8 +81,9 @@ def _record_on_list(root: Party, report: Report) -> Party:
     # Whoever ends an emergency has read it, and may well repeat its words in their note.
     is_judged = report.status in engine.GRAVITY or (root.status in engine.GRAVE and report.seen_at == root.status_at)
     if report.note and not is_judged and detector.may_be_in_danger(report.note):
+        note = _("Set automatically, because this note may describe a danger.")
         who = {"source": report.source, "user": report.user, "team": report.team}
-        updates.append(StatusUpdate(party=root, at=now, status=PartyStatus.HELP, **who))
+        updates.append(StatusUpdate(party=root, at=now, status=PartyStatus.HELP, note=note, **who))
     [saved] = status.add_updates(updates)
     if saved.status != root.status or saved.status not in engine.GRAVE:
         Party.objects.filter(pk=root.pk).update(taken_by=None, taken_until=None)

@@ -77,6 +77,8 @@ def _compute(root: Party, group: list[Party], updates: list[StatusUpdate], hours
     current = state.current
     root.status, root.status_at = (current.status, current.at) if current else (PartyStatus.TO_WARN, None)
     root.source, root.place = (current.source, current.place) if current else ("", "")
+    if root.instruction == Instruction.RETURN and root.source == StatusSource.ORDER:  # where to tell them
+        root.place = next((each.place for each in reversed(updates) if each.status and each.place), "")
     root.rival, root.counts = state.rival.status if state.rival else "", state.counts if is_site else None
     root.unanswered, root.tried_at = state.unanswered, state.tried_at
     if root.status == PartyStatus.WELL and root.is_evacuating:

@@ -19,6 +19,7 @@ from boucle.during.watch.models import DoorTeam
 from boucle.during.watch.people import addresses, display, maps, queries
 from boucle.during.watch.people.actions import listing, orders, reports
 from boucle.during.watch.people.forms import StatusForm, TeamForm
+from boucle.during.watch.shelters.queries import list_available
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.core import page_cache
 from boucle.foundation.lifecycle.views import form_actions
@@ -69,7 +70,7 @@ def team_sheet(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
         "team": team,
         "link": request.build_absolute_uri(reverse("watch:doors", args=[team.pk, team.link_key])),
         "rows": list(map(display.Row, doors)),
-        "shelters": queries.list_open_shelters(ctx.room),
+        "shelters": list_available(ctx.room),
     }
     return render_room(request, ctx, "watch/people/sheet.html", context)
 
@@ -136,7 +137,7 @@ def _render(
     shared = {
         "team": team,
         "room": team.situation.room,
-        "shelters": queries.list_open_shelters(team.situation.room),
+        "shelters": list_available(team.situation.room),
         "usual": [(each, labels[each]) for each in USUAL_MARKS],
         "rare": [(each, labels[each]) for each in OTHER_MARKS],
     }

@@ -19,6 +19,7 @@ from boucle.during.watch.people import display, engine, queries
 from boucle.during.watch.people.actions import calls, listing, orders, reports
 from boucle.during.watch.people.forms import CountsForm, StatusForm
 from boucle.during.watch.people.views.people import redirect_to_next_call
+from boucle.during.watch.shelters.queries import list_available
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import phones
 from boucle.foundation.core.params import get_post_int
@@ -90,7 +91,7 @@ def _build_context(ctx: RoomContext, party: Party) -> dict[str, Any]:
         "callee": max(callees, key=lambda each: (each.is_urgent, each.needs_help), default=None),
         "other_calls": queries.exclude_own_calls(select_other_open_calls(callees[0]), party) if callees else [],
         "alerts": [build_alert_texts(call.alert)[0] for call in alert_calls.order_by("-alert")[:1]],
-        "shelters": queries.list_open_shelters(ctx.room),
+        "shelters": list_available(ctx.room),
         "is_grave": party.status in engine.GRAVE,
         "usual": usual,
         "rare": rare,

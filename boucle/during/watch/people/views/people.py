@@ -11,9 +11,11 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from boucle.during.watch.alerts import evacuations
+from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.enums import PartyStatus, StatusSource
-from boucle.during.watch.models import Party
-from boucle.during.watch.people import figures, queries
+from boucle.during.watch.models import Party, Zone
+from boucle.during.watch.people import addresses, figures, queries
 from boucle.during.watch.people.actions import calls, listing, orders, reports
 from boucle.during.watch.people.display import Row
 from boucle.during.watch.people.forms import PartyForm, RoundForm
@@ -42,6 +44,7 @@ def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
     situation, search = ctx.room.situation, SearchForm(form_actions.get_post_data(request))
     tally = queries.count_parties(situation)
     context: dict[str, Any] = {"tally": tally, "search": search, "safe": figures.describe_safe(tally)}
+    context["unannounced"] = _list_unannounced(ctx)
     context["figures"] = figures.list_open_figures(ctx.room, tally)
     if search.is_valid():
         found = [
@@ -62,6 +65,12 @@ def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
     ]
     context |= {"rows": list(map(Row, found)), "has_calls": queries.select_to_call(situation).exists()}
     return render_room(request, ctx, "watch/people/list.html", context)
+
+
+def _list_unannounced(ctx: RoomContext) -> list[Zone]:
+    zones = [] if ctx.room.situation.is_closed else list(addresses.select_evacuated_zones(ctx.room.situation))
+    alerts = list(filter(alerts_queries.is_shown, alerts_queries.list_room_alerts(ctx.room))) if zones else []
+    return [zone for zone in zones if not evacuations.is_announced(zone, alerts)]
 
 
 def _build_page(request: HttpRequest, ctx: RoomContext, tally: queries.Tally) -> dict[str, Any]:
