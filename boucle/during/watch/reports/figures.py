@@ -135,8 +135,8 @@ def compute_figures(
         lambda: _build_fact_figures(room),
     ]
     figures = [figure for count in counts for figure in count()]
-    at_top = [figure.label for figure in figures if figure.group == PEOPLE]
-    return [figure for figure in figures if figure.group != "more" or figure.label not in at_top]
+    at_top = [pick_translation(figure.label) for figure in figures if figure.group == PEOPLE]
+    return [each for each in figures if each.group != "more" or pick_translation(each.label) not in at_top]
 
 
 def _build_figure(
