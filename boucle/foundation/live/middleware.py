@@ -25,16 +25,34 @@ class LiveMiddleware:
         self.application = application
 
     def __call__(self, environ: dict[str, Any], start: StartResponse) -> Iterable[bytes]:
-        path: str = environ.get("PATH_INFO", "")
-        ticket = queries.parse_ticket(path[len(PREFIX) :].rstrip("/")) if path.startswith(PREFIX) else None
-        if not ticket or environ["REQUEST_METHOD"] != "GET":
-            return self.application(environ, start)
-        body = build_poll_body(ticket, environ.get("HTTP_LAST_EVENT_ID", ""), environ.get("QUERY_STRING", ""))
-        start("200 OK", [*HEADERS, ("Content-Length", str(len(body)))])
-        return [body]
+        ticket = _find_ticket(environ)
+        return [_answer(ticket, environ, start, can_read=True)] if ticket else self.application(environ, start)
 
 
-def build_poll_body(ticket: queries.Ticket, last: str, query: str) -> bytes:
+def is_poll(environ: dict[str, Any]) -> bool:
+    return _find_ticket(environ) is not None
+
+
+def answer_from_memory(environ: dict[str, Any], start: StartResponse) -> bytes | None:
+    """Answer a poll without the database, or return None if its channel must be read again."""
+    ticket = _find_ticket(environ)
+    return _answer(ticket, environ, start, can_read=False) if ticket and queries.is_buffered(ticket.channel) else None
+
+
+def _find_ticket(environ: dict[str, Any]) -> queries.Ticket | None:
+    path: str = environ.get("PATH_INFO", "")
+    is_live = path.startswith(PREFIX) and environ["REQUEST_METHOD"] == "GET"
+    return queries.parse_ticket(path[len(PREFIX) :].rstrip("/")) if is_live else None
+
+
+def _answer(ticket: queries.Ticket, environ: dict[str, Any], start: StartResponse, *, can_read: bool) -> bytes:
+    last, query = environ.get("HTTP_LAST_EVENT_ID", ""), environ.get("QUERY_STRING", "")
+    body = build_poll_body(ticket, last, query, can_read=can_read)
+    start("200 OK", [*HEADERS, ("Content-Length", str(len(body)))])
+    return body
+
+
+def build_poll_body(ticket: queries.Ticket, last: str, query: str, *, can_read: bool = True) -> bytes:
     """Return the channel's events that the page has not seen yet.
 
     The number of the last event seen comes from the Last-Event-ID header (`last`) or, failing that, from `?after=`.
@@ -43,7 +61,7 @@ def build_poll_body(ticket: queries.Ticket, last: str, query: str) -> bytes:
         return queries.EXPIRED_EVENT
     seen = last or query.removeprefix("after=")
     try:
-        return queries.render_events(ticket.channel, parse_int(seen, 0))
+        return queries.render_events(ticket.channel, parse_int(seen, 0), can_read=can_read)
     except DatabaseError:
         connection.close()
         return UNAVAILABLE_EVENT

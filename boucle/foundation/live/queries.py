@@ -64,10 +64,16 @@ def get_last_event_number(channel: str) -> int:
     return found.last if found else 0
 
 
-def render_events(channel: str, after: int) -> bytes:
+def is_buffered(channel: str) -> bool:
+    buffer = buffers.get(channel)
+    return buffer is not None and time.monotonic() - buffer.read_at < REFRESH_SECONDS
+
+
+def render_events(channel: str, after: int, *, can_read: bool = True) -> bytes:
     """Return the events numbered above `after`, as server-sent events, or STALE_EVENT if some are no longer kept."""
     buffer = _get_buffer(channel)
-    _refresh_buffer(buffer, channel)
+    if can_read:
+        _refresh_buffer(buffer, channel)
     events = list(buffer.events)
     first = events[0][0] if events else after + 1
     if first > after + 1:

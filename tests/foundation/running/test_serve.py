@@ -22,9 +22,13 @@ resource.setrlimit(resource.RLIMIT_NOFILE, (1024, resource.getrlimit(resource.RL
 from boucle.foundation.running.actions import supervisor
 
 stop = threading.Event()
+async def hello(scope, receive, send):
+    await send({"type": "http.response.start", "status": 200, "headers": []})
+    await send({"type": "http.response.body", "body": b"Hello world!"})
+build = lambda threads: hello
 worker = supervisor.SupervisedWorker(stop, lambda: time.sleep(600))
 try:
-    supervisor.serve("127.0.0.1", int(sys.argv[1]), 1, 1, stop, "wsgiref.simple_server:demo_app")
+    supervisor.serve("127.0.0.1", int(sys.argv[1]), 1, 1, stop, "__main__:build")
 finally:
     worker.stop()
 """

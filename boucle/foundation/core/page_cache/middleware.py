@@ -55,6 +55,7 @@ class PageCache:
         if not self.is_fresh(page):
             return self.render_again(key, environ, start)
         self.touch(key)
+        page.checked_at = time.monotonic()
         return pages.serve(page, environ, start)
 
     def render_again(self, key: CacheKey, environ: Environ, start: StartResponse) -> Iterable[bytes]:

@@ -15,6 +15,8 @@ from boucle.foundation.core.page_cache.cache_control import Headers, StartRespon
 MIN_GZIP_BYTES = 600
 OVERHEAD_BYTES = 2000  # headers and Python objects
 VISITS_COUNTER = "visits"
+UNREAD = "boucle.unread"  # in the environ of a request that only brings its page up to date
+NOT_VISITS = ("HTTP_HX_REQUEST", "HTTP_OFFLINE_COPY", UNREAD)
 UNCACHED_HEADERS = frozenset({"etag", "content-length", cache_control.CACHE_HEADER.lower()})
 
 NOT_MODIFIED_HEADERS = frozenset({"cache-control", "vary", "content-location", "expires"})
@@ -31,6 +33,7 @@ class CachedPage:
     revision: int
     expires: float  # Unix time
     built_at: datetime = field(default_factory=clock.now)
+    checked_at: float = field(default_factory=time.monotonic)  # when it was last known to be current
 
     @property
     def size(self) -> int:
@@ -72,7 +75,7 @@ def build_page(headers: Headers, body: bytes) -> CachedPage:
 
 
 def serve(page: CachedPage, environ: Environ, start_response: StartResponse) -> Iterable[bytes]:
-    if page.territory and page.is_html and "HTTP_HX_REQUEST" not in environ and "HTTP_OFFLINE_COPY" not in environ:
+    if page.territory and page.is_html and environ.keys().isdisjoint(NOT_VISITS):
         counters.increment(VISITS_COUNTER, (page.territory, clock.today()))
     use_gzip = "gzip" in environ.get("HTTP_ACCEPT_ENCODING", "") and bool(page.gzipped)
     if_none_match = environ.get("HTTP_IF_NONE_MATCH", "")

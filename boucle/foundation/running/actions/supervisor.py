@@ -11,6 +11,7 @@ import threading
 import time
 from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 from multiprocessing.context import ForkProcess
 from typing import Any
 
@@ -97,7 +98,7 @@ def serve(
     processes: int,
     threads: int,
     event: threading.Event,
-    application: str = "config.wsgi:application",
+    application: str = "config.asgi:build_application",
 ) -> None:
     """Run the web server until it is stopped. If it exits by itself, restart it up to `MAX_FAILURES` times in a row."""
     failures, connections = 0, reserve_connections()
@@ -107,9 +108,9 @@ def serve(
             event,
             address=host,
             port=port,
-            interface=Interfaces.WSGI,
+            interface=Interfaces.ASGINL,
             workers=processes,
-            blocking_threads=threads,
+            websockets=False,
             backpressure=connections,
             backlog=BACKLOG,
             respawn_failed_workers=True,
@@ -119,7 +120,7 @@ def serve(
         # Granian exits with an error if a web process gets the stop signal first. Hide that error, or systemd would
         # report a normal stop as a failure.
         with suppress(SystemExit):
-            server.serve(target_loader=_load_application)
+            server.serve(target_loader=partial(_load_application, threads=threads))
         failures = 1 if time.monotonic() - started > STABLE_UPTIME_SECONDS else failures + 1
         if event.wait(SIGNAL_WINDOW_SECONDS) or failures > MAX_FAILURES:
             return
@@ -153,8 +154,8 @@ def _compute_restart_delay(failures: int) -> float:
     return 0.0 if failures <= 1 else min(MAX_RESTART_DELAY_SECONDS, 2.0 ** (failures - 2))
 
 
-def _load_application(target: str) -> Any:
-    """Load the WSGI application in a web process, and set up how that process stops.
+def _load_application(target: str, threads: int) -> Any:
+    """Build the ASGI application in a web process, and set up how that process stops.
 
     The process exits with its parent, because an orphan would keep the port. A thread forwards only the first stop
     signal: Ctrl-C and systemd each cause two signals, and Granian hangs on the second.
@@ -162,7 +163,7 @@ def _load_application(target: str) -> Any:
     signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT, signal.SIGTERM})
     threading.Thread(target=_forward_first_sigterm, name="end", daemon=True).start()
     threading.Thread(target=_exit_with_parent, args=[os.getppid()], name="parent", daemon=True).start()
-    return import_string(target.replace(":", "."))
+    return import_string(target.replace(":", "."))(threads)
 
 
 def _exit_with_parent(parent: int) -> None:
@@ -174,9 +175,12 @@ def _exit_with_parent(parent: int) -> None:
 def _forward_first_sigterm() -> None:
     """Forward the server's SIGTERM, then force an exit after the grace period."""
     signal.sigwait({signal.SIGTERM})
-    stop = signal.getsignal(signal.SIGTERM)
-    if callable(stop):
-        stop(signal.SIGTERM, None)
+    if signal.SIGTERM in signal.sigpending():
+        signal.sigwait({signal.SIGTERM})
+    # Only a delivered signal wakes the event loop, so this thread takes one.
+    signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGTERM})
+    signal.raise_signal(signal.SIGTERM)
+    signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGTERM})
     time.sleep(GRACE_SECONDS)
     os._exit(1)
 

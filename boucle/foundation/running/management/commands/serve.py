@@ -22,7 +22,7 @@ class Command(BaseCommand):
         parser.add_argument("--host", default="127.0.0.1")
         parser.add_argument("--port", type=int, default=8000)
         parser.add_argument("--workers", type=int, default=min(4, os.cpu_count() or 1), help="web processes")
-        parser.add_argument("--threads", type=int, default=4, help="concurrent requests per web process")
+        parser.add_argument("--threads", type=int, default=4, help="concurrent requests of each kind, per web process")
         parser.add_argument("--without-worker", action="store_true", help="`boucle work` runs elsewhere")
 
     def handle(self, *args: Any, **options: Any) -> None:
