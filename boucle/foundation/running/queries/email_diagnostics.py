@@ -3,9 +3,8 @@
 from threading import Thread
 
 from django.conf import settings
-from django.utils.translation import get_language, ngettext, override
+from django.utils.translation import get_language, gettext_lazy, ngettext, override
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy as lazy
 
 from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.messages.enums import ErrorType
@@ -14,15 +13,15 @@ from boucle.foundation.running.queries.findings import Finding
 
 MAIL_TIMEOUT_SECONDS = 4
 EMAIL_REMEDIES = {
-    ErrorType.CONNECTION: lazy(
+    ErrorType.CONNECTION: gettext_lazy(
         "Check the mail server, its password and BOUCLE_MAIL_FROM: they leave by themselves then."
     ),
-    ErrorType.SERVER: lazy(
+    ErrorType.SERVER: gettext_lazy(
         "Run: boucle letter EMAIL, which shows what the mail server answers. Once it is fixed:"
         " boucle undelivered --again"
     ),
-    ErrorType.MESSAGE: lazy("Run: boucle undelivered, and tell the makers of Boucle what it says."),
-    ErrorType.MAILBOX: lazy("Run: boucle undelivered, which names the fiches; then: boucle undelivered --drop"),
+    ErrorType.MESSAGE: gettext_lazy("Run: boucle undelivered, and tell the makers of Boucle what it says."),
+    ErrorType.MAILBOX: gettext_lazy("Run: boucle undelivered, which names the fiches; then: boucle undelivered --drop"),
 }
 
 

@@ -45,6 +45,8 @@ def test_a_zone_lists_its_doors_people_and_sites_with_those_who_cannot_leave_fir
     assert (tally(crew).open_people, tally(crew).open_addresses) == (304, 4)
     [group] = [each for each in list_open_items(situation=crew.room.situation) if each.kind == "party"]
     assert [item.is_urgent for item in group.items] == [True, True]
+    page = read_main(mayor.post(url(find(crew, "Félix"), "party_claim"), follow=True))
+    assert "Pris en charge par Mayor" in page.text
     assert "Daumas" not in mayor.get(reverse("watch:board", args=[crew.room.pk])).text
 
 

@@ -1,5 +1,6 @@
 """The list of people to account for, its rounds of calls, and its access log."""
 
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
@@ -128,7 +129,7 @@ def add_party(request: HttpRequest, number: int) -> HttpResponseBase:
 def start_round(request: HttpRequest, number: int) -> HttpResponseBase:
     """Start a round of calls and visits, and set how often it repeats."""
     ctx, url = get_room_context(request, number), reverse("watch:people", args=[number])
-    return form_actions.form_page(
+    response = form_actions.form_page(
         request,
         RoundForm,
         title=_("New round of calls"),
@@ -139,6 +140,8 @@ def start_round(request: HttpRequest, number: int) -> HttpResponseBase:
         submit_label=_("Start the calls"),
         cancel_url=url,
     )
+    is_calling = response.status_code == HTTPStatus.FOUND and "at_once" in request.POST
+    return redirect_to_next_call(request, ctx) if is_calling else response
 
 
 @require_safe

@@ -7,29 +7,28 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy as lazy
-from django.utils.translation import ngettext
+from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.foundation.core import formatting, progress
 from boucle.foundation.running.backups import restore, retention
 from boucle.foundation.running.backups.archive import BackupError, format_file_size, format_filesystem_error
 
 REASON_LABELS = {
-    retention.NIGHTLY: lazy("usual backup"),
-    retention.UPGRADE: lazy("made before an upgrade"),
-    retention.RESTORE: lazy("made before a restore"),
+    retention.NIGHTLY: gettext_lazy("usual backup"),
+    retention.UPGRADE: gettext_lazy("made before an upgrade"),
+    retention.RESTORE: gettext_lazy("made before a restore"),
 }
 KEY_MESSAGES = {
     "same": "",
-    "taken": lazy(
+    "taken": gettext_lazy(
         "The secret key of the backup is in use again: links in emails already sent open. If the site runs, start it"
         " again."
     ),
-    "lacking": lazy(
+    "lacking": gettext_lazy(
         "This backup has no secret key. Links in emails sent before open only if the file secret_key of that day"
         " lies in BOUCLE_DATA."
     ),
-    "elsewhere": lazy(
+    "elsewhere": gettext_lazy(
         "BOUCLE_SECRET_KEY is not the key of the backup: links in emails already sent do not open. Unset it,"
         " and the key of the backup is used."
     ),
