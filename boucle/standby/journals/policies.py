@@ -9,7 +9,7 @@ from typing import Any
 
 from boucle.during.exchange.enums import Outcome
 from boucle.during.watch.enums import Instruction
-from boucle.during.watch.people.actions import status as people_status
+from boucle.during.watch.models import people
 from boucle.standby.copies import tables
 
 Combine = Callable[[Any, Any], Any]  # (the site's value, the laptop's value)
@@ -129,7 +129,7 @@ POLICIES = {
     "watch.Zone": Policy({"ended_at": _least}),
     # A party's status is computed again from the updates of both sides.
     "watch.Party": Policy(
-        dict.fromkeys([*people_status.COMPUTED, "similar_to_id", "taken_by_id", "taken_until"], keep_site)
+        dict.fromkeys([*people.COMPUTED, "similar_to_id", "taken_by_id", "taken_until"], keep_site)
         | {"since": _greatest, "size": _greatest, "instruction": _prefer_leaving, "zone_id": _greatest}
         | _site_wins("street number is_unlocated merged_into_id name name_key phones address"),
         is_duplicate_same=True,

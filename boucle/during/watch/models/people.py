@@ -12,6 +12,7 @@ from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
 
 USER = settings.AUTH_USER_MODEL
+COMPUTED = "status status_at source place expires_at rival headcount counts evacuated unanswered tried_at".split()
 
 
 class Party(models.Model):

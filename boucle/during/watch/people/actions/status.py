@@ -11,12 +11,12 @@ from django.db.models import Q, QuerySet
 from boucle.during.exchange.calls import actions as calls_actions
 from boucle.during.watch.enums import Instruction, PartyKind, PartyStatus, StatusSource
 from boucle.during.watch.models import Party, Room, StatusUpdate
+from boucle.during.watch.models.people import COMPUTED
 from boucle.during.watch.people import engine
 from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_insert, bulk_update
 from boucle.foundation.live import actions as live_actions
 
-COMPUTED = "status status_at source place expires_at rival headcount counts evacuated unanswered tried_at".split()
 CHUNK_SIZE = 2000
 DEFAULT_ROUND_HOURS = 24
 
