@@ -19,7 +19,7 @@ from boucle.during.exchange.needs.content import NEED_FIELDS, compute_deadline
 from boucle.during.exchange.policy.queries import is_auto_matchable
 from boucle.during.exchange.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, phones, text
+from boucle.foundation.core import clock, fast_select, phones, text
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
@@ -49,8 +49,9 @@ def submit_need(
       links to that page. If `follow` is None, no receipt is sent.
     """
     alarm = alarm or (content["text"] if detector.may_be_in_danger(content["text"]) else "")
+    is_known = _is_known_requester(contact, territory.country)
     with transaction.atomic():
-        duplicate = _find_duplicate_need(content, contact, territory.country)
+        duplicate = _find_duplicate_need(content, contact, territory.country) if is_known else None
         submission = lifecycle_actions.ProposalResult(duplicate.contribution, "", False) if duplicate else None
         submission = submission or _create_need(territory, content, contact, user, is_by_agent, form_key)
         need = submission.contribution.need
@@ -64,7 +65,8 @@ def submit_need(
             claim_need(need=need, user=user)
         if submission.is_new and contact.email and follow:
             notifications.send_receipt(contribution=submission.contribution, path=follow(submission.secret))
-    need.refresh_from_db()
+    if alarm:
+        need.refresh_from_db()
     if submission.is_new and not is_by_agent and is_auto_matchable(need):
         workflow.auto_match(need)
     return submission
@@ -182,7 +184,7 @@ def _create_need(
     form_key: UUID | None,
 ) -> lifecycle_actions.ProposalResult:
     # A form sent again after the Back button may hold new information, so only an identical form is ignored.
-    earlier = Contribution.objects.filter(form_key=form_key).first() if form_key else None
+    earlier = fast_select.get_by_unique_field(Contribution, "form_key", form_key) if form_key else None
     is_edited = earlier is not None and (
         earlier.kind != "need"
         or earlier.text != content["text"]
@@ -201,12 +203,18 @@ def _create_need(
     )
 
 
+def _is_known_requester(contact: lifecycle_actions.ContactDetails, country: str) -> bool:
+    """Return whether these details were given before. This spares most requests the slower search for a duplicate."""
+    if not contact.phone and not contact.email:
+        return False
+    stored = fast_select.select(Contact, "WHERE street = %s AND email = %s", contact.street, contact.email)
+    return phones.normalize(contact.phone, country) in (phones.normalize(each.phone, country) for each in stored)
+
+
 def _find_duplicate_need(
     content: dict[str, Any], contact: lifecycle_actions.ContactDetails, country: str
 ) -> Need | None:
     """Return the open need that this request duplicates, or None. The address and the deadline must be the same."""
-    if not contact.phone and not contact.email:
-        return None
     # A subquery, because joining every open need to its contacts is slow, and other writers wait meanwhile.
     ids = Contact.objects.filter(email=contact.email, street=contact.street).values("contribution")
     needs = (
@@ -224,7 +232,8 @@ def _has_contact(contribution: Contribution, contact: lifecycle_actions.ContactD
 
 
 def save_need_content(contribution: Contribution, content: dict[str, Any]) -> None:
-    need = Need.objects.filter(pk=contribution.pk).first() or Need(contribution=contribution)
+    need = fast_select.get_by_unique_field(Need, "contribution", contribution.pk) or Need()
+    need.contribution = contribution
     requested = need.due_on, need.due_time
     for name in NEED_FIELDS:
         if name in content:

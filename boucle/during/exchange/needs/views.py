@@ -80,7 +80,7 @@ class NeedPages(HelpPages):
             "need": row.need,
             "phone": find_help_phone(row.territory),
             "is_reachable": contact is not None and bool(contact.phone or contact.email),
-            "has_email": contact is not None and contact.letters.exists(),
+            "has_email": contact is not None and bool(contact.email) and contact.letters.exists(),
         }
         return super().render_receipt(request, made, {**context, **extra})
 
