@@ -81,6 +81,7 @@ def _register_background_tasks() -> None:
     from boucle.during.watch.alerts.actions import reminders
     from boucle.during.watch.closure.actions import retention
     from boucle.during.watch.shelters.actions import register
+    from boucle.during.watch.signals.actions import backlog
     from boucle.during.watch.signals.reporting import actions
     from boucle.during.watch.verification import actions as verification_actions
     from boucle.during.watch.verification.notices import actions as notices_actions
@@ -91,6 +92,7 @@ def _register_background_tasks() -> None:
     register_job(
         Job("reports of residents", actions.sync_after_transition, withdrawal_verbs, frozenset({"observation"}))
     )
+    register_periodic(PeriodicTask("ungrouped reports", 1, backlog.group_next_batch))
     register_periodic(PeriodicTask("withdrawn reports", MINUTE_SECONDS, actions.finish_withdrawals))
     register_periodic(PeriodicTask("photos of reports", DAY_SECONDS, actions.purge_photos, is_irreversible=True))
     register_periodic(PeriodicTask("contacts of reports", DAY_SECONDS, retention.update_retention_holds))

@@ -50,6 +50,8 @@ class Signal(models.Model):
     # Staff are notified at this time unless somebody acts first. Null only in situations that predate this column.
     attention_at = models.DateTimeField(null=True, blank=True)
     is_borderline = models.BooleanField(default=False)  # the danger detector nearly flagged one of its messages
+    # Set while it holds a single report that the worker has not compared with other signals yet.
+    ungrouped_since = models.DateTimeField(null=True, blank=True)
 
     last_seen_message: int | None = None  # set by views: the id of the newest message when the page was loaded
 
@@ -82,6 +84,9 @@ class Signal(models.Model):
                 name="signal_queue",
             ),
             models.Index(fields=["room", "rung", "-last_at"], name="signal_rung"),
+            models.Index(
+                fields=["ungrouped_since"], condition=Q(ungrouped_since__isnull=False), name="signal_ungrouped"
+            ),
         ]
 
     def __str__(self) -> str:

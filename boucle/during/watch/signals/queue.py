@@ -5,10 +5,11 @@ Signals follow the severities of `open_items.ranking`: emergencies, overdue sign
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from datetime import timedelta
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import Case, Count, Exists, OuterRef, Prefetch, Q, QuerySet, When
+from django.db.models import Case, Count, Exists, Min, OuterRef, Prefetch, Q, QuerySet, When
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch.enums import MessageCategory, Origin, Topic, Urgency, VerificationLevel
@@ -27,9 +28,11 @@ UNREAD_ORDER = ("-is_urgent", "-id")
 PAGE_SIZE = 25
 MAX_BESIDE = 10  # signals listed beside the open one
 MAX_UNREAD_IN_ROW = 4
+USUAL_GROUPING_DELAY = timedelta(seconds=10)
 DISMISSED = Q(reading=MessageCategory.NOISE, is_sorted=True) | Q(rung=VerificationLevel.DENIED)
 OPEN = Q(ended_at=None, merged_into=None) & ~DISMISSED
 UNREAD = Q(unread_since__isnull=False)
+UNGROUPED = Q(ungrouped_since__isnull=False)
 URGENT = Q(urgency=Urgency.HIGH)
 CLAIM_LABELS = {"nobody": _("nobody"), "me": _("me"), "somebody": _("somebody")}
 
@@ -126,6 +129,12 @@ def load_queue_page(room: Room, user: User, filters: Filters, page: int = 1) -> 
     )
     unclaimed = shown.filter(match_unclaimed()).count()
     return QueuePage(rows, counts, count, unclaimed, page, pages)
+
+
+def measure_backlog(room: Room) -> dict[str, Any] | None:
+    """Return the `count` of ungrouped reports and `since` when they have waited, or None if the worker keeps up."""
+    found = room.signals.filter(UNGROUPED, OPEN).aggregate(count=Count("id"), since=Min("ungrouped_since"))
+    return found if found["count"] and found["since"] <= clock.now() - USUAL_GROUPING_DELAY else None
 
 
 def prefetch_unread(limit: int) -> "Prefetch[Any]":

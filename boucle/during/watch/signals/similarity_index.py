@@ -29,7 +29,8 @@ def load_candidates(room: Room, all_features: Iterable[TextFeatures]) -> groupin
     postings: dict[str, set[int]] = defaultdict(set)
     for value, signal in keys.filter(value__in=rare).values_list("value", "signal_id"):
         postings[by_key[value]].add(signal)
-    signals = grouping.SignalIndex(room.signals.count(), frequencies, postings)
+    indexed = room.signals.filter(merged_into=None, ungrouped_since=None)
+    signals = grouping.SignalIndex(indexed.count(), frequencies, postings)
     likely = {signal for features in all_features for signal in signals.list_candidates(features)}
     _load_members(signals, likely)
     signals.denied = set(room.signals.filter(pk__in=likely, rung=VerificationLevel.DENIED).values_list("pk", flat=True))

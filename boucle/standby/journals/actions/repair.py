@@ -29,6 +29,7 @@ from boucle.during.watch.people.actions import status as people_status
 from boucle.during.watch.shelters.actions import publication, register
 from boucle.during.watch.shelters.queries import find_similar_stay
 from boucle.during.watch.signals.actions import attention, source_counts
+from boucle.during.watch.signals.reporting import actions as reporting_actions
 from boucle.during.watch.subscribers.actions import dispatch
 from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -111,9 +112,14 @@ def _repair_signal(signal: Signal, known_messages: int) -> None:
     If one side closed or merged the signal while the other got a new message, flag the message as new so that it is not
     buried. `known_messages` is the number of messages before the outage.
     """
+    signal.refresh_from_db()  # repairing a signal that was merged into it may have changed it
     has_news = signal.messages.count() != known_messages or signal.messages.filter(is_unread=True).exists()
     latest = signal.messages.order_by("is_unread", "id").last()
     merged, signal = signal, _resolve_merged_signal(signal)
+    if signal != merged:
+        signal.tasks.add(*merged.tasks.all())
+        if latest is None and merged.urgency > signal.urgency:  # raised on one side, merged on the other
+            latest = signal.messages.order_by("is_unread", "id").last()
     if latest is not None and (signal != merged or (has_news and not signal.is_open)):
         Message.objects.filter(signal=merged).update(signal=signal)
         _mark_as_new(latest, signal, merged.urgency)
@@ -132,6 +138,10 @@ def _reopen_corrected_messages(merge: Merge) -> None:
             signal = _resolve_merged_signal(Signal.objects.get(pk=message.signal_id))
             _mark_as_new(message, signal, Urgency.HIGH if message.is_urgent else signal.urgency)
             attention.recompute_unread_since(signal)
+    # If both sides grouped a report, the site kept its own message, without the laptop's correction.
+    for revised in _load_affected(merge, Contribution, {Revision: "contribution_id"}):
+        if revised.kind == "observation" and revised.erased_at is None:
+            reporting_actions.update_outdated_messages(revised)
 
 
 def _mark_as_new(message: Message, signal: Signal, urgency: int) -> None:

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from django.db import transaction
+from django.db import connection, transaction
 from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
@@ -20,6 +20,7 @@ from boucle.during.watch.signals.engine.grouping import SignalIndex
 from boucle.during.watch.signals.engine.tokenizer import TextFeatures
 from boucle.during.watch.verification import actions as verification_actions
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, phones
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.models import Contact, Contribution
@@ -29,6 +30,7 @@ from boucle.foundation.live import actions as live_actions
 BATCH_SIZE = 250  # messages per transaction, which bounds how long log writers wait
 # These messages come directly from a person. They always count as new, and are accepted even after closing.
 DIRECT_ORIGINS = (Origin.RESIDENT, Origin.PHONE, Origin.SMS, Origin.FIELD, Origin.LOG)
+UPDATED_FIELDS = ("first_at", "last_at", "place", "lat", "lon", *attention.FIELDS)  # when a message joins a signal
 
 
 @dataclass(frozen=True)
@@ -54,7 +56,6 @@ class MessageDraft:
 @dataclass(frozen=True)
 class AnalysedDraft:
     draft: MessageDraft
-    text: str
     classification: classifier.Classification
     features: TextFeatures
     place: GeocodedPlace | None
@@ -81,29 +82,60 @@ def ingest_messages(*, room: Room, drafts: Sequence[MessageDraft]) -> list[Messa
     return received
 
 
+def store_message(*, room: Room, draft: MessageDraft, classification: classifier.Classification) -> Message:
+    """Save a new message as a signal of its own, which staff see at once and `backlog` later locates and groups.
+
+    An emergency is grouped at once, since it may overturn a public denial. Call this inside a transaction, with a text
+    and a place that are already cleaned.
+    """
+    if draft.is_urgent or classification.urgency == Urgency.HIGH:
+        return _save_batch(room, [analyse_draft(room, draft, draft.text, classification)])[0]
+    if connection.features.has_select_for_update:  # so that message ids follow the order of commits
+        actions.lock_room(room)
+    now = clock.now()
+    signal = _build_signal(room, draft.text, classification, min(draft.said_at or now, now))
+    signal.place, signal.lat, signal.lon = draft.place, draft.lat, draft.lon
+    signal.messages_count, signal.voices, signal.ungrouped_since = 1, 1, now
+    attention.apply_new_information(signal, classification, draft.origin)
+    core_actions.bulk_insert([signal])
+    message = _build_message(room, draft, classification, signal, Placement(signal.pk, None, is_news=True))
+    core_actions.bulk_insert([message])
+    live_actions.broadcast(room.channel, what="signal", id=signal.pk, count=1)
+    return message
+
+
+def analyse_draft(
+    room: Room, draft: MessageDraft, text: str, classification: classifier.Classification
+) -> AnalysedDraft:
+    """Geocode a classified draft and extract its features. `text` is its cleaned text."""
+    place_text = core_text.clean_line(draft.place)[:200]
+    if draft.lat is not None and draft.lon is not None:
+        place: GeocodedPlace | None = GeocodedPlace(place_text, draft.lat, draft.lon, is_exact=True)
+    elif place_text:
+        place = classifier.geocode_place_field(place_text, room.situation.territory)
+    else:
+        place = classifier.geocode_text(text, room.situation.territory)
+    lat, lon = (place.lat, place.lon) if place and place.is_exact else (None, None)
+    classification = classification.as_emergency() if draft.is_urgent else classification
+    is_urgent = classification.urgency == Urgency.HIGH
+    features = similarity_index.extract_features(
+        text, draft.origin, place_text, lat, lon, classification.reading, is_urgent=is_urgent
+    )
+    return AnalysedDraft(replace(draft, text=text, place=place_text, lat=lat, lon=lon), classification, features, place)
+
+
+def fill_signal_location(signal: Signal, item: AnalysedDraft) -> None:
+    signal.place = signal.place or item.draft.place or (item.place.name[:200] if item.place else "")
+    if signal.lat is None and item.place:
+        signal.lat, signal.lon = item.place.lat, item.place.lon
+
+
 def _analyse_drafts(room: Room, drafts: Sequence[MessageDraft]) -> list[AnalysedDraft]:
     """Classify and geocode the drafts. This is the slowest step, so it runs before the room is locked."""
-    cleaned_texts = [core_text.clean(draft.text)[:4000] or _("Photo with no text") for draft in drafts]
-    items = []
-    for draft, text, classification in zip(
-        drafts, cleaned_texts, classifier.classify_with_danger(cleaned_texts), strict=True
-    ):
-        place_text = core_text.clean_line(draft.place)[:200]
-        if draft.lat is not None and draft.lon is not None:
-            place: GeocodedPlace | None = GeocodedPlace(place_text, draft.lat, draft.lon, is_exact=True)
-        elif place_text:
-            place = classifier.geocode_place_field(place_text, room.situation.territory)
-        else:
-            place = classifier.geocode_text(text, room.situation.territory)
-        lat, lon = (place.lat, place.lon) if place and place.is_exact else (None, None)
-        classification = classification.as_emergency() if draft.is_urgent else classification
-        is_urgent = classification.urgency == Urgency.HIGH
-        features = similarity_index.extract_features(
-            text, draft.origin, place_text, lat, lon, classification.reading, is_urgent=is_urgent
-        )
-        located = replace(draft, place=place_text, lat=lat, lon=lon)
-        items.append(AnalysedDraft(located, text, classification, features, place))
-    return items
+    texts = [core_text.clean(draft.text)[:4000] or _("Photo with no text") for draft in drafts]
+    return [
+        analyse_draft(room, *each) for each in zip(drafts, texts, classifier.classify_with_danger(texts), strict=True)
+    ]
 
 
 @transaction.atomic
@@ -134,7 +166,7 @@ def _create_messages(room: Room, items: list[AnalysedDraft]) -> list[Message]:
     placements = [_assign_signal(candidates, number, item) for number, item in enumerate(items, 1)]
     signals = _save_signals(room, items, placements)
     messages = Message.objects.bulk_create(
-        _build_message(room, item, signals[placement.signal], placement)
+        _build_message(room, item.draft, item.classification, signals[placement.signal], placement)
         for item, placement in zip(items, placements, strict=True)
     )
     duplicates = []
@@ -179,40 +211,36 @@ def _save_signals(room: Room, items: list[AnalysedDraft], placements: list[Place
     for placement, item in zip(placements, items, strict=True):
         said_at = min(item.draft.said_at or clock.now(), clock.now())
         if placement.signal not in signals:
-            signals[placement.signal] = _build_signal(room, item, said_at)
+            signals[placement.signal] = _build_signal(room, item.draft.text, item.classification, said_at)
         signal = signals[placement.signal]
         signal.room = room
         signal.first_at, signal.last_at = min(signal.first_at, said_at), max(signal.last_at, said_at)
-        _fill_signal_location(signal, item)
+        fill_signal_location(signal, item)
         if placement.is_news:
             attention.apply_new_information(signal, item.classification, item.draft.origin)
     for signal in existing:  # several times faster than `bulk_update`, which builds a CASE per field
-        signal.save(update_fields=["first_at", "last_at", "place", "lat", "lon", *attention.FIELDS])
+        signal.save(update_fields=UPDATED_FIELDS)
     Signal.objects.bulk_create(signal for number, signal in signals.items() if number < 0)
     return signals
 
 
-def _build_signal(room: Room, item: AnalysedDraft, said_at: datetime) -> Signal:
+def _build_signal(room: Room, text: str, classification: classifier.Classification, said_at: datetime) -> Signal:
     return Signal(
         room=room,
-        title=similarity_index.build_title(item.text),
-        topic=item.classification.topic,
-        reading=item.classification.reading,
-        urgency=item.classification.urgency,
-        certainty=item.classification.certainty,
+        title=similarity_index.build_title(text),
+        topic=classification.topic,
+        reading=classification.reading,
+        urgency=classification.urgency,
+        certainty=classification.certainty,
         first_at=said_at,
         last_at=said_at,
     )
 
 
-def _fill_signal_location(signal: Signal, item: AnalysedDraft) -> None:
-    signal.place = signal.place or item.draft.place or (item.place.name[:200] if item.place else "")
-    if signal.lat is None and item.place:
-        signal.lat, signal.lon = item.place.lat, item.place.lon
-
-
-def _build_message(room: Room, item: AnalysedDraft, signal: Signal, placement: Placement) -> Message:
-    draft, duplicate_of, now = item.draft, placement.duplicate_of, clock.now()
+def _build_message(
+    room: Room, draft: MessageDraft, classification: classifier.Classification, signal: Signal, placement: Placement
+) -> Message:
+    duplicate_of, now = placement.duplicate_of, clock.now()
     return Message(
         room=room,
         signal=signal,
@@ -220,7 +248,7 @@ def _build_message(room: Room, item: AnalysedDraft, signal: Signal, placement: P
         source=draft.source,
         contribution=draft.contribution,
         external_id=draft.external_id,
-        text=item.text,
+        text=draft.text,
         author=_hash_author(room, draft.author),
         contact=draft.contact,
         entered_by=draft.entered_by,
@@ -233,7 +261,7 @@ def _build_message(room: Room, item: AnalysedDraft, signal: Signal, placement: P
         copies_id=duplicate_of if duplicate_of and duplicate_of > 0 else None,
         photo=draft.photo,
         is_unread=placement.is_news,
-        is_urgent=item.classification.urgency == Urgency.HIGH,
+        is_urgent=classification.urgency == Urgency.HIGH,
     )
 
 

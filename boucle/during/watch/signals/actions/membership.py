@@ -156,7 +156,8 @@ def _refresh_signals(signals: list[Signal], *, former_text: str = "") -> None:
         elif former_text and signal.title == similarity_index.build_title(former_text):
             signal.title = similarity_index.build_title(originals[0].text)
             signal.place, signal.lat, signal.lon = originals[0].place, originals[0].lat, originals[0].lon
-        signal.save(update_fields=["title", "place", "lat", "lon", "ended_at"])
+        signal.ungrouped_since = None
+        signal.save(update_fields=["title", "place", "lat", "lon", "ended_at", "ungrouped_since"])
         attention.recompute_unread_since(signal)
         SimilarityKey.objects.filter(signal=signal).delete()
         all_features = [similarity_index.extract_message_features(message) for message in originals]

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from boucle.during.watch import actions
 from boucle.during.watch.classification import classifier
 from boucle.during.watch.enums import Origin
-from boucle.during.watch.models import Message, Observation, Signal
+from boucle.during.watch.models import Message, Observation, Room, Signal
 from boucle.during.watch.signals import queue, similarity_index
 from boucle.during.watch.signals.actions import ingest, membership
 from boucle.foundation.accounts import queries as accounts_queries
@@ -54,12 +54,12 @@ def submit_observation(
     - `home` is the territory whose form was used. `crisis` is the id of the situation that the author chose.
     """
     situation = _choose_situation(territory, home or territory, content, crisis)
-    content = {**content, "topic": classifier.classify_texts([content["text"]])[0].topic}
+    classification = classifier.classify_with_danger([content["text"]])[0]
     with transaction.atomic():
         proposed = lifecycle_actions.propose(
             kind="observation",
             territory=territory,
-            content=content,
+            content={**content, "topic": classification.topic},
             by=rules.Principal(user=user),
             situation=None if situation.is_closed else situation,
             contact=contact,
@@ -68,7 +68,8 @@ def submit_observation(
         if proposed.is_new:
             if photo is not None:
                 Observation.objects.filter(pk=proposed.contribution.pk).update(photo=photo.image)
-            _ingest_observation(proposed.contribution, situation, contact.phone or contact.email or author, is_urgent)
+            draft = _build_draft(proposed.contribution, situation, contact.phone or contact.email or author, is_urgent)
+            ingest.store_message(room=actions.get_or_create_room(situation), draft=draft, classification=classification)
     if proposed.is_new and contact.email:
         messages_actions.send_receipt(contribution=proposed.contribution, path=follow(proposed.secret))
     return proposed
@@ -128,18 +129,18 @@ def is_crisis_only_elsewhere(territory: Territory, home: Territory) -> bool:
     Return False if no member is responsible for `territory`. In that case, only the staff of the other crisis can read
     the report.
     """
-    situation = find_receiving_situation(territory, home)
-    if situation is None or territory == home or territories_queries.is_within(territory.pk, situation.territory_id):
+    situation = None if territory == home else find_receiving_situation(territory, home)
+    if situation is None or territories_queries.is_within(territory.pk, situation.territory_id):
         return False
     return Scope.objects.filter(
         accounts_queries.match_covering(territory.pk, None), can_see=True, user__is_active=True
     ).exists()
 
 
-def _ingest_observation(
+def _build_draft(
     contribution: Contribution, situation: Situation, author: str = "", is_urgent: bool = False
-) -> Message:
-    draft = ingest.MessageDraft(
+) -> ingest.MessageDraft:
+    return ingest.MessageDraft(
         text=contribution.text,
         origin=Origin.RESIDENT,
         said_at=min(contribution.created_at, clock.acted_at()),
@@ -151,13 +152,12 @@ def _ingest_observation(
         contribution=contribution,
         is_urgent=is_urgent,
     )
-    return ingest.ingest_messages(room=actions.get_or_create_room(situation), drafts=[draft])[0]
 
 
 def _format_place(contribution: Contribution, situation: Situation) -> str:
     commune = contribution.territory.name
     is_known = contribution.territory_id == situation.territory_id or commune in contribution.address
-    return ", ".join(filter(None, [contribution.address, "" if is_known else commune]))
+    return ", ".join(filter(None, [contribution.address, "" if is_known else commune]))[:200]
 
 
 @transaction.atomic
@@ -173,15 +173,22 @@ def correct_observation(
     revised = lifecycle_actions.revise(contribution=contribution, content=content, by=by, seen=seen)
     if photo is not None:
         Observation.objects.filter(pk=contribution.pk).update(photo=photo.image)
-    for message in contribution.messages.select_related("room__situation"):
-        membership.correct_message(
-            message=message,
-            text=revised.text,
-            place=_format_place(revised, message.room.situation),
-            lat=revised.lat,
-            lon=revised.lon,
-            is_urgent=is_urgent,
-        )
+    for message in _lock_messages(contribution).select_related("room__situation"):
+        _correct_message(message, revised, is_urgent=is_urgent)
+
+
+def update_outdated_messages(contribution: Contribution) -> None:
+    """Apply to a report's messages a correction that they missed. Call this inside a transaction."""
+    for message in _lock_messages(contribution).select_related("room__situation"):
+        if (message.text, message.place) != (contribution.text, _format_place(contribution, message.room.situation)):
+            _correct_message(message, contribution, is_urgent=False)
+
+
+def _correct_message(message: Message, report: Contribution, *, is_urgent: bool) -> None:
+    place = _format_place(report, message.room.situation)
+    membership.correct_message(
+        message=message, text=report.text, place=place, lat=report.lat, lon=report.lon, is_urgent=is_urgent
+    )
 
 
 def sync_after_transition(transition_id: int) -> None:
@@ -192,7 +199,8 @@ def sync_after_transition(transition_id: int) -> None:
         place = contribution.territory
         situation = contribution.situation or find_receiving_situation(place, place)
         if contribution.erased_at is None and not contribution.messages.exists() and situation is not None:
-            _ingest_observation(contribution, situation)
+            room = actions.get_or_create_room(situation)
+            ingest.ingest_messages(room=room, drafts=[_build_draft(contribution, situation)])
     elif not is_open_emergency(contribution):
         delete_observation_messages(contribution)
 
@@ -225,8 +233,16 @@ def finish_withdrawals() -> int:
     return len(checked)
 
 
+@transaction.atomic
 def delete_observation_messages(contribution: Contribution) -> None:
-    membership.delete_messages(contribution.messages.all())
+    membership.delete_messages(_lock_messages(contribution))
+
+
+def _lock_messages(contribution: Contribution) -> QuerySet[Message]:
+    """Return a report's messages once their rooms are locked, since grouping may replace them until then."""
+    for room in Room.objects.filter(messages__contribution=contribution):
+        actions.lock_room(room)
+    return contribution.messages.all()
 
 
 def purge_photos() -> int:
@@ -238,6 +254,7 @@ def purge_photos() -> int:
 
 
 def save_observation_content(contribution: Contribution, content: dict[str, Any]) -> None:
-    observation = Observation.objects.filter(pk=contribution.pk).first() or Observation(contribution=contribution)
+    observation = fast_select.get_by_unique_field(Observation, "contribution", contribution.pk)
+    observation = observation or Observation(contribution=contribution)
     observation.topic = content.get("topic", observation.topic)
     observation.save(force_insert=observation._state.adding)

@@ -33,6 +33,7 @@ from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
 
 
 class ReportPages(ContributionPages):
@@ -123,8 +124,7 @@ def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
         "back": reverse("exchange:start", args=[territories_queries.find_nearest_open(place).slug]),
         "back_label": _("Help one another"),
     }
-    inside = list_open_situations().filter(territory__outward__outside=place)
-    is_open = situations_queries.get_current_situation(place) is not None or inside.exists()
+    is_open = situations_queries.get_current_situation(place) is not None or _has_situation_inside(place)
     if not is_open and (request.method != "POST" or actions.find_receiving_situation(place, place) is None):
         context |= {"place": place, "text": request.POST.get("text", "")}
         return layout.render_page(request, "watch/reporting/no_crisis.html", context)
@@ -151,6 +151,10 @@ def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
         )
 
     return PAGES.handle_proposal(request, form, write, context)
+
+
+def _has_situation_inside(place: Territory) -> bool:
+    return list_open_situations().filter(territory__outward__outside=place).exists()
 
 
 def _submit_as_help_request(request: HttpRequest, form: ReportForm, context: dict[str, Any]) -> HttpResponse:

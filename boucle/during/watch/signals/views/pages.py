@@ -44,6 +44,7 @@ def _build_queue_context(request: HttpRequest, ctx: RoomContext) -> dict[str, An
     query_string = filters.to_query_string()
     return {
         "queue": page,
+        "backlog": queue.measure_backlog(ctx.room),
         "elsewhere": queue.count_waiting_elsewhere(ctx.room),
         "last_message": last_message,
         "max_unread": queue.MAX_UNREAD_IN_ROW,
