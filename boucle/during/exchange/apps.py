@@ -41,6 +41,7 @@ class ExchangeConfig(AppConfig):
         registry.register_periodic(
             registry.PeriodicTask("neighbours", CHECK_INTERVAL_SECONDS, periodic.process_matches)
         )
+        registry.register_periodic(registry.PeriodicTask("new needs", 5, periodic.match_new_needs))
         registry.register_periodic(
             registry.PeriodicTask("help erasure", CHECK_INTERVAL_SECONDS, erasure.run_pending_erasures)
         )

@@ -17,7 +17,7 @@ CRISIS_TASKS = {
     *("letters", "outgoing SMS", "incoming SMS", "SMS problems", "call-outs", "injects", "neighbours"),
     *("alert recipients", "alert notifications", "alert call lists", "expired alert messages", "ends of alerts"),
     *("new emergencies", "unattended items", "danger model", "forgotten checks", "withdrawn reports", "open spans"),
-    "ungrouped reports",
+    *("ungrouped reports", "new needs"),
 }
 SYNC_TASK = "standby copy"
 REFRESH_SECONDS, RETRY_SECONDS = 300, 30

@@ -106,6 +106,7 @@ def test_emergencies_and_possible_spam_are_never_matched_automatically(place: Te
     helper, _ = exchange_factories.offer(place)
     ask(place, **{**CALM, "text": GRAVE})
     ask(place, **CALM, website="spam")
+    periodic.match_new_needs()
     periodic.process_matches()
     assert not Match.objects.exists()
     assert [item.status for item in exchange_factories.items("need")] == ["danger possible", "à vérifier"]

@@ -292,6 +292,7 @@ def test_a_territory_sets_trust_levels_and_automatically_matched_themes(place: T
     assert len(candidates.list_candidates(careful)) == 2
     workflow.close_need(careful, Stage.MET)
     need, _secret = exchange_factories.need(place, "Un repas pour ce soir")
+    periodic.match_new_needs()
     match = need.matches.get()
     assert (match.offer, match.proposed_by) == (first, None)
     workflow.answer_match(match=match, is_helper=True, agrees=False)
@@ -305,6 +306,8 @@ def test_where_a_problem_was_reported_nobody_is_asked_without_a_dispatcher(place
     read(client, f"/t/{place.slug}/neighbours/board/rules/", **typed)
     exchange_factories.offer(place)
     need, _secret = exchange_factories.need(place)
+    assert not need.matches.exists(), "the worker searches, not the request"
+    assert [periodic.match_new_needs(), periodic.match_new_needs()] == [1, 0]
     match = need.matches.get()
     for is_helper in (True, False):
         workflow.answer_match(match=match, is_helper=is_helper, agrees=True)

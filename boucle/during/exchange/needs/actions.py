@@ -16,7 +16,6 @@ from boucle.during.exchange.matching import identity
 from boucle.during.exchange.matching.actions import notifications, workflow
 from boucle.during.exchange.models import Need
 from boucle.during.exchange.needs.content import NEED_FIELDS, compute_deadline
-from boucle.during.exchange.policy.queries import is_auto_matchable
 from boucle.during.exchange.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, fast_select, phones, text
@@ -41,7 +40,7 @@ def submit_need(
     alarm: str = "",
     needs_review: bool = False,
 ) -> lifecycle_actions.ProposalResult:
-    """Create a need, and match it at once if the territory's rules allow. For a duplicate, return the existing need.
+    """Create a need. For a duplicate, return the existing need.
 
     - `is_by_agent` is true if staff entered the need for a caller.
     - `alarm` is any text in which the form detected danger. `needs_review` marks possible spam.
@@ -67,8 +66,6 @@ def submit_need(
             notifications.send_receipt(contribution=submission.contribution, path=follow(submission.secret))
     if alarm:
         need.refresh_from_db()
-    if submission.is_new and not is_by_agent and is_auto_matchable(need):
-        workflow.auto_match(need)
     return submission
 
 

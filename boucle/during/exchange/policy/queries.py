@@ -98,14 +98,18 @@ def list_auto_matchable() -> list[Need]:
 
     The batch is random. Otherwise the same unmatchable needs would fill it every time.
     """
-    waiting = select_open_needs().filter(
+    needs = select_for_auto_matching().select_related("contribution__territory").order_by("?")[:BATCH_SIZE]
+    return [need for need in needs if is_auto_matchable(need)]
+
+
+def select_for_auto_matching() -> QuerySet[Need]:
+    """Return the waiting needs for which `is_auto_matchable` may be true."""
+    return select_open_needs().filter(
         stage=Stage.WAITING,
         urgent_since=None,
         needs_review=False,
         contribution__theme__in=HelpRules.themes.through.objects.values("theme"),
     )
-    needs = waiting.select_related("contribution__territory").order_by("?")[:BATCH_SIZE]
-    return [need for need in needs if is_auto_matchable(need)]
 
 
 def is_auto_matchable(need: Need) -> bool:

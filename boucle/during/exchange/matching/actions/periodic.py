@@ -1,6 +1,7 @@
 """Periodic task on matches: send reminders, expire proposals, ask for outcomes, match automatically and purge data."""
 
 from datetime import date, timedelta
+from uuid import UUID
 
 from django.db import transaction
 from django.db.models import Q
@@ -9,17 +10,35 @@ from django.utils.translation import gettext as _
 from boucle.during.exchange.enums import ACTIVE_STATUSES, Event, MatchStatus, Stage
 from boucle.during.exchange.matching.actions import notifications, workflow
 from boucle.during.exchange.models import CircleNote, Match, Note, Notification, SuspendedContact
-from boucle.during.exchange.policy.queries import list_auto_matchable
+from boucle.during.exchange.policy import queries as policy_queries
 from boucle.during.exchange.queries.callbacks import select_callbacks
 from boucle.during.exchange.queries.needs import select_open_needs
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions.contact import compute_retention_date
+from boucle.foundation.lifecycle.enums import Origin
 from boucle.foundation.lifecycle.models import Contact
 
 REMINDER_BEFORE = timedelta(days=1)
 FOLLOW_UP_TIMEOUT = timedelta(days=3)
 NOTE_RETENTION, CIRCLE_NOTE_RETENTION = timedelta(days=30), timedelta(days=60)
 SUSPENSION_RETENTION = timedelta(days=3 * 365)
+NEW_FOR, NEW_BATCH_SIZE = timedelta(minutes=5), 20
+_tried: set[UUID] = set()  # lost on restart, after which the new needs are only tried once more
+
+
+def match_new_needs() -> int:
+    """Look once for a volunteer for each need that a resident has just sent. `process_matches` tries again later."""
+    new = policy_queries.select_for_auto_matching().filter(
+        contribution__origin=Origin.FORM, contribution__created_at__gt=clock.now() - NEW_FOR
+    )
+    uids = list(new.values_list("contribution__uid", flat=True))
+    _tried.intersection_update(uids)
+    batch = [uid for uid in uids if uid not in _tried][:NEW_BATCH_SIZE]
+    _tried.update(batch)
+    for need in new.filter(contribution__uid__in=batch) if batch else ():
+        if policy_queries.is_auto_matchable(need):
+            workflow.auto_match(need)
+    return len(batch)
 
 
 def process_matches() -> int:
@@ -28,7 +47,7 @@ def process_matches() -> int:
     )
     matches = Match.objects.filter(is_due, is_reported=False, offer__suspended_at=None).select_related("need")
     moved = sum(_advance_match(match) for match in matches)
-    asked = sum(workflow.auto_match(need) is not None for need in list_auto_matchable())
+    asked = sum(workflow.auto_match(need) is not None for need in policy_queries.list_auto_matchable())
     _notify_overdue()
     notifications.reword_undelivered(Notification.objects.all())  # a deadline may have passed
     return moved + asked + _update_contact_retention() + _purge_expired()
