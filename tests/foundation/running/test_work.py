@@ -49,6 +49,20 @@ def test_a_worker_with_an_untrusted_clock_pauses(monkeypatch: pytest.MonkeyPatch
     assert scheduler.compute_sleep() > 10
 
 
+def test_a_poll_that_is_not_due_wakes_the_worker_only_after_a_change(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(registry, "PERIODIC_TASKS", {})
+    monkeypatch.setattr(scheduler, "pending_polls", set())
+    monkeypatch.setattr(scheduler, "not_before", {})
+    monkeypatch.setattr(wakeup, "get_data_version", lambda: (0, 1))
+    registry.register_periodic(registry.PeriodicTask("bells", 5, lambda: None))
+    scheduler.run_cycle()
+    scheduler.run_cycle()
+    assert scheduler.compute_sleep() == scheduler.MAX_SLEEP_SECONDS
+    monkeypatch.setattr(wakeup, "get_data_version", lambda: (0, 2))
+    scheduler.run_cycle()
+    assert scheduler.compute_sleep() <= 5
+
+
 def test_urls_are_loaded_before_a_transaction_needs_them() -> None:
     code = """
 import sys, django

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 
 from django.db import InterfaceError, OperationalError
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import jobs, registry
 from boucle.foundation.running.actions import clock_guard
 from boucle.foundation.running.models import Heartbeat
@@ -26,21 +26,32 @@ INTERACTIVE_SECONDS = 5
 RETRY_DELAY_SECONDS = 600
 
 not_before: dict[str, float] = {}  # poll name → next allowed run, in monotonic time
-pending_polls: set[str] = set()  # polls that found work or were woken too early
+pending_polls: set[str] = set()  # polls that found work or were woken too early by a change
+# The data version at the start of the last cycle. Empty after work, since a connection's own commits do not change it.
+seen_version: set[tuple[int, int]] = set()
 
 
 def run_cycle() -> int:
-    return jobs.process_outbox() + _run_due_tasks(registry.PERIODIC_TASKS.values())
+    return _run_outbox_and_tasks(registry.PERIODIC_TASKS.values())
 
 
 def run_main_cycle() -> int:
     """Process the outbox, then the due periodic tasks that have no thread of their own."""
-    return jobs.process_outbox() + _run_due_tasks(
-        periodic for periodic in registry.PERIODIC_TASKS.values() if not periodic.threads
-    )
+    return _run_outbox_and_tasks(periodic for periodic in registry.PERIODIC_TASKS.values() if not periodic.threads)
 
 
-def _run_due_tasks(tasks: Iterable[registry.PeriodicTask]) -> int:
+def _run_outbox_and_tasks(tasks: Iterable[registry.PeriodicTask]) -> int:
+    version = wakeup.get_data_version()
+    has_changed = version not in seen_version
+    seen_version.clear()
+    done = jobs.process_outbox()
+    done += _run_due_tasks(tasks, has_changed=has_changed or done > 0)
+    if not done:
+        seen_version.add(version)
+    return done
+
+
+def _run_due_tasks(tasks: Iterable[registry.PeriodicTask], *, has_changed: bool) -> int:
     """Run the due tasks and return how many did work. Irreversible tasks are skipped after a clock jump."""
     heartbeats = dict(Heartbeat.objects.values_list("name", "at"))
     is_clock_trusted = clock_guard.update_trusted_time(heartbeats.get(health.CLOCK_HEARTBEAT))
@@ -51,7 +62,7 @@ def _run_due_tasks(tasks: Iterable[registry.PeriodicTask]) -> int:
             # Otherwise the worker would loop without sleeping until the clock is confirmed.
             pending_polls.discard(periodic.name)
             continue
-        if _claim_if_due(periodic, heartbeats.get(periodic.name)) and run_task(periodic):
+        if _claim_if_due(periodic, heartbeats.get(periodic.name), has_changed=has_changed) and run_task(periodic):
             done += 1
             if periodic.seconds < POLL_THRESHOLD_SECONDS:
                 pending_polls.add(periodic.name)
@@ -66,11 +77,12 @@ def run_threaded_task(periodic: registry.PeriodicTask) -> int:
     return run_task(periodic)
 
 
-def _claim_if_due(periodic: registry.PeriodicTask, last: datetime | None) -> bool:
+def _claim_if_due(periodic: registry.PeriodicTask, last: datetime | None, *, has_changed: bool) -> bool:
     if periodic.seconds >= POLL_THRESHOLD_SECONDS:
         return _claim_run(periodic.name, timedelta(seconds=periodic.seconds), last)
     if time.monotonic() < not_before.get(periodic.name, 0):
-        pending_polls.add(periodic.name)
+        if has_changed:  # otherwise polls of different periods would keep waking each other
+            pending_polls.add(periodic.name)
         return False
     pending_polls.discard(periodic.name)
     not_before[periodic.name] = time.monotonic() + periodic.seconds
