@@ -29,9 +29,11 @@ READERS, ARRIVAL_SECONDS = 5000, 30
 READ_PAUSE_SECONDS = (20, 28)  # the server closes a connection that is idle for 30 s
 STAFF, STAFF_PAUSE_SECONDS = 20, 5
 SUBSCRIBERS = 100_000
+EMERGENCY_EVERY = 50  # forms
 TIMEOUT_SECONDS = 60
 PROFILED = 6  # requests of each type
-MAX_STAFF_P99_SECONDS, MAX_MEMORY_MIB = 1, 1024
+MAX_P99_SECONDS = {"reader": 0.25, "staff": 1, "form": 2, "emergency": 2}
+MAX_MEMORY_MIB = 1024
 CSRF_TOKEN = "b" * 32
 HIDDEN_FIELD = re.compile(r'<input type="hidden" name="(\w+)" value="([^"]*)"')
 Stream = tuple[asyncio.StreamReader, asyncio.StreamWriter]
@@ -89,16 +91,17 @@ class Night:
         url = f"/t/{self.slug}/" + ("neighbours/ask/" if number % 3 == 0 else "report/")
         visitor = {"X-Forwarded-For": f"10.{number // 256 % 256}.{number % 256}.1", "Cookie": f"csrftoken={CSRF_TOKEN}"}
         stream = await self.connect()
-        if page := await self.request("resident", stream, url, None, **visitor):
+        if page := await self.request("blank form", stream, url, None, **visitor):
             await asyncio.sleep(4)
+            who = "form" if number % EMERGENCY_EVERY else "emergency"
             form = dict(HIDDEN_FIELD.findall(page)) | {
                 "text": " ".join(self.rng.sample(ground.PHRASES, 2)),
                 "address": f"{number % 90 + 1} rue du Lac",
                 "phone": f"06399{number:05}",
-                "in_danger": "no",
+                "in_danger": "yes" if who == "emergency" else "no",
                 "theme": "manger",
             }
-            if await self.request("resident", stream, url, form, **visitor) is not None:
+            if await self.request(who, stream, url, form, **visitor) is not None:
                 self.acknowledged.add(form["key"])
         stream[1].close()
 
@@ -178,7 +181,7 @@ def _report(night: Night, memory: float, sent: int) -> None:
     results = {
         f"errors: {dict(night.errors) or 0}, target 0": not night.errors,
         f"{len(night.acknowledged)} forms acknowledged, {lost} lost, target 0": not lost,
-        f"staff p99 {p99['staff']:.2f} s, target {MAX_STAFF_P99_SECONDS} s": p99["staff"] < MAX_STAFF_P99_SECONDS,
+        **{f"{who} p99, target {limit} s": p99[who] < limit for who, limit in MAX_P99_SECONDS.items()},
         f"memory {memory:.0f} MiB, target {MAX_MEMORY_MIB}": memory <= MAX_MEMORY_MIB,
         f"{sent} SMS of the alert sent meanwhile": sent > 0,
     }

@@ -24,7 +24,7 @@ class Site:
 
     def application(self, environ, start):
         self.seen.append(environ)
-        if environ["REQUEST_METHOD"] == "POST":
+        if environ["PATH_INFO"] == "/form/":
             assert self.release.wait(TIMEOUT)
         public = [(cache_control.CACHE_HEADER, "0.0.60"), ("Cache-Control", "public")] * (environ["PATH_INFO"] == "/")
         start("200 OK", [("Content-Type", "text/plain"), *public])
@@ -119,6 +119,34 @@ def test_past_the_limit_a_form_is_refused_with_112_and_can_be_sent_again(site, m
     page = read_main(body.decode())
     assert status == 503 and page.get("link", "112")["href"] == "tel:112" and page.get("button", "Renvoyer")
     assert page.node.forms[0].form_values() == [("text", text)] and b"mot de passe" not in sign_in
+
+
+@pytest.mark.parametrize("body", [b"text=a&in_danger=yes", b'--b\r\nname="in_danger"\r\n\r\nyes\r\n--b--'])
+def test_a_declared_emergency_passes_a_queue_that_refuses_other_forms(site, body):
+    async def night():
+        forms = await site.fill_forms()
+        site.router.forms.mean_seconds = router.MAX_WAIT_SECONDS
+        answers = [await site.request("/report/", [each]) for each in (body, b"in_danger=no")]
+        site.release.set()
+        await asyncio.gather(*forms)
+        return [status for status, _body in answers]
+
+    assert asyncio.run(night()) == [200, 503]
+
+
+def test_under_pressure_a_slow_request_does_not_hold_up_its_pool(site):
+    site.router.pages = bridge.Pool("pages", site.application, threads=2)
+    site.router.pages.is_pressed = lambda: True
+
+    async def night():
+        slow = asyncio.create_task(site.request("/form/"))
+        while not site.seen:
+            await asyncio.sleep(0)
+        assert await site.request("/other/") == (200, b"first") and not slow.done()
+        site.release.set()
+        await slow
+
+    asyncio.run(night())
 
 
 def test_a_large_upload_arrives_whole_and_headers_cannot_be_disguised(site, monkeypatch):

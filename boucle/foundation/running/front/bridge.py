@@ -7,6 +7,7 @@ import asyncio
 import io
 import logging
 import sys
+from collections import deque
 from collections.abc import Awaitable, Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
@@ -23,6 +24,8 @@ Send = Callable[[Message], Awaitable[None]]
 MAX_PREFETCHED_BYTES = 16 * 1024 * 1024  # read before taking a thread, so that a slow phone holds none
 MAX_BYTES_IN_MEMORY = 256 * 1024
 BLOCK_BYTES = 64 * 1024
+MAX_COUNTED_SECONDS = 2.0
+SLOW_SECONDS = 0.5
 
 logger = logging.getLogger("boucle.requests")
 
@@ -71,6 +74,11 @@ class Body(io.RawIOBase):
             self.has_more, self.is_cut = message.get("more_body", False), message["type"] == "http.disconnect"
         self.file.seek(0)
 
+    def peek(self, size: int) -> bytes:
+        start: bytes = self.file.read(size)
+        self.file.seek(0)
+        return start
+
     def readable(self) -> bool:
         return True
 
@@ -116,25 +124,55 @@ class Response:
 
 
 class Pool:
-    """Threads for one kind of request. Its counts are only changed on the event loop."""
+    """Threads for one kind of request. Its counts are only changed on the event loop.
+
+    Threads share one processor and one write lock, so more of them only slow each other down. While `is_pressed`, the
+    pool therefore runs one request at a time, and starts another only beside a slow one.
+    """
 
     def __init__(self, name: str, application: Application, threads: int) -> None:
-        self.application, self.threads, self.active = application, threads, 0
+        self.application, self.threads = application, threads
+        self.is_pressed: Callable[[], bool] = lambda: False
         self.executor = ThreadPoolExecutor(threads, thread_name_prefix=name)
+        self.queue: deque[asyncio.Future[None]] = deque()
+        self.running, self.mean_seconds, self.started_at = 0, 0.0, 0.0
+        self.timer: asyncio.TimerHandle | None = None
 
     @property
     def waiting(self) -> int:
-        return max(0, self.active - self.threads)
+        return len(self.queue)
+
+    @property
+    def expected_wait(self) -> float:
+        return self.waiting * self.mean_seconds / max(1, self.running)
 
     async def serve(self, environ: dict[str, Any], response: Response) -> None:
         loop = asyncio.get_running_loop()
-        self.active += 1
+        self.queue.append(turn := loop.create_future())
+        self._start_next()
         try:
+            await turn
+            started = loop.time()
             await loop.run_in_executor(self.executor, self._run, environ, response, loop)
+            # Capped, so that one long download does not look like an overload.
+            self.mean_seconds += (min(loop.time() - started, MAX_COUNTED_SECONDS) - self.mean_seconds) / 10
         finally:
-            self.active -= 1
+            self.running -= not turn.cancelled()
+            self._start_next()
         if not response.is_abandoned:
             await response.flush()
+
+    def _start_next(self) -> None:
+        loop = asyncio.get_running_loop()
+        if self.timer:
+            self.timer.cancel()
+        while self.queue and self.running < self.threads:
+            if self.running and self.is_pressed() and loop.time() < self.started_at + SLOW_SECONDS:
+                self.timer = loop.call_at(self.started_at + SLOW_SECONDS, self._start_next)
+                return
+            if not (turn := self.queue.popleft()).cancelled():
+                self.running, self.started_at = self.running + 1, loop.time()
+                turn.set_result(None)
 
     def _run(self, environ: dict[str, Any], response: Response, loop: asyncio.AbstractEventLoop) -> None:
         chunks: Iterable[bytes] = ()

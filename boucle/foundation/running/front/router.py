@@ -2,6 +2,7 @@
 
 import asyncio
 import io
+import re
 import time
 from typing import Any
 
@@ -14,16 +15,23 @@ from boucle.foundation.live import middleware as live
 from boucle.foundation.running.front import refusal
 from boucle.foundation.running.front.bridge import Body, Message, Pool, Receive, Response, Send, build_environ
 
-MAX_WAITING = 400  # requests in one pool's queue: about 15 s of forms on a busy machine
+MAX_WAIT_SECONDS = 15.0  # expected, in one queue; a phone gives up at about this point
+MAX_WAITING = 1000
 BUSY_RECHECK_SECONDS = 0.5  # so that a page that changes all the time is not rendered all the time
 MAX_UNCHECKED_SECONDS = 10.0  # past this, a reader waits rather than get a page that may have been withdrawn
+# The answer to `danger.forms`'s question, in either encoding of a form.
+DECLARES_DANGER = re.compile(rb'(?:^|&)in_danger=yes|name="in_danger"\r\n\r\nyes')
+MAX_SEARCHED_BYTES = 64 * 1024
 SAFE_METHODS = ("GET", "HEAD")
 
 
 class Router:
     def __init__(self, application: Application, cache: PageCache, threads: int) -> None:
         self.cache = cache
-        self.forms, self.staff, self.pages = (Pool(name, application, threads) for name in ("forms", "staff", "pages"))
+        self.forms, self.emergencies = Pool("forms", application, threads), Pool("emergencies", application, 1)
+        self.staff, self.pages = Pool("staff", application, threads), Pool("pages", application, threads)
+        for pool in (self.forms, self.staff, self.pages):
+            pool.is_pressed = lambda: self.forms.waiting > 1
         self.checks, self.polls = Pool("checks", application, 2), Pool("polls", application, 1)
         self.checking: dict[CacheKey, asyncio.Task[None]] = {}
 
@@ -45,7 +53,7 @@ class Router:
         """On a quiet site, a reader waits for the page to be checked. On a busy one, they get the last version."""
         page = self.cache.pages.get(key)
         age = time.monotonic() - page.checked_at if page else MAX_UNCHECKED_SECONDS
-        is_busy = any(pool.waiting for pool in (self.forms, self.staff, self.pages, self.checks))
+        is_busy = any(pool.waiting for pool in (self.forms, self.emergencies, self.staff, self.pages, self.checks))
         if page is None or age >= MAX_UNCHECKED_SECONDS or (age > RECHECK_SECONDS and not is_busy):
             return await self.checks.serve(environ, response)
         if age > BUSY_RECHECK_SECONDS and key not in self.checking:
@@ -62,8 +70,10 @@ class Router:
             await body.prefetch()
             if body.is_cut:
                 return None
+            if pool is self.forms and DECLARES_DANGER.search(body.peek(MAX_SEARCHED_BYTES)):
+                pool = min(self.emergencies, self.forms, key=lambda each: each.expected_wait)
             environ["wsgi.input"] = io.BufferedReader(body)
-            if pool.waiting >= MAX_WAITING:
+            if pool.waiting >= MAX_WAITING or pool.expected_wait > MAX_WAIT_SECONDS:
                 response.body += refusal.render(environ, response.start, can_read_form=not body.has_more)
                 return await response.flush()
             watcher = None if body.has_more else asyncio.create_task(_watch_client(receive, response))
