@@ -11,7 +11,7 @@ from PIL import Image
 from playwright.sync_api import Page
 from pytest_django import Settings
 
-from boucle.before.dominos.models import Inventory
+from boucle.before.dominos.models import Schedule
 from boucle.before.plans.models import Plan
 from boucle.demo import liege_basin, roles, seed, tour, villeurbanne
 from boucle.foundation.lifecycle import jobs
@@ -77,7 +77,7 @@ def test_the_readme_screenshots_come_from_the_demo_data(
 
 
 def dominos_slug() -> str:
-    return Inventory.objects.get().slug
+    return Schedule.objects.get(slug=liege_basin.SCHEDULE_SLUG).inventory.slug
 
 
 def seen_lately() -> Contribution:
