@@ -138,7 +138,7 @@ def flag_callee_as_urgent(*, callee: Callee, is_announced: bool = True) -> None:
     if is_announced:
         events.callee_changed.send(sender=None, callee=callee)
     if not was_emergency:
-        summary = _("Emergency found during welfare calls (person no. %(number)d).") % {"number": callee.pk}
+        summary = _("Emergency found during welfare calls (call sheet no. %(number)d).") % {"number": callee.pk}
         _emit_danger_reported(campaign.territory, campaign.situation, summary)
 
 

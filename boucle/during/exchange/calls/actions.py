@@ -215,7 +215,7 @@ def _set_outcome_and_escalate(callee: Callee, outcome: Outcome, *, is_unanswered
     elif not is_unanswered:
         callee.attention_at = None
     if is_unanswered and callee.unanswered == MAX_UNANSWERED:
-        summary = _("Welfare calls: person no. %(number)d has not answered %(calls)d calls. A visit is needed.")
+        summary = _("Call sheet no. %(number)d: %(calls)d welfare calls went unanswered. A visit is needed.")
         territory = callee.campaign.territory
         events.danger_reported.send(
             sender=None,

@@ -229,7 +229,8 @@ def _build_welfare_call_source() -> ItemSource:
         build=lambda callee: OpenItem(
             key=f"welfare_call:{callee.pk}",
             # Leave out names. A page may show them only if it writes to the register's access log.
-            title=_("%(campaign)s, person no. %(number)d") % {"campaign": callee.campaign.name, "number": callee.pk},
+            title=_("%(campaign)s, call sheet no. %(number)d")
+            % {"campaign": callee.campaign.name, "number": callee.pk},
             status=callee.status,
             url=reverse("exchange:one_call", args=[callee.pk]),
             territory_id=callee.campaign.territory_id,

@@ -32,11 +32,15 @@ class Row:
     @property
     def status(self) -> str:
         party = self.party
-        label = get_label(party.current, party.instruction)
-        is_order = party.is_evacuating or (party.instruction and party.source in ("", StatusSource.ORDER))
+        return f"{self.label} ({party.place})" if party.place and party.current == party.status else self.label
+
+    @property
+    def label(self) -> str:
+        party = self.party
+        is_order = party.instruction and party.source in ("", StatusSource.ORDER)
         if party.current == PartyStatus.TO_WARN and (party.since or party.status_at) and not is_order:
             return _("News needed")
-        return f"{label} ({party.place})" if party.place and party.current == party.status else label
+        return get_label(party.current, party.instruction)
 
     @property
     def age(self) -> str:

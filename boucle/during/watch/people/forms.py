@@ -1,5 +1,6 @@
 """Forms of the list of people: a status, a site's counts, a new entry, a round, a team, and a resident's own word."""
 
+import re
 from collections.abc import Sequence
 from typing import Any
 
@@ -194,7 +195,7 @@ class DeclarationForm(HelpRequestForm):
 
     def build_draft(self) -> PartyDraft:
         data = self.cleaned_data
-        size = int(data["size"][:6]) if data["size"].isdecimal() else 1
+        size = sum(map(int, re.findall(r"\d{1,3}", data["size"])))  # "2 adults and 3 children"
         return PartyDraft(
             kind=PartyKind.HOUSEHOLD,
             name=data["name"],

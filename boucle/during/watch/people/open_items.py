@@ -76,7 +76,7 @@ def _build_party_item(party: Party) -> OpenItem:
     where = party.address if party.kind == PartyKind.ADDRESS else party.street
     return OpenItem(
         key=f"party:{party.pk}",
-        title=where if party.kind == PartyKind.ADDRESS else ", ".join(filter(None, [who, where])),
+        title=party.name or where if party.kind == PartyKind.ADDRESS else ", ".join(filter(None, [who, where])),
         status=party.get_status_display(),
         url=reverse("watch:party", args=[party.situation_id, party.pk]),
         territory_id=party.situation.territory_id,

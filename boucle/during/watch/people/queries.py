@@ -192,7 +192,9 @@ def select_twins(party: Party) -> QuerySet[Party]:
     """Select the same person, site or address on the lists of overlapping crises."""
     keys = Party.objects.filter(match_group(party)).values("key")
     found = Party.objects.filter(situation__in=select_overlapping(party.situation), key__in=keys)
-    return Party.objects.filter(pk__in=found.values(root=Coalesce("merged_into", "id"))).select_related("situation")
+    roots = Party.objects.filter(pk__in=found.values(root=Coalesce("merged_into", "id"))).select_related("situation")
+    # A household linked to a site is only a part of it.
+    return roots.filter(key=party.key) if party.kind == PartyKind.SITE else roots.exclude(kind=PartyKind.SITE)
 
 
 def list_streets(situation: Situation, names: list[str] | None = None) -> list[dict[str, Any]]:

@@ -9,9 +9,9 @@ from django.urls import reverse
 
 from boucle.during.watch import actions
 from boucle.during.watch.closure.queries import load_open_inventory
-from boucle.during.watch.models import Shelter
+from boucle.during.watch.models import Household, Shelter
 from boucle.during.watch.people import queries
-from boucle.during.watch.shelters.actions import register
+from boucle.during.watch.shelters.actions import opening, register
 from boucle.during.watch.shelters.queries import list_public_shelters
 from boucle.during.watch.zones import actions as zones_actions
 from boucle.foundation.core import clock
@@ -59,6 +59,8 @@ def test_a_shelter_inside_the_zone_is_an_emergency_and_nobody_is_sent_there(crew
     assert (find(crew, "Gymnase").status, tally(crew).total) == ("transport", 304)
     assert "Gymnase" not in read_main(mayor.get(url(find(crew, "Aimé")))).get("region", "À dire").text
     assert list_public_shelters(crew.room.situation.territory) == []
+    opening.close_shelter(shelter=Shelter.objects.get(), user=crew.mayor)
+    assert find(crew, "Gymnase").status == "left"
 
 
 def test_news_reaches_both_crises_and_nobody_goes_home_into_the_other_ones_zone(crew, storm, mayor):
@@ -95,3 +97,42 @@ def test_the_return_lists_who_is_not_home_yet_until_the_crisis_closes(crew, mayo
     say(mayor, find(crew, "Morvan"), "well")
     assert (find(crew, "Morvan").status, Shelter.objects.get().occupancy) == ("well", 0)
     assert "evacuation" in [group.kind for group in load_open_inventory(crew.room).frozen]
+
+
+@pytest.mark.parametrize("whom", ["", "all"])
+def test_a_round_does_not_undo_an_evacuation(crew, mayor, whom):
+    evacuate(crew)
+    say(mayor, find(crew, "Aimé"), "left", place="chez sa fille")
+    mayor.post(reverse("watch:round", args=[crew.room.pk]), {"is_for_all": whom})
+    party = find(crew, "Aimé")
+    assert (party.status, party.place, tally(crew).evacuated) == ("to_warn" if whom else "left", "chez sa fille", 1)
+
+
+def test_a_second_crisis_starts_from_what_the_first_knows_and_a_site_is_not_its_households(crew, storm, mayor):
+    evacuate(crew)
+    say(mayor, find(crew, "Aimé"), "refuses")
+    counts = {"expected": 60, "left": 57, "arrived": 0, "missing": 3}
+    mayor.post(url(find(crew, "Camping")), counts)
+    evacuate(storm)
+    assert (find(storm, "Aimé").status, tally(storm).count("missing"), tally(storm).evacuated) == ("refuses", 3, 57)
+    stay, site = arrive_from(crew, "Camping des Pins", 2), find(crew, "Camping")
+    mayor.post(url(stay, "party_link"), {"other": site.pk})
+    mayor.post(url(site), counts | {"missing": 1, "seen_at": site.status_at.isoformat()})
+    assert (find(storm, "Morvan").status, tally(storm).count("missing")) == ("arrived", 1)
+
+
+def test_a_door_team_does_not_count_out_a_care_homes_last_residents(crew, mayor):
+    evacuate(crew)
+    site = find(crew, "Ehpad")
+    mayor.post(url(site), {"expected": 40, "left": 38, "arrived": 38, "missing": 0})
+    link = give_streets(mayor, crew)
+    Client().post(f"{link}{site.pk}/", {"status": "left", "seen_at": find(crew, "Ehpad").status_at.isoformat()})
+    assert tally(crew).evacuated == 38 and "38 sur 40" in Client().get(link).text
+
+
+def test_a_corrected_address_proposes_the_site_but_a_neighbours_does_not(crew, mayor):
+    evacuate(crew)
+    assert arrive_from(crew, "7 route de Grimaud", 5).similar_to is None
+    draft = register.HouseholdDraft("Famille Morvan", 5, address="2 route de Grimaud")
+    register.update_household(household=Household.objects.get(), user=crew.mayor, draft=draft)
+    assert find(crew, "Morvan").similar_to == find(crew, "Camping")

@@ -47,7 +47,8 @@ class Crisis:
     def start_round(self):
         is_for_all = self.rng.random() < 0.5
         orders.start_round(room=self.crew.room, user=self.crew.mayor, is_for_all=is_for_all)
-        self.ask(Party.objects.filter(merged_into=None, **({} if is_for_all else {"kind": "person"})))
+        parties = Party.objects.filter(merged_into=None)
+        self.ask(parties if is_for_all else parties.filter(kind="person").exclude(instruction="leave"))
 
     def report(self):
         """Somebody says something, perhaps from an old page, perhaps on a phone that sends it hours later."""

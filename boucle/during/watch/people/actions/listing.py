@@ -19,7 +19,6 @@ from boucle.during.watch.models import AlertSubscriber, DoorTeam, Party, PartyAc
 from boucle.during.watch.people import engine, queries
 from boucle.during.watch.people.actions import status
 from boucle.during.watch.shelters.queries import build_name_key
-from boucle.during.watch.subscribers import streets
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones, text
 from boucle.foundation.core.actions import bulk_insert, bulk_update
@@ -108,7 +107,9 @@ def propose_links(situation: Situation, parties: Sequence[Party]) -> None:
             row.merged_into or row.pk: score
             for token in words | numbers
             for row in index[token]
-            if (row.pk < party.pk or row.pk not in new_ids) and _may_be_same(party.key, row.key)
+            if (row.pk < party.pk or row.pk not in new_ids)
+            and row.merged_into != party.pk
+            and _may_be_same(party.key, row.key)
             if (score := _score(words, numbers, row))
         }
         party.similar_to_id = max(scores, key=lambda pk: (scores[pk], -pk), default=None)
@@ -120,7 +121,10 @@ def propose_links(situation: Situation, parties: Sequence[Party]) -> None:
 def _comes_from(stay: Party, site: Party) -> bool:
     """A camper gives the campsite, or its address, as their own."""
     words = set(text.tokenize(f"{stay.name} {stay.address}"))
-    return any(key and set(key) <= words for key in map(streets.list_key_words, (site.name, site.address)))
+    keys = (
+        {word for word in text.tokenize(each) if word[3:] or word.isdecimal()} for each in (site.name, site.address)
+    )
+    return any(key and key <= words for key in keys)
 
 
 def _may_be_same(key: str, other: str) -> bool:

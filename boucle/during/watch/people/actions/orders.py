@@ -54,11 +54,31 @@ def order_evacuation(*, zone: Zone) -> None:
         parties = Party.objects.filter(pk__in=changed[start : start + status.CHUNK_SIZE])
         parties.update(zone=zone, instruction=Instruction.LEAVE)
         status.ask_again(parties=parties, source=StatusSource.ORDER)
+    _inherit_news(zone)
     waiting = Party.objects.filter(pk__in=stranded, status=PartyStatus.TO_WARN)
     note = _("Presumed unable to leave alone.")
     presumed = {"status": PartyStatus.TRANSPORT, "source": StatusSource.ORDER, "at": clock.now()}
     status.add_updates([StatusUpdate(party=party, note=note, **presumed) for party in waiting])
     status.announce(situation.pk)
+
+
+def _inherit_news(zone: Zone) -> None:
+    """Copy what overlapping crises already know of the zone's parties: who has evacuated, and who is in difficulty."""
+    is_known = Q(status__in=engine.GRAVITY) | Q(status__in=engine.OUT, instruction=Instruction.LEAVE)
+    elsewhere = Party.objects.filter(situation__in=queries.select_overlapping(zone.room.situation))
+    twins = (
+        elsewhere.filter(is_known | Q(counts__isnull=False)).exclude(source=StatusSource.ORDER).exclude(status_at=None)
+    )
+    by_key = {twin.key: twin for twin in twins.filter(stay=None).select_related("situation")}
+    updates = []
+    for party in zone.parties.filter(status_at=None, key__in=twins.values("key")) if by_key else ():
+        if (twin := by_key.get(party.key)) and twin.status_at:
+            Party.objects.filter(pk=party.pk).update(size=twin.size, since=twin.since)
+            source = StatusSource.STAFF if twin.source in ("", StatusSource.SHELTER) else twin.source
+            known = {"status": twin.status, "at": twin.status_at, "place": twin.place, "counts": twin.counts}
+            note = _("Known from the crisis “%(name)s”.") % {"name": twin.situation.name}
+            updates.append(StatusUpdate(party=party, source=source, note=note, **known))
+    status.add_updates(updates)
 
 
 def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
@@ -93,7 +113,7 @@ def _build_named_parties(room: Room, impact: Impact) -> list[tuple[Party, bool]]
         if impact.contains_place(shelter.address, shelter.territory_id, shelter.lat, shelter.lon):
             remarks = _("This shelter is inside the zone. Close it, and transfer its occupants.")
             identity = listing.describe(situation, shelter.name, [shelter.phone], shelter.address, remarks)
-            found.append((Party(key=f"shelter:{shelter.pk}", kind=PartyKind.SITE, size=0, **identity), True))
+            found.append((Party(key=f"shelter:{shelter.pk}", kind=PartyKind.ADDRESS, size=0, **identity), True))
     if not is_real:  # an exercise names no real person
         return found
     for people, is_unlocated in ((impact.people.inside, False), (impact.people.unlocated, True)):
@@ -176,7 +196,9 @@ def start_round(
     situation = _lock_open_room(room).situation
     Room.objects.filter(pk=room.pk).update(round_hours=hours or room.round_hours)
     parties = queries.select_parties(situation)
-    status.ask_again(parties=parties if is_for_all else parties.filter(kind="person"), source=StatusSource.ROUND)
+    # Those who have evacuated are not at home, which is where the register's calls and visits go.
+    at_home = parties.filter(kind=PartyKind.PERSON).exclude(instruction=Instruction.LEAVE)
+    status.ask_again(parties=parties if is_for_all else at_home, source=StatusSource.ROUND)
     running = Callee.objects.filter(campaign__situation=situation, campaign__ended_at=None)
     register = RegisteredPerson.objects.filter(match_within([situation.territory_id], "territory"))
     people = [] if is_exercise(room) else list(register.exclude(contact__in=running.values("contact")))

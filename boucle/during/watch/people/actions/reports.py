@@ -76,6 +76,9 @@ def _find_seen_at(party: Party, report: Report) -> datetime | None:
 
 def _record_on_list(root: Party, report: Report) -> Party:
     report = replace(report, seen_at=_find_seen_at(root, report))
+    if report.team and report.status in engine.OUT and root.counts and root.counts["left"] < root.headcount:
+        note = _("The team found the site empty: check its counts.")  # that does not say where the others are
+        report = replace(report, status="", note=f"{note} {report.note}".strip())
     values, now = vars(report), clock.acted_at()
     updates = [StatusUpdate(party=root, at=now, **values)]
     # Whoever ends an emergency has read it, and may well repeat its words in their note.
@@ -101,7 +104,7 @@ def _record_on_list(root: Party, report: Report) -> Party:
 
 @transaction.atomic
 def record_counts(*, site: Party, expected: int, counts: dict[str, int], user: User, seen_at: datetime | None) -> Party:
-    Party.objects.filter(pk=site.pk).update(size=expected)
+    Party.objects.filter(pk__in=[site.pk, *(twin.pk for twin in queries.select_twins(site))]).update(size=expected)
     # A site that needs a coach still needs it until everybody has left.
     waiting = site.status if site.status in ("help", "transport", "refuses") else PartyStatus.WARNED
     new = engine.get_site_status(expected, counts, waiting)

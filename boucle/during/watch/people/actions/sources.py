@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.during.exchange.enums import Outcome
 from boucle.during.exchange.models import Callee, Campaign
 from boucle.during.watch.enums import PartyKind, PartyStatus, StatusSource
-from boucle.during.watch.models import AlertCall, AlertSubscriber, Household, Party, StatusUpdate
+from boucle.during.watch.models import AlertCall, AlertSubscriber, Household, Party, Shelter, StatusUpdate
 from boucle.during.watch.people import engine, queries
 from boucle.during.watch.people.actions import calls, listing, status
 from boucle.foundation.accounts.models import User
@@ -105,7 +105,10 @@ def sync_stays(*, situation: Situation, stays: Sequence[Household], user: User |
         if party.pk in last:
             draft = _build_stay(situation, stay)
             fields = {name: getattr(draft, name) for name in ("name", "name_key", "phones", "address", "size")}
+            is_renamed = (party.name, party.phones, party.address) != (draft.name, draft.phones, draft.address)
             Party.objects.filter(pk=party.pk).exclude(**fields).update(**fields)
+            if is_renamed and not party.merged_into_id:
+                listing.propose_links(party.situation, [Party.objects.get(pk=party.pk)])
         update = _build_stay_update(party, stay, is_first=party.pk not in last)
         if last.get(party.pk) != (update.status, update.place):
             update.user = user
@@ -145,6 +148,13 @@ def _build_stay_update(party: Party, stay: Household, *, is_first: bool) -> Stat
         update.status, update.at = PartyStatus.LEFT, stay.left_at
         update.note = _("Checked out of %(shelter)s.") % {"shelter": stay.shelter.name}
     return update
+
+
+def close_shelter(*, shelter: Shelter, user: User) -> None:
+    """End the emergency of a shelter that was inside an evacuated zone."""
+    closed = {"status": PartyStatus.LEFT, "source": StatusSource.STAFF, "user": user, "at": clock.now()}
+    parties = Party.objects.filter(status__in=engine.GRAVE, key=f"shelter:{shelter.pk}")
+    status.add_updates([StatusUpdate(party=party, seen_at=party.status_at, **closed) for party in parties])
 
 
 def merge_stays(*, kept: Household, other: Household) -> None:

@@ -77,7 +77,8 @@ def _compute(root: Party, group: list[Party], updates: list[StatusUpdate], hours
     current = state.current
     root.status, root.status_at = (current.status, current.at) if current else (PartyStatus.TO_WARN, None)
     root.source, root.place = (current.source, current.place) if current else ("", "")
-    if root.instruction == Instruction.RETURN and root.source == StatusSource.ORDER:  # where to tell them
+    is_asked_again = root.source == (StatusSource.ROUND if root.is_evacuating else StatusSource.ORDER)
+    if root.instruction and is_asked_again:  # they are probably still where they went
         root.place = next((each.place for each in reversed(updates) if each.status and each.place), "")
     root.rival, root.counts = state.rival.status if state.rival else "", state.counts if is_site else None
     root.unanswered, root.tried_at = state.unanswered, state.tried_at
@@ -92,7 +93,7 @@ def _compute(root: Party, group: list[Party], updates: list[StatusUpdate], hours
     root.expires_at = None
     if is_followed and current and root.status != PartyStatus.TO_WARN:
         root.expires_at = current.at + timedelta(hours=hours / 2 if root.is_fragile else hours)
-    if root.is_evacuating or not root.instruction:  # otherwise the figure stays what it was when the order was lifted
+    if not root.instruction or (root.is_evacuating and not is_asked_again):  # neither a round nor the return lowers it
         shares = engine.split_site(root.headcount, root.status, root.counts)
         out = sum(shares[status] for status in (*engine.OUT, "hospital")) if root.is_evacuating else 0
         root.evacuated = max(out, sum(stay.size for stay in stays), root.headcount if stays and not is_site else 0)

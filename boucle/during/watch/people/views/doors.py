@@ -108,7 +108,7 @@ def door_detail(request: HttpRequest, pk: int, key: str, door: int) -> HttpRespo
     if team is None:
         return _render_closed(request)
     party = get_object_or_404(queries.select_all(team.situation).exclude(street=""), pk=door)
-    form = StatusForm(form_actions.get_post_data(request), initial={"place": party.place})
+    form = StatusForm(form_actions.get_post_data(request))
     back = reverse("watch:doors", args=[pk, key])
     back += f"?{urlencode({'street': party.street})}#door-{party.pk}"
     if form.is_valid():

@@ -23,6 +23,7 @@ from boucle.during.watch.shelters.queries import list_available
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import phones
 from boucle.foundation.core.params import get_post_int
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 
 MAX_HISTORY = 50
@@ -106,7 +107,9 @@ def act_on_party(request: HttpRequest, number: int, pk: int, verb: str) -> HttpR
     party, other_id = _get_party(ctx, pk), get_post_int(request, "other")
 
     def get_other() -> Party:
-        return get_object_or_404(ctx.room.situation.parties, pk=other_id)
+        if (other := ctx.room.situation.parties.filter(pk=other_id).first()) is None:
+            raise NotAllowedError(_("No entry of this list has that number."))
+        return other
 
     def link_request() -> None:
         for need, _contact in queries.list_similar_requests(party):

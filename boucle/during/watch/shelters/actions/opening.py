@@ -175,6 +175,7 @@ def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destinati
         sentences.append(_("People who left: %(count)d.") % {"count": departing})
     stays = Household.objects.filter(pk__in=moved).select_related("shelter")
     people_sources.sync_stays(situation=locked.room.situation, stays=list(stays), user=user)
+    people_sources.close_shelter(shelter=locked, user=user)
     locked.closed_at, locked.occupancy = locked.closed_at or clock.now(), 0
     locked.save()
     _publish_and_log(locked, " ".join(sentences), user)
