@@ -2,6 +2,7 @@
 
 import asyncio
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from urllib.parse import urlencode
 
 import pytest
@@ -12,6 +13,12 @@ from boucle.foundation.running.front import bridge, router
 from tests.roles import read_main
 
 TIMEOUT = 20
+
+
+def run(coroutine):
+    """Run it in another thread, because Playwright may have left an event loop running in this one."""
+    with ThreadPoolExecutor(1) as thread:
+        return thread.submit(asyncio.run, coroutine).result()
 
 
 class Site:
@@ -85,7 +92,7 @@ def test_readers_and_staff_do_not_wait_behind_forms_and_every_form_is_answered(s
         site.release.set()
         assert await asyncio.gather(*forms) == [(200, b"a=%d" % number) for number in range(3)]
 
-    asyncio.run(night())
+    run(night())
 
 
 @pytest.mark.parametrize(("is_busy", "seconds"), [(False, 1), (True, router.MAX_UNCHECKED_SECONDS)])
@@ -98,7 +105,7 @@ def test_an_old_version_is_served_only_briefly_and_only_on_a_busy_site(site, is_
         site.release.set()
         await asyncio.gather(*forms)
 
-    asyncio.run(night())
+    run(night())
 
 
 def test_past_the_limit_a_form_is_refused_with_112_and_can_be_sent_again(site, monkeypatch):
@@ -115,7 +122,7 @@ def test_past_the_limit_a_form_is_refused_with_112_and_can_be_sent_again(site, m
         await asyncio.gather(*forms)
         return answers
 
-    (status, body), (_status, sign_in) = asyncio.run(night())
+    (status, body), (_status, sign_in) = run(night())
     page = read_main(body.decode())
     assert status == 503 and page.get("link", "112")["href"] == "tel:112" and page.get("button", "Renvoyer")
     assert page.node.forms[0].form_values() == [("text", text)] and b"mot de passe" not in sign_in
@@ -131,7 +138,7 @@ def test_a_declared_emergency_passes_a_queue_that_refuses_other_forms(site, body
         await asyncio.gather(*forms)
         return [status for status, _body in answers]
 
-    assert asyncio.run(night()) == [200, 503]
+    assert run(night()) == [200, 503]
 
 
 def test_under_pressure_a_slow_request_does_not_hold_up_its_pool(site):
@@ -146,7 +153,7 @@ def test_under_pressure_a_slow_request_does_not_hold_up_its_pool(site):
         site.release.set()
         await slow
 
-    asyncio.run(night())
+    run(night())
 
 
 def test_a_large_upload_arrives_whole_and_headers_cannot_be_disguised(site, monkeypatch):
@@ -154,7 +161,7 @@ def test_a_large_upload_arrives_whole_and_headers_cannot_be_disguised(site, monk
     site.release.set()
     parts = [bytes([number]) * 7 for number in range(9)]
     headers = [(b"x_forwarded_for", b"192.0.2.1"), (b"cookie", b"a=1"), (b"cookie", b"b=2")]
-    assert asyncio.run(site.request("/%C3%A9t%C3%A9/", parts, headers)) == (200, b"".join(parts))
+    assert run(site.request("/%C3%A9t%C3%A9/", parts, headers)) == (200, b"".join(parts))
     [environ] = site.seen
     assert "HTTP_X_FORWARDED_FOR" not in environ and environ["HTTP_COOKIE"] == "a=1; b=2"
     assert environ["PATH_INFO"].encode("latin-1").decode() == "/été/"
@@ -162,4 +169,4 @@ def test_a_large_upload_arrives_whole_and_headers_cannot_be_disguised(site, monk
 
 @pytest.mark.django_db
 def test_a_download_stops_when_its_reader_leaves(site):
-    assert asyncio.run(site.request("/export/", leaves_after=3))[1].startswith(b"rowrow") and site.chunks < 100
+    assert run(site.request("/export/", leaves_after=3))[1].startswith(b"rowrow") and site.chunks < 100
