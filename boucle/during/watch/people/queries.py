@@ -109,6 +109,8 @@ def count_parties(situation: Situation) -> Tally:
         for status, count in engine.split_site(site.headcount, site.status, site.counts).items():
             tally.people[status] += count
             tally.open_people += count * is_open(status, site.instruction)
+        if site.counts and site.counts["left"] and site.status_at:
+            tally.oldest_at = min(tally.oldest_at or site.status_at, site.status_at)
     tally.open_people -= tally.to_tell
     return tally
 

@@ -106,7 +106,7 @@ def test_a_site_is_counted_by_head_up_to_the_debrief(crew, mayor):
     say(mayor, find(crew, "Félix"), "deceased")
     found = read_figures(crew)
     assert [found[name] for name in ("evacuated", "missing", "deceased", "hospital")] == [230, 2, 1, 0]
-    assert found["unaccounted"] == 10 + 62 + 1
+    assert (found["unaccounted"], found["age"]) == (10 + 62 + 1, 1)
     facts = {str(fact.what): fact.figure for fact in debrief.list_facts(crew.room.situation)}
     assert facts["Personnes évacuées"] == 230 and facts["Décès recensés"] == 1
 
