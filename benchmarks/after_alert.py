@@ -1,22 +1,25 @@
 """Benchmark the ten minutes after an alert, with the real server, worker and forms.
 
-python -m benchmarks.after_alert [seconds] [forms a second]
+python -m benchmarks.after_alert [seconds] [forms a second] [--postgresql]
 
 5,000 open connections read, residents send reports and requests for help, 20 staff work, and the alert is being sent.
 """
 
+import argparse
 import asyncio
+import gc
 import gzip
 import itertools
+import json
 import os
 import random
 import re
 import resource
 import shutil
-import sys
 import time
 import uuid
 from collections import Counter, defaultdict
+from contextlib import ExitStack
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -30,9 +33,10 @@ READ_PAUSE_SECONDS = (20, 28)  # the server closes a connection that is idle for
 STAFF, STAFF_PAUSE_SECONDS = 20, 5
 SUBSCRIBERS = 100_000
 EMERGENCY_EVERY = 50  # forms
+WATCHED_EVERY, WATCH_PAUSE_SECONDS = 300, 0.5  # one emergency in that many forms is awaited on a staff screen
 TIMEOUT_SECONDS = 60
 PROFILED = 6  # requests of each type
-MAX_P99_SECONDS = {"reader": 0.25, "staff": 1, "form": 2, "emergency": 2}
+MAX_P99_SECONDS = {"reader": 0.25, "staff": 1, "form": 2, "emergency": 2, "emergency on screen": 2}
 MAX_MEMORY_MIB = 1024
 CSRF_TOKEN = "b" * 32
 HIDDEN_FIELD = re.compile(r'<input type="hidden" name="(\w+)" value="([^"]*)"')
@@ -45,11 +49,16 @@ class Night:
     slug: str
     room: int
     end: float
+    sessions: list[str]
     rng: random.Random = field(default_factory=lambda: random.Random(ground.SEED))
     seconds: dict[str, list[float]] = field(default_factory=lambda: defaultdict(list))
     errors: Counter[str] = field(default_factory=Counter)
     samples: dict[str, list[bytes]] = field(default_factory=lambda: defaultdict(list))  # requests, to profile
     acknowledged: set[str] = field(default_factory=set)  # form keys
+    memory: float = 0  # at its peak, in MiB
+    cpu: dict[str, float] = field(default_factory=dict)  # seconds, by process
+    backlog: dict[str, int] = field(default_factory=dict)  # of the worker, at the end
+    sms_count: int = 0
 
     async def connect(self) -> Stream:
         return await asyncio.open_connection("127.0.0.1", self.port)
@@ -57,28 +66,37 @@ class Night:
     async def request(
         self, who: str, stream: Stream, url: str, form: dict[str, Any] | None = None, **more: str
     ) -> str | None:
-        """Return the page, or None after counting an error. A form succeeds if it redirects or shows a receipt."""
+        """Return the page, or None after counting an error. A form succeeds if it redirects or shows a receipt.
+
+        Only the pages that the benchmark parses are decoded; the others are returned empty.
+        """
         body, started = urlencode(form or {}).encode(), time.monotonic()
         headers = {"Host": "localhost", "Accept": "text/html", "Accept-Encoding": "gzip", **more}
         if form:
             headers |= {"Content-Type": "application/x-www-form-urlencoded", "Content-Length": str(len(body))}
         head = [f"{'POST' if form else 'GET'} {url} HTTP/1.1", *(f"{name}: {value}" for name, value in headers.items())]
         raw = "\r\n".join([*head, "", ""]).encode() + body
-        if who != "reader" and len(samples := self.samples[f"{'POST' if form else 'GET'} {url}"]) < PROFILED:
+        label = head[0].removesuffix(" HTTP/1.1")
+        if who != "reader" and len(samples := self.samples[label]) < PROFILED:
             samples.append(raw)
         try:
             stream[1].write(raw)
-            status, page = await asyncio.wait_for(_read_response(stream[0]), TIMEOUT_SECONDS)
+            async with asyncio.timeout(TIMEOUT_SECONDS):
+                status, page = await _read_response(stream[0], decodes=who in ("blank form", "staff search"))
         except (OSError, EOFError):
             status, page = 0, ""
         self.seconds[who].append(time.monotonic() - started)
+        if who == "staff":
+            self.seconds[f"staff {label}"].append(self.seconds[who][-1])
         if not 200 <= status < 400:
             self.errors[f"{who} {status or 'unanswered'}"] += 1
             return None
         return page
 
     async def read(self) -> None:
-        await asyncio.sleep(self.rng.uniform(0, ARRIVAL_SECONDS))
+        if (arrival := self.rng.uniform(0, ARRIVAL_SECONDS)) > self.end - time.monotonic():
+            return
+        await asyncio.sleep(arrival)
         stream = await self.connect()
         while (left := self.end - time.monotonic()) > 0:
             url = f"/t/{self.slug}/" + self.rng.choice(["", "", "alerts/", "checked/"])
@@ -93,7 +111,7 @@ class Night:
         stream = await self.connect()
         if page := await self.request("blank form", stream, url, None, **visitor):
             await asyncio.sleep(4)
-            who = "form" if number % EMERGENCY_EVERY else "emergency"
+            who = "emergency" if number % EMERGENCY_EVERY == 1 else "form"
             form = dict(HIDDEN_FIELD.findall(page)) | {
                 "text": " ".join(self.rng.sample(ground.PHRASES, 2)),
                 "address": f"{number % 90 + 1} rue du Lac",
@@ -101,9 +119,27 @@ class Night:
                 "in_danger": "yes" if who == "emergency" else "no",
                 "theme": "manger",
             }
+            if is_watched := number % WATCHED_EVERY == 1:
+                form["text"] = f"Porte w{number}w bloquée. {form['text']}"
+            sent_at = time.monotonic()
             if await self.request(who, stream, url, form, **visitor) is not None:
                 self.acknowledged.add(form["key"])
+                if is_watched:
+                    await self.wait_on_screen(stream, f"w{number}w", sent_at)
         stream[1].close()
+
+    async def wait_on_screen(self, stream: Stream, word: str, sent_at: float) -> None:
+        """Reload the urgent signals until one shows `word`. It is searched for, since nobody clears the first page."""
+        from boucle.during.watch.enums import Urgency
+
+        url = f"/room/{self.room}/signals/?part&urgency={Urgency.HIGH}&q={word}"
+        cookie = f"sessionid={self.sessions[0]}"
+        while f"Porte {word}" not in (await self.request("staff search", stream, url, Cookie=cookie) or ""):
+            if time.monotonic() - sent_at > TIMEOUT_SECONDS:
+                self.errors["emergency never on screen"] += 1
+                break
+            await asyncio.sleep(WATCH_PAUSE_SECONDS)
+        self.seconds["emergency on screen"].append(time.monotonic() - sent_at)
 
     async def work(self, session: str) -> None:
         """Read the overview and the signals, write in the log, and now and then publish a closed road."""
@@ -125,13 +161,15 @@ class Night:
         stream[1].close()
 
 
-async def _read_response(reader: asyncio.StreamReader) -> tuple[int, str]:
+async def _read_response(reader: asyncio.StreamReader, *, decodes: bool) -> tuple[int, str]:
     head, body = (await reader.readuntil(b"\r\n\r\n")).decode().lower(), b""
     if length := re.search(r"content-length: (\d+)", head):
         body = await reader.readexactly(int(length[1]))
     elif "chunked" in head:
         while len(chunk := await reader.readexactly(int(await reader.readline(), 16) + 2)) > 2:
             body += chunk[:-2]
+    if not decodes:
+        return int(head[9:12]), ""
     return int(head[9:12]), (gzip.decompress(body) if "content-encoding: gzip" in head else body).decode()
 
 
@@ -141,18 +179,50 @@ def _measure_memory(pid: int) -> float:
     return sum(int(file.read_text().partition("Pss:")[2].split()[0]) for file in files) / 1024
 
 
-async def _run(night: Night, sessions: list[str], rate: float, pid: int) -> float:
-    tasks = [
-        asyncio.create_task(each) for each in (*(night.read() for _ in range(READERS)), *map(night.work, sessions))
-    ]
-    started, memory = time.monotonic(), 0.0
-    for number in range(int((night.end - started) * rate)):
+def _measure_cpu(pid: int) -> dict[str, float]:
+    """Return the CPU seconds used so far by each process. The server starts its worker first."""
+    worker, *web = list_descendants(pid)
+    groups = {f"web {number}": [each] for number, each in enumerate(web, 1)}
+    groups |= {"worker": [worker], "generator and gateway": [os.getpid()]}
+    if (file := Path(os.environ.get("DATABASE_URL", "").partition("?host=")[2], "data/postmaster.pid")).exists():
+        postmaster = int(file.read_text().split()[0])
+        groups["PostgreSQL"] = [postmaster, *list_descendants(postmaster)]
+    return {name: sum(map(_read_cpu_seconds, pids)) for name, pids in groups.items()}
+
+
+def _read_cpu_seconds(pid: int) -> float:
+    try:
+        ticks = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:15]  # with its ended children
+    except OSError:
+        return 0
+    return sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK")
+
+
+def _count_backlog() -> dict[str, int]:
+    from boucle.during.watch.models import Signal
+    from boucle.foundation.lifecycle.models import Delivery
+    from boucle.foundation.messages.models import OutgoingEmail
+    from boucle.foundation.sms import queries
+
+    return {
+        "jobs": Delivery.objects.count(),
+        "ungrouped reports": Signal.objects.exclude(ungrouped_since=None).count(),
+        "emails": OutgoingEmail.objects.exclude(next_at=None).count(),
+        "SMS": queries.select_queued().count(),
+    }
+
+
+async def _run(night: Night, readers: int, rate: int, pid: int) -> None:
+    visitors = (*(night.read() for _ in range(readers)), *map(night.work, night.sessions))
+    tasks, before, started = [asyncio.create_task(each) for each in visitors], _measure_cpu(pid), time.monotonic()
+    for number in range(round(night.end - started) * rate):
         await asyncio.sleep(started + number / rate - time.monotonic())
         tasks.append(asyncio.create_task(night.send_form(number)))
-        if number % int(5 * rate) == 0:
-            memory = max(memory, _measure_memory(pid))
+        if number % (5 * rate) == 0:
+            night.memory = max(night.memory, await asyncio.to_thread(_measure_memory, pid))
     await asyncio.gather(*tasks)
-    return max(memory, _measure_memory(pid))
+    night.memory = max(night.memory, _measure_memory(pid))
+    night.cpu = {name: seconds - before.get(name, 0) for name, seconds in _measure_cpu(pid).items()}
 
 
 def _open_session(user: Any) -> str:
@@ -170,32 +240,45 @@ def _renew_keys(request: bytes) -> bytes:
     )
 
 
-def _report(night: Night, memory: float, sent: int) -> None:
+def _count_results(night: Night) -> dict[str, Any]:
     from boucle.foundation.lifecycle.models import Contribution
 
     stored = {str(key) for key in Contribution.objects.values_list("form_key", flat=True)}
+    return {
+        "requests": {who: len(times) for who, times in night.seconds.items()},
+        "errors": night.errors,
+        "acknowledged": len(night.acknowledged),
+        "lost": len(night.acknowledged - stored),
+        "sms": night.sms_count,
+        "backlog": night.backlog,
+    }
+
+
+def _report(night: Night, options: argparse.Namespace) -> None:
     p99 = {who: sorted(times)[int(len(times) * 0.99)] for who, times in night.seconds.items()}
-    for who, times in night.seconds.items():
+    for who, times in sorted(night.seconds.items()):
         print(f"{who}: {len(times)} requests, median {sorted(times)[len(times) // 2]:.2f} s, p99 {p99[who]:.2f} s")
-    lost = len(night.acknowledged - stored)
+    print("CPU:", ", ".join(f"{name} {seconds:.1f} s" for name, seconds in night.cpu.items()))
+    print("worker's backlog:", ", ".join(f"{count} {name}" for name, count in night.backlog.items()))
+    lost, memory = _count_results(night)["lost"], night.memory
+    share, floor = night.sms_count / min(options.subscribers, options.seconds * sms.RATE), sms.MIN_RATE_SHARE
     results = {
         f"errors: {dict(night.errors) or 0}, target 0": not night.errors,
         f"{len(night.acknowledged)} forms acknowledged, {lost} lost, target 0": not lost,
-        **{f"{who} p99, target {limit} s": p99[who] < limit for who, limit in MAX_P99_SECONDS.items()},
+        **{f"{who} p99, target {limit} s": p99.get(who, limit) < limit for who, limit in MAX_P99_SECONDS.items()},
         f"memory {memory:.0f} MiB, target {MAX_MEMORY_MIB}": memory <= MAX_MEMORY_MIB,
-        f"{sent} SMS of the alert sent meanwhile": sent > 0,
+        f"{night.sms_count} SMS, {share:.0%} of {sms.RATE} a second, target {floor:.0%}": share >= floor,
     }
     for label, is_met in results.items():
         print(f"{label}: {'met' if is_met else 'MISSED'}")
     if not all(results.values()):
         for label, requests in sorted(night.samples.items()):
-            if len(requests) == PROFILED:
+            if len(requests) == PROFILED and not options.no_profile:
                 profiles.profile_requests(label, map(_renew_keys, requests))
         raise SystemExit("A target is missed.")
 
 
-def main() -> None:
-    seconds, rate = map(int, [*sys.argv[1:], *["600", "30"][len(sys.argv) - 1 :]])
+def _simulate(options: argparse.Namespace) -> Night:
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
     shutil.rmtree(ground.DATA_DIR / "after_alert", ignore_errors=True)
     os.environ["BOUCLE_BEHIND_PROXY"] = "1"
@@ -207,20 +290,51 @@ def main() -> None:
 
     load_themes()
     crew = watch.crew()
-    sms.seed_subscribers(crew, SUBSCRIBERS)
-    sessions = [_open_session(crew.mayor) for _ in range(STAFF)]
+    sms.seed_subscribers(crew, options.subscribers)
+    sessions = [_open_session(crew.mayor) for _ in range(options.staff)]
     with gateways.serve("brevo") as gateway:
-        options = {f"BOUCLE_{name}": str(value) for name, value in gateway.settings.items()}
-        options |= {"BOUCLE_MAIL_BACKEND": "django.core.mail.backends.dummy.EmailBackend"}
-        server = servers.start({**os.environ, **options}, "--workers", "2")
+        gateway.rate, gateway.latency = sms.RATE, sms.LATENCY_SECONDS
+        settings = gateway.settings | {"SMS_RATE": sms.RATE * 60}
+        settings |= {"MAIL_BACKEND": "django.core.mail.backends.dummy.EmailBackend"}
+        environment = os.environ | {f"BOUCLE_{name}": str(value) for name, value in settings.items()}
+        server = servers.start(environment, "--workers", "2")
         try:
+            if not options.counts:  # a new site first makes its nightly backup
+                sms.wait_until_idle(list_descendants(server.process.pid)[0])
             sms.publish_alert(crew)
-            port = int(server.address.rpartition(":")[2])
-            night = Night(port, crew.room.situation.territory.slug, crew.room.pk, time.monotonic() + seconds)
-            memory = asyncio.run(_run(night, sessions, rate, server.process.pid))
+            port, slug = int(server.address.rpartition(":")[2]), crew.room.situation.territory.slug
+            night = Night(port, slug, crew.room.pk, time.monotonic() + options.seconds, sessions)
+            gc.freeze()  # or collecting Django's objects would pause the generator, and count as the site's delay
+            asyncio.run(_run(night, options.readers, options.rate, server.process.pid))
+            if options.counts:
+                sms.wait_for(lambda: not any(_count_backlog().values()), TIMEOUT_SECONDS)
+                night.end = time.monotonic()
+            night.sms_count, night.backlog = sum(at <= night.end for at in gateway.times), _count_backlog()
         finally:
             server.stop()
-    _report(night, memory, len(gateway.sent))
+    return night
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("seconds", type=int, nargs="?", default=600)
+    parser.add_argument("rate", type=int, nargs="?", default=30, help="forms a second")
+    for name, default in (("readers", READERS), ("staff", STAFF), ("subscribers", SUBSCRIBERS)):
+        parser.add_argument(f"--{name}", type=int, default=default)
+    parser.add_argument("--postgresql", action="store_true", help="use a temporary server, with durable commits")
+    parser.add_argument("--no-profile", action="store_true", help="print no profile when a target is missed")
+    parser.add_argument("--counts", action="store_true", help="let the worker finish, and print only counts, as JSON")
+    options = parser.parse_args()
+    with ExitStack() as stack:
+        if options.postgresql:
+            from tests import postgresql
+
+            os.environ["DATABASE_URL"] = stack.enter_context(postgresql.server(data_from=postgresql.migrated_data()))
+        night = _simulate(options)
+        if options.counts:
+            print(json.dumps(_count_results(night)))
+        else:
+            _report(night, options)
 
 
 if __name__ == "__main__":

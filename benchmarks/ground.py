@@ -48,7 +48,9 @@ def setup_database(name: str) -> None:
     from django.core.management import call_command
 
     django.setup()
-    call_command("migrate", verbosity=0)
+    from boucle.foundation.running import schema
+
+    schema.migrate()
     call_command("collectstatic", verbosity=0, interactive=False)  # a kept database may predate new files
 
 

@@ -77,14 +77,14 @@ def publish_alert(crew: Any) -> Any:
     return publication.approve_alert(alert=alert, user=crew.mayor)
 
 
-def _wait_for(condition: Callable[[], object], seconds: float = 120) -> bool:
+def wait_for(condition: Callable[[], object], seconds: float = 120) -> bool:
     deadline = time.monotonic() + seconds
     while not condition() and time.monotonic() < deadline:
         time.sleep(0.1)
     return bool(condition())
 
 
-def _wait_until_idle(pid: int) -> None:
+def wait_until_idle(pid: int) -> None:
     """Let the worker finish its start-up tasks."""
     previous, ticks = -100, 0
     while ticks - previous > 5:
@@ -102,10 +102,10 @@ def _measure_alert(crew: Any, gateway: Any, count: int) -> Iterator[tuple[str, b
     from boucle.foundation.sms.enums import Priority
 
     with _run_worker() as worker:
-        _wait_until_idle(worker.pid)
+        wait_until_idle(worker.pid)
         before, started = _read_mib(worker.pid, "VmRSS"), time.monotonic()
         alert = publish_alert(crew)
-        _wait_for(AlertDispatch.objects.filter(finished_at__isnull=False).exists)
+        wait_for(AlertDispatch.objects.filter(finished_at__isnull=False).exists)
         queued = time.monotonic() - started
         yield f"{count} subscribers queued in {queued:.1f} s, limit {MAX_QUEUE_SECONDS}", queued < MAX_QUEUE_SECONDS
         time.sleep(SAMPLE_SECONDS)
@@ -117,7 +117,7 @@ def _measure_alert(crew: Any, gateway: Any, count: int) -> Iterator[tuple[str, b
         yield f"worker's memory grew by {growth:.0f} MiB, limit {MAX_GROWTH_MIB}", growth < MAX_GROWTH_MIB
         asked = time.monotonic()
         enqueue.enqueue_sms(batch="c", number=CALL_OUT_NUMBER, text="Venez", territory=None, priority=Priority.CALL_OUT)
-        _wait_for(lambda: (CALL_OUT_NUMBER, "Venez") in gateway.sent)
+        wait_for(lambda: (CALL_OUT_NUMBER, "Venez") in gateway.sent)
         delay = time.monotonic() - asked
         yield f"a call-out left after {delay:.2f} s, limit {MAX_CALL_OUT_SECONDS}", delay < MAX_CALL_OUT_SECONDS
     enqueue.cancel_batch(batch=f"alert:{alert.pk}")
@@ -133,9 +133,9 @@ def _measure_killed_worker(crew: Any, gateway: Any) -> tuple[str, bool]:
     gateway.sent.clear()
     publish_alert(crew)
     with _run_worker():
-        _wait_for(lambda: len(gateway.sent) > 20)
+        wait_for(lambda: len(gateway.sent) > 20)
     with _run_worker():
-        _wait_for(lambda: not queries.select_queued().exists())
+        wait_for(lambda: not queries.select_queued().exists())
     numbers = [number for number, _text in gateway.sent]
     skipped = len({number for _pk, number in kept} - set(numbers))
     return (
