@@ -132,7 +132,7 @@ def _register_escalation_tasks() -> None:
     from boucle.during.watch.open_items.actions import escalation, screening
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
 
-    register_periodic(PeriodicTask("new emergencies", 5, escalation.escalate_emergencies))
+    register_periodic(PeriodicTask("new emergencies", 5, escalation.escalate_emergencies, is_urgent=True))
     register_periodic(PeriodicTask("unattended items", MINUTE_SECONDS, escalation.escalate_items))
     register_periodic(PeriodicTask("old escalations", DAY_SECONDS, escalation.purge_escalations, is_irreversible=True))
     register_periodic(PeriodicTask("danger model", 5, screening.screen_recent_texts, threads=1))
@@ -145,7 +145,7 @@ def _register_alert_sending() -> None:
     from boucle.foundation.sms.events import opt_out_removed
 
     opt_out_removed.connect(dispatch.resume_alerts)
-    register_periodic(PeriodicTask("alert recipients", 3, dispatch.queue_next_chunks, threads=1))
+    register_periodic(PeriodicTask("alert recipients", 3, dispatch.queue_next_chunks, threads=1, is_urgent=True))
     register_periodic(
         PeriodicTask("alert notifications", 3, push.send_due_pushes, threads=1, next_in=queries.seconds_until_next_push)
     )

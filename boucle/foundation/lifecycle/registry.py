@@ -108,6 +108,7 @@ class PeriodicTask:
     run: Callable[[], object]
     threads: int = 0  # dedicated threads, so that network waits block nothing else
     next_in: Callable[[], float] = lambda: inf  # seconds until it has work, for dedicated threads
+    is_urgent: bool = False  # it runs before the other tasks, or its dedicated threads rest less on a busy site
     # True if it deletes, archives or closes by date; it is then skipped after a clock jump.
     is_irreversible: bool = False
 

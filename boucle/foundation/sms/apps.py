@@ -15,7 +15,9 @@ class SmsConfig(AppConfig):
         from boucle.foundation.sms.actions import enqueue, send
 
         register_periodic(
-            PeriodicTask("outgoing SMS", 3, send.send_due, threads=1, next_in=queries.seconds_until_next_send)
+            PeriodicTask(
+                "outgoing SMS", 3, send.send_due, threads=1, next_in=queries.seconds_until_next_send, is_urgent=True
+            )
         )
         register_periodic(
             PeriodicTask("incoming SMS", 3, jobs.receive_messages, threads=1, next_in=lambda: jobs.POLL_SECONDS)

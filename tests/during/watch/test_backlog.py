@@ -13,7 +13,7 @@ from django.urls import reverse
 from boucle.during.watch.enums import Urgency
 from boucle.during.watch.models import Message, Signal, SimilarityKey
 from boucle.during.watch.signals import queue
-from boucle.during.watch.signals.actions import backlog, triage
+from boucle.during.watch.signals.actions import backlog, source_counts, triage
 from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
 from boucle.foundation.running.actions import scheduler
 from boucle.standby.journals import changes
@@ -148,3 +148,17 @@ def test_an_urgency_raised_on_the_site_survives_grouping_on_the_laptop(crew: Cre
     hand_back(backlog.group_next_batch, lambda: triage.triage_signal(signal=second, user=crew.mayor, changes=urgent))
     assert list(Signal.objects.filter(queue.OPEN).values_list("pk", "urgency")) == [(first.pk, Urgency.HIGH)]
     assert first.messages.count() == 2
+
+
+@pytest.mark.parametrize("authors", ["abcde", "abcba"])
+def test_counts_kept_across_transactions_equal_a_recount(crew: Crew, monkeypatch, authors: str) -> None:
+    monkeypatch.setattr(backlog, "TRANSACTION_SIZE", 2)
+    reworded = " ".join(reversed(BRIDGE.split()))
+    for author, text in zip(authors, (BRIDGE, reworded, BRIDGE, BRIDGE, reworded), strict=True):
+        send(crew, text=text, address="rue du Lac")
+        Message.objects.filter(pk=Message.objects.latest("pk").pk).update(author=author)
+    assert backlog.group_next_batch() == 5
+    signal = Signal.objects.get(queue.OPEN)
+    kept = signal.messages_count, signal.voices
+    source_counts.recount_sources({signal.pk: signal})
+    assert kept == (signal.messages_count, signal.voices) == (5, 2 if authors == "abcde" else 1)

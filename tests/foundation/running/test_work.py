@@ -14,7 +14,7 @@ from django.db import OperationalError
 from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.running.actions import scheduler
-from boucle.foundation.running.actions.worker import Worker
+from boucle.foundation.running.actions.worker import Worker, WorkerThread
 from boucle.foundation.running.models import Heartbeat
 from boucle.foundation.running.queries import diagnostics
 
@@ -95,8 +95,9 @@ def test_a_failing_periodic_task_does_not_stop_the_others(monkeypatch: pytest.Mo
 
 
 def test_the_worker_records_a_heartbeat() -> None:
+    started = clock.now()
     scheduler.run_cycle()
-    assert Heartbeat.objects.get(name=scheduler.WORKER_HEARTBEAT).at > clock.now() - timedelta(seconds=5)
+    assert Heartbeat.objects.get(name=scheduler.WORKER_HEARTBEAT).at >= started
 
 
 def test_the_worker_purges_expired_personal_data() -> None:
@@ -217,3 +218,13 @@ def test_the_worker_survives_database_errors(worker: Callable[..., Worker]) -> N
 
     worker(registry.PeriodicTask("letters", 1, fails_twice, threads=1))
     wait_for(lambda: len(tries) > 2)
+
+
+@pytest.mark.parametrize(("is_urgent", "longest"), [(True, 0.5), (False, 3)])
+def test_a_thread_rests_when_commits_keep_waking_it_for_nothing(monkeypatch, is_urgent: bool, longest: float) -> None:
+    thread, rests = WorkerThread("idle", lambda: 0, lambda: 30, threading.Event(), is_urgent=is_urgent), []
+    monkeypatch.setattr(thread.is_stopping, "wait", rests.append)
+    for seconds in [30] * 20 + [0.2]:
+        thread.is_woken.set()
+        thread.sleep_until_change(seconds, (0, 0))
+    assert (rests[0], max(rests), rests[-1]) == (0, longest, 0.2)  # never beyond its own next work

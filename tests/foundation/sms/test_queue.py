@@ -1,5 +1,6 @@
 """Priorities, outages, the daily limit, opt-outs and incoming messages."""
 
+import time
 from datetime import timedelta
 from decimal import Decimal
 
@@ -84,6 +85,23 @@ def test_an_outage_is_shown_and_emailed_once_and_skips_nobody(gateway, coordinat
     with later(minutes=6):
         jobs.send_all_due()
     assert (len(gateway.sent), queries.get_blocking_error(), queries.get_usage().used) == (10, None, 10)
+
+
+def test_a_gateway_that_fails_slowly_gets_one_probe(gateway):
+    gateway.failure = 429, {}
+    queue_alert()
+    jobs.send_all_due()
+    gateway.latency = 0.6
+    with later(minutes=3):
+        assert jobs.send_all_due() == 1
+
+
+def test_messages_claimed_together_leave_at_the_rate(gateway, monkeypatch):
+    monkeypatch.setitem(settings.BOUCLE, "SMS_RATE", 20 * 60)
+    queue_alert()
+    started = time.monotonic()
+    assert jobs.send_all_due() == 10
+    assert all(at - started >= number / 20 for number, at in enumerate(gateway.times))
 
 
 def test_the_daily_limit_warns_then_holds_everything_but_call_outs(gateway, coordinator, monkeypatch):

@@ -129,6 +129,8 @@ def _match_communes(candidates: list[str], territory: Territory) -> list[Territo
     if not folded:
         return []
     rows = lookups.list_communes(folded, (), territory)
+    if not rows:
+        return []
     longest = [
         row for row in rows if not any(f"{row[1]} " in f"{other} " for _id, other, _code in rows if other != row[1])
     ]

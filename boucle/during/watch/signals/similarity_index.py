@@ -4,6 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable
 from dataclasses import replace
+from functools import lru_cache
 
 from django.db.models import Count, F, Window
 from django.db.models.functions import RowNumber
@@ -54,6 +55,7 @@ def extract_message_features(message: Message, category: str = "") -> TextFeatur
     return extract_features(message.text, message.origin, message.place, message.lat, message.lon, category)
 
 
+@lru_cache(maxsize=2000)  # about 10 MiB; the same candidates are compared with report after report
 def extract_features(
     text: str, origin: str, place: str, lat: float | None, lon: float | None, category: str, *, is_urgent: bool = False
 ) -> TextFeatures:

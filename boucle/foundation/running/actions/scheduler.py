@@ -57,7 +57,7 @@ def _run_due_tasks(tasks: Iterable[registry.PeriodicTask], *, has_changed: bool)
     is_clock_trusted = clock_guard.update_trusted_time(heartbeats.get(health.CLOCK_HEARTBEAT))
     _claim_run(WORKER_HEARTBEAT, HEARTBEAT_INTERVAL, heartbeats.get(WORKER_HEARTBEAT))
     done = 0
-    for periodic in list(tasks):
+    for periodic in sorted(tasks, key=lambda task: not task.is_urgent):
         if periodic.is_irreversible and not is_clock_trusted:
             # Otherwise the worker would loop without sleeping until the clock is confirmed.
             pending_polls.discard(periodic.name)

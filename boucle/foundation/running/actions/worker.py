@@ -5,6 +5,7 @@ Commits wake the threads. If the database is full, busy or unreachable, they wai
 
 import logging
 import os
+import sys
 import threading
 import time
 from collections.abc import Callable
@@ -21,12 +22,25 @@ logger = logging.getLogger("boucle.work")
 PARENT_CHECK_SECONDS = 1.0
 MAX_BACKOFF_SECONDS = 15.0  # while the database is unavailable
 GRACE_SECONDS = 8.0  # container engines kill a process after ten seconds
+# A thread that commits keep waking for nothing rests longer each time, up to these limits.
+REST_STEP_SECONDS, MAX_URGENT_REST_SECONDS, MAX_REST_SECONDS = 0.1, 0.5, 3.0
+# A thread in a transaction waits for the GIL after each statement and each row: 5 ms by default.
+SWITCH_INTERVAL_SECONDS = 0.0005
 
 
 class WorkerThread:
     """A thread that calls `work` in a loop. When `work` returns a false value, it sleeps up to `pause()` seconds."""
 
-    def __init__(self, name: str, work: Callable[[], object], pause: Callable[[], float], is_stopping: threading.Event):
+    def __init__(
+        self,
+        name: str,
+        work: Callable[[], object],
+        pause: Callable[[], float],
+        is_stopping: threading.Event,
+        *,
+        is_urgent: bool,
+    ) -> None:
+        self.rest, self.max_rest = 0.0, MAX_URGENT_REST_SECONDS if is_urgent else MAX_REST_SECONDS
         self.work, self.pause, self.is_stopping = work, pause, is_stopping
         self.is_woken = threading.Event()
         self.thread = threading.Thread(target=self.run, name=name, daemon=True)
@@ -38,7 +52,9 @@ class WorkerThread:
             try:
                 version = wakeup.get_data_version()
                 stored_settings.refresh()
-                if not self.work():
+                if self.work():
+                    self.rest /= 2
+                else:
                     self.sleep_until_change(self.pause(), version)
                 failures = 0
             except Exception:
@@ -53,18 +69,23 @@ class WorkerThread:
 
         The thread ignores its own commits, or it would never sleep.
         """
-        deadline = time.monotonic() + seconds
-        while self.is_woken.wait(max(0.0, deadline - time.monotonic())) and not self.is_stopping.is_set():
+        started = time.monotonic()
+        self.is_stopping.wait(min(seconds, self.rest))
+        while self.is_woken.wait(max(0.0, started + seconds - time.monotonic())) and not self.is_stopping.is_set():
             self.is_woken.clear()  # before the check, so that a concurrent commit is not missed
             if wakeup.get_data_version() != version:
-                return
+                break
+        is_busy = time.monotonic() - started < self.rest + 2 * wakeup.POLL_INTERVAL_SECONDS
+        self.rest = min(self.max_rest, 1.5 * self.rest + REST_STEP_SECONDS) if is_busy else 0.0
 
 
 class Worker:
     def __init__(self, parent: int | None = None) -> None:
         self.parent = parent
         self.is_stopping = threading.Event()
-        self.threads = [WorkerThread("turns", scheduler.run_main_cycle, scheduler.compute_sleep, self.is_stopping)]
+        self.threads = [
+            WorkerThread("turns", scheduler.run_main_cycle, scheduler.compute_sleep, self.is_stopping, is_urgent=True)
+        ]
         for periodic in registry.PERIODIC_TASKS.values():
             for number in range(periodic.threads):
                 self.threads.append(self.build_task_thread(periodic, f"{periodic.name} {number + 1}"))
@@ -73,10 +94,13 @@ class Worker:
         def pause() -> float:
             return max(scheduler.MIN_SLEEP_SECONDS, min(scheduler.MAX_SLEEP_SECONDS, periodic.next_in()))
 
-        return WorkerThread(name, lambda: scheduler.run_threaded_task(periodic), pause, self.is_stopping)
+        return WorkerThread(
+            name, lambda: scheduler.run_threaded_task(periodic), pause, self.is_stopping, is_urgent=periodic.is_urgent
+        )
 
     def run(self) -> bool:
         """Run the threads until the worker stops; return whether they all finished within the grace period."""
+        sys.setswitchinterval(SWITCH_INTERVAL_SECONDS)
         listener = self.recover_and_listen()
         for worker_thread in self.threads:
             worker_thread.thread.start()

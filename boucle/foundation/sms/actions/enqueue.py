@@ -67,16 +67,20 @@ def replace_text(*, messages: QuerySet[OutgoingSms], text: str, territory: Terri
 
 
 def _insert_copies(template: OutgoingSms, numbers: Collection[str]) -> None:
-    """Insert one copy of a message per number. It uses raw SQL, because `bulk_create` takes ten times as long."""
+    """Insert one copy of a message per number. It uses raw SQL, because `bulk_create` takes ten times as long.
+
+    It is one statement: `executemany` would wait for the GIL after each row, while it holds the write lock.
+    """
     if not numbers:
         return
     fields = [field for field in OutgoingSms._meta.concrete_fields if field.name not in ("id", "number")]
     values = [field.get_db_prep_save(getattr(template, field.attname), connection) for field in fields]
     columns = ", ".join(connection.ops.quote_name(name) for name in ["number", *(str(each.column) for each in fields)])
-    placeholders = ", ".join(["%s"] * (len(fields) + 1))
-    sql = f"INSERT INTO {OutgoingSms._meta.db_table} ({columns}) VALUES ({placeholders}) ON CONFLICT DO NOTHING"
+    shared, rows = ", ".join(["%s"] * len(fields)), ", ".join(["(%s)"] * len(numbers))
+    select = f"SELECT column1, {shared} FROM (VALUES {rows}) AS numbers WHERE true"  # SQLite's parser needs the WHERE
+    sql = f"INSERT INTO {OutgoingSms._meta.db_table} ({columns}) {select} ON CONFLICT DO NOTHING"
     with connection.cursor() as cursor:
-        cursor.executemany(sql, [(number, *values) for number in numbers])
+        cursor.execute(sql, [*values, *numbers])
 
 
 def enqueue_sms(

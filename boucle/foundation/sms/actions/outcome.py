@@ -6,6 +6,7 @@ from datetime import timedelta
 from django.db import transaction
 from django.db.models import F
 
+from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, wakeup
 from boucle.foundation.sms import backends, events, queries
 from boucle.foundation.sms.actions import enqueue
@@ -68,7 +69,7 @@ def claim_messages(limit: int, *, only: OutgoingSms | None = None) -> list[Outgo
             break
         state.segments_used += message.segments
         claimed.append(message)
-    state.save()
+    state.save(update_fields=["day", "segments_used", "is_limit_lifted"])
     rows = OutgoingSms.objects.filter(pk__in=[message.pk for message in claimed])
     rows.update(next_at=clock.now() + CLAIM_DURATION, attempts=F("attempts") + 1)
     return claimed
@@ -76,7 +77,8 @@ def claim_messages(limit: int, *, only: OutgoingSms | None = None) -> list[Outgo
 
 @transaction.atomic
 def record_outcomes(outcomes: Iterable[Outcome]) -> None:
-    state, sent_ids = lock_gateway_state(), []
+    state, accepted = lock_gateway_state(), []
+    before = vars(state).copy()
     cleared = {} if backends.get_capabilities().late_errors else {"text": ""}
     for message, result in outcomes:
         if isinstance(result, GatewayError):
@@ -84,13 +86,15 @@ def record_outcomes(outcomes: Iterable[Outcome]) -> None:
             continue
         if not (state.error in LATE_ERRORS and state.paused_until and state.paused_until > clock.now()):
             state.error, state.detail, state.error_since = "", "", None
-        row = OutgoingSms.objects.filter(pk=message.pk)
-        row.update(gateway_id=result[:64], sent_at=clock.now(), next_at=None, **cleared)
-        sent_ids.append(message.pk)
+        message.gateway_id = result[:64]
+        accepted.append(message)
+    core_actions.bulk_update(accepted, ["gateway_id"])
+    sent = OutgoingSms.objects.filter(pk__in=[message.pk for message in accepted])
+    sent.update(sent_at=clock.now(), next_at=None, **cleared)
     # The delivery receipt may have arrived first. Keep its status.
-    sent = OutgoingSms.objects.filter(pk__in=sent_ids).exclude(status=Status.DELIVERED)
-    sent.exclude(error=ErrorType.RECIPIENT).update(status=Status.SENT, error="")
-    state.save()
+    sent.exclude(status=Status.DELIVERED).exclude(error=ErrorType.RECIPIENT).update(status=Status.SENT, error="")
+    if vars(state) != before:
+        state.save()
 
 
 def _record_failure(message: OutgoingSms, error: GatewayError, state: GatewayState) -> None:

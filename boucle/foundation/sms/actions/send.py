@@ -4,8 +4,9 @@ Delivery is at least once. A message is sent again if the gateway's response is 
 """
 
 import logging
+import math
 import time
-from concurrent.futures import Future, ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor, wait
 
 from django.db import transaction
 
@@ -19,21 +20,28 @@ from boucle.foundation.territories.models import Territory
 
 logger = logging.getLogger(__name__)
 RUN_SECONDS = 5.0  # then the worker checks whether it must stop
-TICK_SECONDS = 0.05  # database writes are grouped by tick
-BURST_SECONDS = 0.15  # the rate limiter saves up at most this many seconds of unused capacity
+TICK_SECONDS = 0.25  # each tick writes in one transaction
+LOOKAHEAD_SECONDS = 0.6  # messages are claimed this early, so that sending goes on while the database is busy
+MAX_IN_FLIGHT = 2 * MAX_CONNECTIONS  # a claim must outlast the wait for a connection, and then the request
+RATE_SHARE = 0.97  # requests arrive less evenly than they leave, and must still be within the gateway's rate
 
 
 class RateLimiter:
-    """Limit the sending rate with a token bucket."""
+    """Give out evenly spaced sending times, on the monotonic clock."""
 
     def __init__(self) -> None:
-        self.tokens, self.updated_at = 1.0, 0.0
+        self.last_at = -math.inf
 
-    def refill(self, rate: float) -> int:
-        now = time.monotonic()
-        self.tokens = min(1 + rate * BURST_SECONDS, self.tokens + (now - self.updated_at) * rate)
-        self.updated_at = now
-        return int(self.tokens)
+    def count_slots(self, rate: float) -> int:
+        """Return how many messages can leave within LOOKAHEAD_SECONDS."""
+        return max(0, 1 + math.floor((time.monotonic() + LOOKAHEAD_SECONDS - self._get_next_time(rate)) * rate))
+
+    def reserve(self, rate: float) -> float:
+        self.last_at = self._get_next_time(rate)
+        return self.last_at
+
+    def _get_next_time(self, rate: float) -> float:
+        return max(time.monotonic(), self.last_at + 1 / (rate * RATE_SHARE))
 
 
 limiter, call_out_limiter = RateLimiter(), RateLimiter()
@@ -59,34 +67,48 @@ def send_due() -> int:
 def _run_pipeline(backend: Backend, pool: ThreadPoolExecutor, rate: float) -> int:
     """Send due messages, and return the number of attempts.
 
-    Only as many messages are claimed as can be sent immediately, so that a new urgent message never waits for a
-    backlog.
+    Only the messages that are about to leave are claimed, so that a new urgent message never waits for a backlog.
     """
     deadline, count = time.monotonic() + RUN_SECONDS, 0
     in_flight: set[Future[outcome.Outcome]] = set()
     while (is_sending := time.monotonic() < deadline and outcome.can_send_now()) or in_flight:
         tick_end = time.monotonic() + TICK_SECONDS
-        if is_sending:
-            claimed = _claim_within_rate(backend, rate, MAX_CONNECTIONS - len(in_flight))
-            count += len(claimed)
-            in_flight |= {pool.submit(_attempt, backend, message) for message in claimed}
-        time.sleep(max(0.0, tick_end - time.monotonic()))
-        if done := {future for future in in_flight if future.done()}:
-            in_flight -= done
-            # Record failures last, so that a success in the same tick does not cancel the pause that they cause.
-            results = [future.result() for future in done]
-            outcome.record_outcomes(sorted(results, key=lambda each: isinstance(each[1], GatewayError)))
+        done = {future for future in in_flight if future.done()}
+        in_flight -= done
+        pacer, pace, slots = _choose_pace(backend, rate)
+        is_probing = bool(in_flight and queries.get_gateway_state().error)  # a failing gateway gets one at a time
+        slots = min(slots, MAX_IN_FLIGHT - len(in_flight)) if is_sending and not is_probing else 0
+        claimed = _record_and_claim([future.result() for future in done], slots) if done or slots else []
+        count += len(claimed)
+        in_flight |= {pool.submit(_attempt_at, pacer.reserve(pace), backend, message) for message in claimed}
+        if in_flight:
+            wait(in_flight, timeout=max(0.0, tick_end - time.monotonic()))
+        elif not done:
+            time.sleep(TICK_SECONDS)
     return count
 
 
-def _claim_within_rate(backend: Backend, rate: float, limit: int) -> list[OutgoingSms]:
-    bucket = limiter
-    if backend.call_out_rate > rate and queries.select_due().filter(priority=Priority.CALL_OUT).exists():
-        bucket, rate = call_out_limiter, backend.call_out_rate
-    slots = min(bucket.refill(rate), limit)
-    claimed = outcome.claim_messages(slots) if slots else []
-    bucket.tokens -= len(claimed)
-    return claimed
+def _choose_pace(backend: Backend, rate: float) -> tuple[RateLimiter, float, int]:
+    """Return the limiter and the rate of the next messages, and how many of them can be claimed."""
+    if (faster := backend.call_out_rate) > rate:
+        call_outs = queries.select_due().filter(priority=Priority.CALL_OUT).count()
+        if call_outs or call_out_limiter.last_at + 1 / faster > time.monotonic():
+            return call_out_limiter, faster, min(call_outs, call_out_limiter.count_slots(faster))
+    return limiter, rate, limiter.count_slots(rate)
+
+
+@transaction.atomic
+def _record_and_claim(results: list[outcome.Outcome], slots: int) -> list[OutgoingSms]:
+    has_failed = any(isinstance(result, GatewayError) for _message, result in results)
+    if results:
+        # Record failures last, so that a success in the same tick does not cancel the pause that they cause.
+        outcome.record_outcomes(sorted(results, key=lambda each: isinstance(each[1], GatewayError)))
+    return outcome.claim_messages(slots) if slots and (not has_failed or outcome.can_send_now()) else []
+
+
+def _attempt_at(start: float, backend: Backend, message: OutgoingSms) -> outcome.Outcome:
+    time.sleep(max(0.0, start - time.monotonic()))
+    return _attempt(backend, message)
 
 
 def _attempt(backend: Backend, message: OutgoingSms) -> outcome.Outcome:

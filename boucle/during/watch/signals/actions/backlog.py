@@ -18,7 +18,8 @@ from boucle.during.watch.signals.engine.grouping import SignalMatch
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.live import actions as live_actions
 
-BATCH_SIZE = 100
+BATCH_SIZE = 100  # reports a run, which bounds the CPU taken from the web processes
+TRANSACTION_SIZE = 25  # reports, which bounds how long forms wait for the lock
 # A signal on which somebody has acted stays as they left it.
 UNTOUCHED = (
     queue.OPEN
@@ -42,7 +43,9 @@ def group_next_batch() -> int:
     rows = list(waiting.values_list("room", "pk")[:BATCH_SIZE])
     for room in Room.objects.filter(pk__in={room for room, _pk in rows}).select_related("situation__territory"):
         signal_ids = [pk for room_id, pk in rows if room_id == room.pk]
-        _save_groups(room, signal_ids, _find_matches(room, signal_ids))
+        for start in range(0, len(signal_ids), TRANSACTION_SIZE):
+            chunk = signal_ids[start : start + TRANSACTION_SIZE]
+            _save_groups(room, chunk, _find_matches(room, chunk))
     return len(rows)
 
 
@@ -99,7 +102,8 @@ def _save_groups(room: Room, signal_ids: list[int], reports: list[_Report]) -> N
             _absorb(target, signal, report)
             moves.append((report, target))
         indexed.append((target, report.item.features))
-    _move_messages(moves)
+    if moves:
+        _move_messages(moves)
     indexing.index_signals(room, indexed)
     live_actions.broadcast(room.channel, what="signal", id=indexed[-1][0].pk, count=len(reports))
 
@@ -126,11 +130,10 @@ def _absorb(target: Signal, signal: Signal, report: _Report) -> None:
 def _move_messages(moves: list[tuple[_Report, Signal]]) -> None:
     """Move each message under a new id, so that a page of its new signal loaded earlier cannot mark it as read."""
     targets = {target.pk: target for _report, target in moves}
-    for target in targets.values():
-        target.save(update_fields=ingest.UPDATED_FIELDS)
-        # The emptied signals only redirect. They keep no text, since erasing the report would not reach it.
-        emptied = Signal.objects.filter(pk__in=[report.message.signal_id for report, to in moves if to == target])
-        emptied.update(merged_into=target, title="", place="", lat=None, lon=None, messages_count=0, voices=0)
+    core_actions.bulk_update(list(targets.values()), ingest.UPDATED_FIELDS)
+    # The emptied signals only redirect. They keep no text, since erasing the report would not reach it.
+    emptied = [Signal(pk=report.message.signal_id, merged_into=target) for report, target in moves]
+    core_actions.bulk_update(emptied, ["merged_into", "title", "place", "lat", "lon", "messages_count", "voices"])
     moved = {report.message.pk: report.message for report, _target in moves}
     Message.objects.filter(pk__in=moved).delete()
     for report, target in moves:
@@ -142,6 +145,8 @@ def _move_messages(moves: list[tuple[_Report, Signal]]) -> None:
         if report.match and (original := report.match.duplicate_of):
             copies.setdefault(moved[original].pk if original in moved else original, []).append(report.message)
     for original, signal_id in Message.objects.filter(pk__in=copies).values_list("pk", "signal"):
-        same_signal = [each.pk for each in copies[original] if each.signal_id == signal_id]
-        Message.objects.filter(pk__in=same_signal).update(copies=original)
-    source_counts.recount_sources(targets)
+        for message in copies[original]:
+            if message.signal_id == signal_id:
+                message.copies_id = original
+    core_actions.bulk_update([message for message in moved.values() if message.copies_id], ["copies"])
+    source_counts.count_new_messages(targets, list(moved.values()))

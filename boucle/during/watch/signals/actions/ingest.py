@@ -156,8 +156,10 @@ def _get_dedupe_key(draft: MessageDraft) -> tuple[str, str] | None:
 
 
 def _load_existing(room: Room, drafts: Iterable[MessageDraft]) -> dict[tuple[str, str] | int, Message]:
-    external_ids = [draft.external_id for draft in drafts if draft.external_id]
-    candidates = room.messages.filter(external_id__in=external_ids).prefetch_related("signal") if external_ids else ()
+    keys = list(filter(None, map(_get_dedupe_key, drafts)))
+    # The database uses the partial index `message_once` only if the query repeats its condition.
+    indexed = room.messages.exclude(external_id="").filter(origin__in={origin for origin, _id in keys}).order_by()
+    candidates = indexed.filter(external_id__in=[id_ for _origin, id_ in keys]).prefetch_related("signal")
     return {(message.origin, message.external_id): message for message in candidates}
 
 
@@ -178,7 +180,7 @@ def _create_messages(room: Room, items: list[AnalysedDraft]) -> list[Message]:
     indexing.index_signals(
         room, ((message.signal, item.features) for message, item in zip(messages, items, strict=True))
     )
-    source_counts.recount_sources({signal.pk: signal for signal in signals.values()})
+    source_counts.count_new_messages({signal.pk: signal for signal in signals.values()}, messages)
     verification_actions.reopen_denials_of_messages(
         room, [each for each in messages if each.is_urgent and each.origin in DIRECT_ORIGINS]
     )

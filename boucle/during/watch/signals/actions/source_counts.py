@@ -2,13 +2,14 @@
 
 from collections import defaultdict
 
-from django.db.models import QuerySet
+from django.db.models import Count, QuerySet
 
 from boucle.during.watch.models import Message, Signal
 from boucle.during.watch.signals import similarity_index
 from boucle.during.watch.signals.engine.similarity import is_duplicate
 from boucle.during.watch.verification import engine
 from boucle.during.watch.verification.queries import iter_message_refs
+from boucle.foundation.core import actions as core_actions
 
 MAX_COMPARED = 200  # messages, compared pairwise
 
@@ -28,14 +29,28 @@ def mark_duplicates(messages: QuerySet[Message]) -> None:
     Message.objects.bulk_update([message for message in originals if message.copies_id], ["copies"])
 
 
+def count_new_messages(signals: dict[int, Signal], messages: list[Message]) -> None:
+    """Add saved messages to their signals' counts. The signals must have been loaded under the room's lock.
+
+    A signal's earlier messages are loaded only if an author or a feed returns, since that can join two sources.
+    """
+    by_author = Message.objects.filter(signal__in=signals, author__in={each.author for each in messages} - {""})
+    counted = by_author.order_by().values_list("signal", "author").annotate(count=Count("id"))
+    uncertain = {signal_id for signal_id, _author, count in counted if count > 1}
+    uncertain |= {message.signal_id for message in messages if message.source_id and not message.author}
+    for message in messages:
+        signals[message.signal_id].messages_count += 1
+        signals[message.signal_id].voices += message.copies_id is None
+    core_actions.bulk_update(list(signals.values()), ["messages_count", "voices"])
+    if uncertain:
+        recount_sources({signal_id: signals[signal_id] for signal_id in uncertain})
+
+
 def recount_sources(signals: dict[int, Signal]) -> None:
     by_signal = defaultdict(list)
     for signal_id, message in iter_message_refs(Message.objects.filter(signal__in=signals)):
         by_signal[signal_id].append(message)
-    by_counts = defaultdict(list)  # most signals have one message and one source, so one UPDATE covers them
     for signal_id, signal in signals.items():
         signal.messages_count = len(by_signal[signal_id])
         signal.voices = len(set(engine.group_by_source(by_signal[signal_id]).values()))
-        by_counts[signal.messages_count, signal.voices].append(signal_id)
-    for (count, source_count), signal_ids in by_counts.items():
-        Signal.objects.filter(pk__in=signal_ids).update(messages_count=count, voices=source_count)
+    core_actions.bulk_update(list(signals.values()), ["messages_count", "voices"])

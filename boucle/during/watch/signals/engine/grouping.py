@@ -89,3 +89,4 @@ class SignalIndex:
             if signal not in postings:
                 postings.add(signal)
                 self.frequencies[word] += 1
+                self.idf.weights.pop(word, None)

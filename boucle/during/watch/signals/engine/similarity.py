@@ -22,14 +22,17 @@ MIN_SHARED_SHINGLES = 3
 
 
 class IdfWeights:
-    """Inverse document frequency over `count` signals. The frequencies may grow after construction."""
+    """Inverse document frequency over `count` signals. Drop a word from `weights` if its frequency changes."""
 
     def __init__(self, count: int, frequencies: Mapping[str, int]) -> None:
         self.frequencies, self.total = frequencies, count + PRIOR_SIGNALS + 1
         self.highest = log(self.total / 0.5)
+        self.weights: dict[str, float] = {}
 
     def compute_weight(self, word: str) -> float:
-        return max(0.0, log(self.total / (self.frequencies.get(word, 0) + 0.5)))
+        if (weight := self.weights.get(word)) is None:
+            weight = self.weights[word] = max(0.0, log(self.total / (self.frequencies.get(word, 0) + 0.5)))
+        return weight
 
 
 def compute_similarity(first: TextFeatures, second: TextFeatures, idf: IdfWeights) -> float:

@@ -83,10 +83,12 @@ def _extract_place_names(text: str) -> list[str]:
     return [word for name in names for word, has_capital in name if has_capital] or [name[0][0] for name in names]
 
 
+@lru_cache(maxsize=10_000)
 def _stem_word(word: str) -> str:
     return _parse_number(word) or word[:STEM_LENGTH]
 
 
+@lru_cache(maxsize=10_000)
 def _parse_number(word: str) -> str:
     found = CODE.match(word)
     return found.group() if found else NUMBER_WORDS.get(word, "")
