@@ -6,8 +6,9 @@ from boucle.after.lessons.debrief import urls as debrief_urls
 from boucle.commons.moderation import urls as moderation_urls
 from boucle.during.watch import urls as watch_urls
 from boucle.during.watch.closure import urls as closure_urls
+from boucle.foundation.core.resolvers import IndexedResolver, Route
 
-urlpatterns = [
+routes: list[Route] = [
     path("", include("boucle.foundation.running.urls")),
     path("account/", include("boucle.foundation.accounts.urls")),
     path("territories/", include("boucle.foundation.territories.urls")),
@@ -38,6 +39,7 @@ urlpatterns = [
     path("", include("boucle.site.open_data.urls")),
     path("", include("boucle.site.urls")),
 ]
+urlpatterns = [IndexedResolver(routes)]
 
 handler400 = "boucle.site.views.errors.bad_request"
 handler403 = "boucle.site.views.errors.forbidden"

@@ -16,8 +16,7 @@ GC_THRESHOLD = 20_000
 
 def load_urlconf() -> None:
     """Import all views now. Otherwise the first `reverse` might do so while holding SQLite's write lock."""
-    for route in get_resolver().url_patterns:
-        getattr(route, "url_patterns", None)
+    _ = get_resolver().url_patterns
 
 
 def warm_up() -> None:
