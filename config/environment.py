@@ -231,7 +231,7 @@ def build_cache_settings(folder: Path, database: dict[str, Any]) -> dict[str, An
     every machine can reach.
     """
     if database["ENGINE"].endswith("postgresql"):
-        backend, location = "django.core.cache.backends.db.DatabaseCache", "accounts_cache"
+        backend, location = "boucle.foundation.core.database_cache.DatabaseCache", "accounts_cache"
     else:
         backend, location = "boucle.foundation.core.file_cache.FileCache", str(folder / "cache")
     return {"BACKEND": backend, "LOCATION": location, "OPTIONS": {"MAX_ENTRIES": 20000}}

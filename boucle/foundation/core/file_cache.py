@@ -4,7 +4,7 @@ import itertools
 
 from django.core.cache.backends.filebased import FileBasedCache
 
-WRITES_PER_CULL = 200
+WRITES_PER_CULL = 1000
 
 _writes = itertools.count()
 

@@ -1,0 +1,40 @@
+"""A database cache backend that checks its size only occasionally."""
+
+import base64
+import itertools
+import pickle
+from contextlib import suppress
+from datetime import UTC, datetime
+from typing import Any
+
+from django.core.cache.backends import db
+from django.core.cache.backends.base import DEFAULT_TIMEOUT
+from django.db import DatabaseError, connection
+
+from boucle.foundation.core.file_cache import WRITES_PER_CULL
+
+_writes = itertools.count(1)
+
+
+class DatabaseCache(db.DatabaseCache):
+    """Sets a value with one statement, and culls old entries once every WRITES_PER_CULL writes.
+
+    Django counts the whole table at every write, and after an alert it holds a counter for each visitor.
+    """
+
+    _table: str
+
+    def set(self, key: Any, value: Any, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> None:
+        expiry = self.get_backend_timeout(timeout)
+        # Inside a transaction, Django's savepoint keeps a failed write from aborting it.
+        if expiry is None or connection.in_atomic_block or next(_writes) % WRITES_PER_CULL == 0:
+            super().set(key, value, timeout, version)
+            return
+        encoded = base64.b64encode(pickle.dumps(value, self.pickle_protocol)).decode()
+        expires = connection.ops.adapt_datetimefield_value(datetime.fromtimestamp(int(expiry), UTC))
+        with suppress(DatabaseError), connection.cursor() as cursor:  # as in Django, a lost value is not an error
+            cursor.execute(
+                f'INSERT INTO "{self._table}" (cache_key, value, expires) VALUES (%s, %s, %s)'
+                " ON CONFLICT (cache_key) DO UPDATE SET value = excluded.value, expires = excluded.expires",
+                [self.make_and_validate_key(key, version), encoded, expires],
+            )
