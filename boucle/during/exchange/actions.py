@@ -55,9 +55,9 @@ def flag_need_as_urgent(*, need: Need, text: str) -> None:
         need,
         attention_at=clock.now(),
         danger_text=previous_text if text in previous_text else f"{previous_text}\n\n{text}".strip(),
+        urgent_since=locked.urgent_since if was_urgent else clock.now(),
     )
     if not was_urgent:
-        save_need_fields(need, urgent_since=clock.now())
         summary = _("Possible danger in request for help %(reference)s.") % {"reference": row.reference}
         _emit_danger_reported(row.territory, row.situation, summary)
 

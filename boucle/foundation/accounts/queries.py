@@ -18,7 +18,7 @@ from django.utils.crypto import constant_time_compare, salted_hmac
 from boucle.foundation.accounts import registry
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Invitation, Scope, User
-from boucle.foundation.core import clock, identity, ids, text
+from boucle.foundation.core import clock, fast_select, identity, ids, text
 from boucle.foundation.core.identity import Identity
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Theme
@@ -154,14 +154,7 @@ def map_escalation_chains(
     """Return the escalation chain of each of these themes, with the same two queries."""
     parents = situations_queries.map_theme_parents() if any(theme_ids) else {}
     lineages = {each: [*_list_theme_ancestors(each, parents), None] for each in theme_ids}
-    wanted = {theme for themes in lineages.values() for theme in themes if theme}
-    scopes = (
-        Scope.objects.filter(match_present(on), match_right(Right.DECIDE), territory__inward__inside=territory_id)
-        .filter(Q(theme__isnull=True) | Q(theme__in=wanted))
-        .annotate(distance=F("territory__inward__distance"))
-        .order_by()
-        .values_list("post", "distance", "territory__level", "territory", "theme")
-    )
+    scopes = _list_deciding_scopes(territory_id, on or clock.today())
     chains = {}
     for theme_id, themes in lineages.items():
         steps = sorted(
@@ -171,6 +164,16 @@ def map_escalation_chains(
         )
         chains[theme_id] = list(dict.fromkeys(Assignment(place, theme) for _, _, _, place, _, theme in steps))
     return chains
+
+
+@fast_select.cache_values_sql
+def _list_deciding_scopes(territory_id: int, on: date) -> QuerySet[Scope, tuple[str, int, str, int, int | None]]:
+    return (
+        Scope.objects.filter(match_present(on), match_right(Right.DECIDE), territory__inward__inside=territory_id)
+        .annotate(distance=F("territory__inward__distance"))
+        .order_by()
+        .values_list("post", "distance", "territory__level", "territory", "theme")
+    )
 
 
 def list_territory_scopes(territory_id: int) -> QuerySet[Scope]:

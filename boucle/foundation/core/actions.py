@@ -1,11 +1,12 @@
-"""Insert or update many rows quickly. The ORM takes several times longer to build the SQL than to run it."""
+"""Insert or update rows quickly. The ORM takes several times longer to build the SQL than to run it."""
 
+import functools
 from collections.abc import Sequence
-from operator import attrgetter
 from typing import Any
 
-from django.db import DEFAULT_DB_ALIAS, connections, models
+from django.db import DEFAULT_DB_ALIAS, connections, models, transaction
 from django.db.backends.base.base import BaseDatabaseWrapper
+from django.db.models.signals import post_save
 
 MAX_PARAMETERS = 30_000  # under the limits of SQLite and PostgreSQL
 # Maps a Python type to the field types that accept it without conversion.
@@ -15,6 +16,26 @@ PLAIN_TYPES: dict[type, type | tuple[type, ...]] = {
     float: models.FloatField,
     bool: models.BooleanField,
 }
+Column = tuple[Any, set[type]]  # a field, and the types that it accepts without conversion
+
+
+def save(row: models.Model) -> None:
+    """Like `row.save()`, but faster for a new row. See `insert` for the limits."""
+    if row._state.adding:
+        insert(row)
+    else:
+        row.save()
+
+
+def insert(row: models.Model, *, unless_taken: str = "") -> bool:
+    """Insert an unsaved row, set its id and send `post_save`. Expressions and `auto_now` fields are not supported.
+
+    `unless_taken` names a unique column: if another row has the same value, insert nothing and return False.
+    """
+    if not _insert_batch([row], f'ON CONFLICT ("{unless_taken}") DO NOTHING' if unless_taken else ""):
+        return False
+    post_save.send(type(row), instance=row, created=True, update_fields=None, raw=False, using=DEFAULT_DB_ALIAS)
+    return True
 
 
 def bulk_insert(rows: Sequence[models.Model]) -> None:
@@ -24,22 +45,9 @@ def bulk_insert(rows: Sequence[models.Model]) -> None:
     """
     if not rows:
         return
-    connection, meta = connections[DEFAULT_DB_ALIAS], rows[0]._meta
-    fields = [field for field in meta.concrete_fields if field is not meta.auto_field]
-    records = list(zip(*(_prepare_column(field, rows, connection) for field in fields), strict=True))
-    names = ", ".join(f'"{field.column}"' for field in fields)
-    size, placeholders = MAX_PARAMETERS // len(fields), f"({', '.join(['%s'] * len(fields))})"
-    with connection.cursor() as cursor:
-        for start in range(0, len(rows), size):
-            batch = records[start : start + size]
-            values = ", ".join([placeholders] * len(batch))
-            cursor.execute(
-                f'INSERT INTO "{meta.db_table}" ({names}) VALUES {values} RETURNING "{meta.pk.column}"',
-                [value for record in batch for value in record],
-            )
-            for row, (pk,) in zip(rows[start : start + size], cursor.fetchall(), strict=True):
-                setattr(row, meta.pk.attname, pk if meta.auto_field else row.pk)
-                row._state.adding, row._state.db = False, connection.alias
+    size = MAX_PARAMETERS // len(rows[0]._meta.concrete_fields)
+    for start in range(0, len(rows), size):
+        _insert_batch(rows[start : start + size])
 
 
 def insert_rows(model: type[models.Model], columns: Sequence[str], rows: Sequence[Sequence[Any]]) -> None:
@@ -63,19 +71,46 @@ def bulk_update(rows: Sequence[models.Model], names: Sequence[str]) -> None:
     connection, meta = connections[DEFAULT_DB_ALIAS], rows[0]._meta
     fields = [field for field in meta.concrete_fields if field.name in names]
     assignments = ", ".join(f'"{field.column}" = %s' for field in fields)
-    columns = [_prepare_column(field, rows, connection) for field in (*fields, meta.pk)]
+    columns = [_describe_column(field) for field in (*fields, meta.pk)]
     with connection.cursor() as cursor:
         statement = f'UPDATE "{meta.db_table}" SET {assignments} WHERE "{meta.pk.column}" = %s'
-        cursor.executemany(statement, list(zip(*columns, strict=True)))
+        cursor.executemany(statement, [_prepare_values(row, columns, connection) for row in rows])
 
 
-def _prepare_column(field: Any, rows: Sequence[models.Model], connection: BaseDatabaseWrapper) -> list[Any]:
-    for row in rows if field.is_relation else ():
-        # The related row had no id yet when it was assigned.
-        if getattr(row, field.attname) is None and (related := field.get_cached_value(row, None)) is not None:
-            row.__dict__[field.attname] = getattr(related, field.target_field.attname)
-    plain = {kind for kind, field_types in PLAIN_TYPES.items() if isinstance(field, field_types)}
-    return [
-        value if value is None or type(value) in plain else field.get_db_prep_save(value, connection)
-        for value in map(attrgetter(field.attname), rows)
-    ]
+def _insert_batch(rows: Sequence[models.Model], on_conflict: str = "") -> bool:
+    connection, meta = connections[DEFAULT_DB_ALIAS], rows[0]._meta
+    target, placeholders, columns = _prepare_insert(type(rows[0]))
+    values = ", ".join([placeholders] * len(rows))
+    with transaction.mark_for_rollback_on_error(), connection.cursor() as cursor:
+        cursor.execute(
+            f'INSERT INTO {target} VALUES {values} {on_conflict} RETURNING "{meta.pk.column}"',
+            [value for row in rows for value in _prepare_values(row, columns, connection)],
+        )
+        if not (inserted := cursor.fetchall()):
+            return False
+    for row, (pk,) in zip(rows, inserted, strict=True):
+        setattr(row, meta.pk.attname, pk if meta.auto_field else row.pk)
+        row._state.adding, row._state.db = False, connection.alias
+    return True
+
+
+@functools.cache
+def _prepare_insert(model: type[models.Model]) -> tuple[str, str, list[Column]]:
+    fields = [field for field in model._meta.concrete_fields if field is not model._meta.auto_field]
+    names, placeholders = ", ".join(f'"{field.column}"' for field in fields), ", ".join(["%s"] * len(fields))
+    return f'"{model._meta.db_table}" ({names})', f"({placeholders})", [_describe_column(field) for field in fields]
+
+
+def _describe_column(field: Any) -> Column:
+    return field, {kind for kind, field_types in PLAIN_TYPES.items() if isinstance(field, field_types)}
+
+
+def _prepare_values(row: models.Model, columns: Sequence[Column], connection: BaseDatabaseWrapper) -> list[Any]:
+    values = []
+    for field, plain in columns:
+        value = getattr(row, field.attname)
+        if value is None and field.is_relation and (related := field.get_cached_value(row, None)) is not None:
+            # The related row had no id yet when it was assigned.
+            value = row.__dict__[field.attname] = getattr(related, field.target_field.attname)
+        values.append(value if value is None or type(value) in plain else field.get_db_prep_save(value, connection))
+    return values

@@ -4,9 +4,11 @@ This is for frequent queries, where the ORM takes ten times longer to build the 
 """
 
 import functools
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 from datetime import UTC, datetime
-from typing import Any, TypeVar
+from typing import Any, TypeVar, TypeVarTuple
 from uuid import UUID
 
 from django.db import connection
@@ -14,9 +16,22 @@ from django.db.models import BooleanField, DateField, DateTimeField, Field, Mode
 from django.db.models.expressions import Col
 
 M = TypeVar("M", bound=Model)
+Args = TypeVarTuple("Args")
 Converter = Callable[[Any], Any]
 Rows = tuple[tuple[Any, ...], ...]
 MAX_STATEMENTS = 512  # per decorated function
+
+_already_read: ContextVar[dict[type[Model], dict[tuple[Any, ...], Rows]]] = ContextVar("already_read")
+
+
+@contextmanager
+def read_once(*models: type[Model]) -> Iterator[None]:
+    """Run each of this module's queries on `models` at most once in a block or a view, which must not change them."""
+    token = _already_read.set({model: {} for model in models})
+    try:
+        yield
+    finally:
+        _already_read.reset(token)
 
 
 def get_by_unique_field(model: type[M], name: str, value: str | int | UUID) -> M | None:
@@ -36,18 +51,23 @@ def cache_sql(build: Callable[[int], QuerySet[M]]) -> Callable[[int], list[M]]:
     The SQL is compiled once per id and cached; the rows are never cached. The queryset must not depend on the time, and
     must select the model's own columns only.
     """
-
-    @functools.lru_cache(maxsize=MAX_STATEMENTS)
-    def compile_query(key: int) -> tuple[type[M], str, tuple[Any, ...]]:
-        queryset = build(key)
-        return queryset.model, *queryset.query.sql_with_params()
+    compile_query = _cache_compilation(build)
 
     @functools.wraps(build)
     def run(key: int) -> list[M]:
         model, sql, parameters = compile_query(key)
-        with connection.cursor() as cursor:
-            cursor.execute(sql, parameters)
-            return build_instances(model, tuple(cursor.fetchall()))
+        return build_instances(model, _execute(model, sql, parameters))
+
+    return run
+
+
+def cache_values_sql(build: Callable[[*Args], QuerySet[Any, Any]]) -> Callable[[*Args], Rows]:
+    """Like `cache_sql`, for a `values_list` of integers and strings that is built from any hashable arguments."""
+    compile_query = _cache_compilation(build)
+
+    @functools.wraps(build)
+    def run(*args: *Args) -> Rows:
+        return _execute(*compile_query(*args))
 
     return run
 
@@ -55,9 +75,7 @@ def cache_sql(build: Callable[[int], QuerySet[M]]) -> Callable[[int], list[M]]:
 def fetch_rows(model: type[Model], sql_suffix: str, *parameters: Any) -> Rows:
     """Like `select`, but return raw rows. They are hashable, and `build_instances` turns them into instances."""
     statement, _names, _converters = _prepare_select(model, connection.vendor)
-    with connection.cursor() as cursor:
-        cursor.execute(f"{statement} {sql_suffix}", parameters)
-        return tuple(cursor.fetchall())
+    return _execute(model, f"{statement} {sql_suffix}", parameters)
 
 
 def build_instances(model: type[M], rows: Rows) -> list[M]:
@@ -70,6 +88,27 @@ def build_instances(model: type[M], rows: Rows) -> list[M]:
         )
         for row in rows
     ]
+
+
+def _cache_compilation(build: Callable[..., QuerySet[M, Any]]) -> Callable[..., tuple[type[M], str, tuple[Any, ...]]]:
+    @functools.lru_cache(maxsize=MAX_STATEMENTS)
+    def compile_query(*args: Any) -> tuple[type[M], str, tuple[Any, ...]]:
+        queryset = build(*args)
+        return queryset.model, *queryset.query.sql_with_params()
+
+    return compile_query
+
+
+def _execute(model: type[Model], sql: str, parameters: tuple[Any, ...]) -> Rows:
+    known = _already_read.get({}).get(model)
+    if known and (sql, parameters) in known:
+        return known[sql, parameters]
+    with connection.cursor() as cursor:
+        cursor.execute(sql, parameters)
+        rows = tuple(cursor.fetchall())
+    if known is not None:
+        known[sql, parameters] = rows
+    return rows
 
 
 @functools.cache

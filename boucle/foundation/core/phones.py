@@ -3,6 +3,7 @@
 In every function, `country` is the country assumed for a number without a calling code.
 """
 
+import functools
 import re
 from collections.abc import Iterable
 from itertools import accumulate
@@ -36,6 +37,7 @@ MAX_LENGTH = 40  # characters of one number
 MOBILE_TYPES = (PhoneNumberType.MOBILE, PhoneNumberType.FIXED_LINE_OR_MOBILE)
 
 
+@functools.lru_cache(maxsize=16)  # a form and its action both parse the same number
 def to_e164(text: str, country: str = "FR") -> str:
     """Return a number in E.164 format ("+33639980011"), or "" if `text` is not exactly one complete number."""
     number = _parse(text, country)

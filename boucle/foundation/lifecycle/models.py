@@ -270,7 +270,10 @@ class Contact(models.Model):
                 violation_error_message=_("Personal data is kept for a known purpose."),
             )
         ]
-        indexes = [models.Index(fields=["keep_until"], name="contact_keep_until")]
+        indexes = [
+            models.Index(fields=["keep_until"], name="contact_keep_until"),
+            models.Index(fields=["street", "email", "phone"], name="contact_details"),  # finds repeated requests
+        ]
 
     def __str__(self) -> str:
         return f"{self.purpose} {self.pk}"

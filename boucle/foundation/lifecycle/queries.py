@@ -15,10 +15,10 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import ids, tokens
+from boucle.foundation.core import fast_select, ids, tokens
 from boucle.foundation.lifecycle import engine, registry
-from boucle.foundation.lifecycle.enums import State, Verb
-from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
+from boucle.foundation.lifecycle.enums import Purpose, State, Verb
+from boucle.foundation.lifecycle.models import Contact, Contribution, Revision, Transition
 
 PLACEHOLDER_REFERENCE = "0000000"
 VERB_LABELS = {
@@ -65,6 +65,22 @@ def _get_shared_content(contribution: Contribution) -> dict[str, Any]:
 
 def get_content(contribution: Contribution) -> dict[str, Any]:
     return {**_get_shared_content(contribution), **registry.get_kind(contribution.kind).content(contribution)}
+
+
+def load_kind_row(contribution: Contribution, model: type[fast_select.M]) -> fast_select.M:
+    """Return the contribution's row in its kind's table, freshly read. A new contribution's row is unsaved."""
+    cached = contribution._state.fields_cache.get(str(model._meta.model_name))
+    if isinstance(cached, model) and cached._state.adding:
+        return cached
+    return fast_select.get_by_unique_field(model, "contribution", contribution.pk) or model(contribution=contribution)
+
+
+def list_author_contacts(contribution: Contribution) -> list[Contact]:
+    suffix = "WHERE contribution_id = %s AND purpose = %s ORDER BY id"
+    contacts = fast_select.select(Contact, suffix, contribution.pk, Purpose.AUTHOR.value)
+    for contact in contacts:
+        contact.contribution = contribution
+    return contacts
 
 
 def get_pending_revision(contribution: Contribution) -> Revision | None:

@@ -3,7 +3,6 @@
 import uuid
 from typing import Any
 
-from django.db import transaction
 from django.urls import reverse
 
 from boucle.commons.opendata.models import ApiKey
@@ -30,22 +29,22 @@ def propose_via_api(
 ) -> lifecycle_actions.ProposalResult:
     """Submit a contribution. Repeating a call with the same API key and `idempotency_key` creates nothing."""
     is_urgent = kind == "initiative" and detector.may_be_in_danger(f"{content['title']}\n{content['text']}")
-    with transaction.atomic():
-        proposed = lifecycle_actions.propose(
-            kind=kind,
-            territory=territory,
-            content=content,
-            by=rules.ANONYMOUS,
-            situation=situation,
-            contact=contact,
-            is_urgent=is_urgent,
-            origin=Origin.API,
-            form_key=uuid.uuid5(IDEMPOTENCY_NAMESPACE, f"{key.pk}:{idempotency_key}") if idempotency_key else None,
-        )
-        if proposed.is_new:
-            path = build_follow_path(kind, proposed.secret)
-            messages_actions.send_receipt(contribution=proposed.contribution, path=path)
-    return proposed
+
+    def send_receipt(proposed: lifecycle_actions.ProposalResult) -> None:
+        messages_actions.send_receipt(contribution=proposed.contribution, path=build_follow_path(kind, proposed.secret))
+
+    return lifecycle_actions.propose(
+        kind=kind,
+        territory=territory,
+        content=content,
+        by=rules.ANONYMOUS,
+        situation=situation,
+        contact=contact,
+        on_created=send_receipt,
+        is_urgent=is_urgent,
+        origin=Origin.API,
+        form_key=uuid.uuid5(IDEMPOTENCY_NAMESPACE, f"{key.pk}:{idempotency_key}") if idempotency_key else None,
+    )
 
 
 def build_follow_path(kind: str, secret: str) -> str:

@@ -5,17 +5,13 @@ import re
 from django.db.models import Q
 
 from boucle.during.exchange.models import Match, Need, Offer
-from boucle.foundation.core import fast_select, phones
-from boucle.foundation.lifecycle.enums import Purpose
+from boucle.foundation.core import phones
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contact, Contribution
 
 
 def find_author_contact(contribution: Contribution) -> Contact | None:
-    suffix = "WHERE contribution_id = %s AND purpose = %s ORDER BY id LIMIT 1"
-    for contact in fast_select.select(Contact, suffix, contribution.pk, Purpose.AUTHOR.value):
-        contact.contribution = contribution
-        return contact
-    return None
+    return next(iter(lifecycle_queries.list_author_contacts(contribution)), None)
 
 
 def list_identifiers(contribution: Contribution) -> set[str]:

@@ -1,8 +1,11 @@
 """Submit and revise needs (requests for help), and change their deadline and sensitive aspects."""
 
+import re
 from collections.abc import Callable
+from contextlib import nullcontext
 from dataclasses import replace
 from datetime import date, time
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -18,14 +21,18 @@ from boucle.during.exchange.models import Need
 from boucle.during.exchange.needs.content import NEED_FIELDS, compute_deadline
 from boucle.during.exchange.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, fast_select, phones, text
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Origin, Purpose, State
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.territories.models import Territory
+
+COMPARED_DIGITS = 6  # the length of the shortest national numbers
 
 
 def submit_need(
@@ -48,25 +55,21 @@ def submit_need(
       links to that page. If `follow` is None, no receipt is sent.
     """
     alarm = alarm or (content["text"] if detector.may_be_in_danger(content["text"]) else "")
-    is_known = _is_known_requester(contact, territory.country)
-    with transaction.atomic():
-        duplicate = _find_duplicate_need(content, contact, territory.country) if is_known else None
-        submission = lifecycle_actions.ProposalResult(duplicate.contribution, "", False) if duplicate else None
-        submission = submission or _create_need(territory, content, contact, user, is_by_agent, form_key)
+
+    def complete(submission: lifecycle_actions.ProposalResult) -> None:
         need = submission.contribution.need
-        if submission.is_new and needs_review:
+        if needs_review:
             save_need_fields(need, needs_review=True)
         if alarm:
             flag_need_as_urgent(need=need, text=alarm)
-        elif duplicate:
-            save_need_fields(need, attention_at=clock.now())
-        if is_by_agent and user and submission.is_new and not alarm:
+        elif is_by_agent and user:
             claim_need(need=need, user=user)
-        if submission.is_new and contact.email and follow:
+        if contact.email and follow:
             notifications.send_receipt(contribution=submission.contribution, path=follow(submission.secret))
-    if alarm:
-        need.refresh_from_db()
-    return submission
+
+    origin = Origin.STAFF if is_by_agent else Origin.FORM
+    create = partial(_create_need, territory, content, contact, user, origin, complete)
+    return _create_unless_repeated(create, content, contact, territory.country, form_key, alarm)
 
 
 @transaction.atomic
@@ -177,17 +180,10 @@ def _create_need(
     content: dict[str, Any],
     contact: lifecycle_actions.ContactDetails,
     user: User | None,
-    is_by_agent: bool,
+    origin: Origin,
+    on_created: Callable[[lifecycle_actions.ProposalResult], None],
     form_key: UUID | None,
 ) -> lifecycle_actions.ProposalResult:
-    # A form sent again after the Back button may hold new information, so only an identical form is ignored.
-    earlier = fast_select.get_by_unique_field(Contribution, "form_key", form_key) if form_key else None
-    is_edited = earlier is not None and (
-        earlier.kind != "need"
-        or earlier.text != content["text"]
-        or earlier.erased_at is not None
-        or bool(contact) != _has_contact(earlier, contact, territory.country)
-    )
     return lifecycle_actions.propose(
         kind="need",
         territory=territory,
@@ -195,32 +191,76 @@ def _create_need(
         by=rules.Principal(user=user),
         situation=situations_queries.get_current_situation(territory),
         contact=contact,
-        origin=Origin.STAFF if is_by_agent else Origin.FORM,
-        form_key=None if is_edited else form_key,
+        on_created=on_created,
+        origin=origin,
+        form_key=form_key,
     )
 
 
-def _is_known_requester(contact: lifecycle_actions.ContactDetails, country: str) -> bool:
-    """Return whether these details were given before. This spares most requests the slower search for a duplicate."""
+def _create_unless_repeated(
+    create: Callable[[UUID | None], lifecycle_actions.ProposalResult],
+    content: dict[str, Any],
+    contact: lifecycle_actions.ContactDetails,
+    country: str,
+    form_key: UUID | None,
+    alarm: str,
+) -> lifecycle_actions.ProposalResult:
+    """Call `create` with a form key, or return the need that this request repeats, after adding any alarm to it."""
+    is_known = bool(_list_earlier_submissions(contact, country))
+    # The search holds the write lock, so that the duplicate cannot be closed meanwhile. Most requests skip it.
+    with transaction.atomic() if is_known else nullcontext():
+        if is_known and (duplicate := _find_duplicate_need(content, contact, country)):
+            save_need_fields(duplicate, attention_at=clock.now())
+            submission = lifecycle_actions.ProposalResult(duplicate.contribution, "", False)
+        else:
+            submission = create(form_key)
+            if not submission.is_new and _is_edited(submission.contribution, content, contact, country):
+                submission = create(None)
+        if alarm and not submission.is_new:
+            flag_need_as_urgent(need=submission.contribution.need, text=alarm)
+            submission.contribution.need.refresh_from_db()
+    return submission
+
+
+def _is_edited(
+    earlier: Contribution, content: dict[str, Any], contact: lifecycle_actions.ContactDetails, country: str
+) -> bool:
+    """Return whether a form that was sent again, after the Back button, holds new information."""
+    return (
+        earlier.kind != "need"
+        or earlier.text != content["text"]
+        or earlier.erased_at is not None
+        or bool(contact) != _has_contact(earlier, contact, country)
+    )
+
+
+def _list_earlier_submissions(contact: lifecycle_actions.ContactDetails, country: str) -> list[int]:
+    """Return the ids of the contributions that were sent with the same address, email and phone."""
     if not contact.phone and not contact.email:
-        return False
-    stored = fast_select.select(Contact, "WHERE street = %s AND email = %s", contact.street, contact.email)
-    return phones.normalize(contact.phone, country) in (phones.normalize(each.phone, country) for each in stored)
+        return []
+    phone = phones.normalize(contact.phone, country)
+    # Numbers are stored as typed, and parsing is slow. However it is written, a number has the same last digits.
+    pattern = "%".join(["", *re.findall(r"[0-9]", phone)[-COMPARED_DIGITS:], ""])
+    condition = "WHERE street = %s AND email = %s AND phone LIKE %s"
+    return [
+        each.contribution_id
+        for each in fast_select.select(Contact, condition, contact.street, contact.email, pattern)
+        if each.contribution_id and phones.normalize(each.phone, country) == phone
+    ]
 
 
 def _find_duplicate_need(
     content: dict[str, Any], contact: lifecycle_actions.ContactDetails, country: str
 ) -> Need | None:
     """Return the open need that this request duplicates, or None. The address and the deadline must be the same."""
-    # A subquery, because joining every open need to its contacts is slow, and other writers wait meanwhile.
-    ids = Contact.objects.filter(email=contact.email, street=contact.street).values("contribution")
+    ids = _list_earlier_submissions(contact, country)
     needs = (
         select_open_needs()
         .filter(pk__in=ids, contribution__text=content["text"], due_time=content.get("due_time") or None)
         .exclude(contribution__state=State.WITHDRAWN)
     )
     needs = needs.filter(due_on=content["due_on"]) if content.get("due_on") else needs
-    return next((need for need in needs.order_by("pk") if _has_contact(need.contribution, contact, country)), None)
+    return needs.order_by("pk").first()
 
 
 def _has_contact(contribution: Contribution, contact: lifecycle_actions.ContactDetails, country: str) -> bool:
@@ -229,7 +269,7 @@ def _has_contact(contribution: Contribution, contact: lifecycle_actions.ContactD
 
 
 def save_need_content(contribution: Contribution, content: dict[str, Any]) -> None:
-    need = fast_select.get_by_unique_field(Need, "contribution", contribution.pk) or Need()
+    need = lifecycle_queries.load_kind_row(contribution, Need)
     need.contribution = contribution
     requested = need.due_on, need.due_time
     for name in NEED_FIELDS:
@@ -246,4 +286,4 @@ def save_need_content(contribution: Contribution, content: dict[str, Any]) -> No
     if need._state.adding or requested != (need.due_on, need.due_time):
         is_for_today = need.due_time is None and text_rules.is_for_today(text.fold(contribution.text))
         need.due_at = compute_deadline(need.due_on or (clock.today() if is_for_today else None), need.due_time)
-    need.save(force_insert=need._state.adding)
+    core_actions.save(need)

@@ -13,12 +13,12 @@ from boucle.during.exchange.interest.actions import list_open_calls
 from boucle.during.exchange.matching import disclosure
 from boucle.during.exchange.matching.identity import find_author_contact
 from boucle.during.exchange.matching.private_pages import HelpPages
-from boucle.during.exchange.models import Need
+from boucle.during.exchange.models import HelpRules, Need
 from boucle.during.exchange.needs import actions, paper
 from boucle.during.exchange.needs.forms import RequestHelpForm, ReviseNeedForm, list_time_slots
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import downloads
+from boucle.foundation.core import downloads, fast_select
 from boucle.foundation.core.shortcuts import build_shared_url, or_404
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.views import accepts_help_requests
@@ -27,6 +27,7 @@ from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form
+from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 
@@ -77,12 +78,13 @@ class NeedPages(HelpPages):
         row = made.contribution
         contact = find_author_contact(row)
         extra = {
-            "need": row.need,
             "phone": find_help_phone(row.territory),
             "is_reachable": contact is not None and bool(contact.phone or contact.email),
             "has_email": contact is not None and bool(contact.email) and contact.letters.exists(),
         }
-        return super().render_receipt(request, made, {**context, **extra})
+        if row.need.is_urgent or "rerouted_from" in context:
+            return super().render_receipt(request, made, {**context, **extra, "need": row.need})
+        return self.render_shared_receipt(request, made, {**context, **extra, "need": _describe_deadline(row.need)})
 
 
 PAGES = NeedPages()
@@ -101,6 +103,7 @@ def landing_page(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_http_methods(["GET", "HEAD", "POST"])
 @accepts_help_requests
 @cache_blank_form
+@fast_select.read_once(HelpRules, Situation, Theme)
 def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Request help, without an account."""
     territory, visitor = layout.enter_territory(request, slug), guard_rules.get_visitor(request)
@@ -141,3 +144,14 @@ def download_slip(request: HttpRequest, slug: str) -> HttpResponse:
     url = build_shared_url(request, reverse("exchange:ask", args=[home.slug]))
     response = HttpResponse(paper.render_slip_pdf(territory, url), content_type="application/pdf")
     return downloads.as_file(response, "neighbours.pdf", inline=True)
+
+
+def _describe_deadline(need: Need) -> dict[str, Any]:
+    """Return what `exchange/deadline.html` reads from a need, to the minute."""
+    due_at = need.announced_due_at
+    return {
+        "announced_due_at": due_at and due_at.replace(second=0, microsecond=0),
+        "is_past_due": need.is_past_due,
+        "has_default_deadline": need.has_default_deadline,
+        "is_weekly": need.is_weekly,
+    }

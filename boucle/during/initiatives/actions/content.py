@@ -11,6 +11,7 @@ from boucle.during.initiatives import enums
 from boucle.during.initiatives.engine import hours, semantics
 from boucle.during.initiatives.models import Initiative, OpenSpan
 from boucle.during.initiatives.queries import fields
+from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.models import Contribution
 
@@ -19,10 +20,12 @@ CHUNK_SIZE = 500
 
 def save_initiative(contribution: Contribution, content: dict[str, Any]) -> None:
     initiative = fields.get_initiative(contribution) or Initiative(contribution=contribution)
-    old_hours = initiative.hours
+    old_hours, is_new = initiative.hours, initiative._state.adding
     _set_fields(initiative, content)
-    initiative.save(force_insert=initiative._state.adding)
-    if initiative.hours != old_hours:
+    core_actions.save(initiative)
+    if is_new:
+        core_actions.bulk_insert(_build_spans(initiative))
+    elif initiative.hours != old_hours:
         _rebuild_spans(initiative)
 
 

@@ -168,7 +168,7 @@ def _build_theme_choices(
     If the situation has themes, only those and their descendants are accepted. The fiche's current theme is always
     accepted and displayed. The submitted theme is displayed if it is accepted.
     """
-    chosen = set(situation.themes.values_list("pk", flat=True)) if situation else set()
+    chosen = situations_queries.get_chosen_theme_ids(situation) if situation else set()
     shown: list[tuple[str, str]] = []
     known: set[str] = set()
     for path in _iter_theme_paths(situations_queries.get_theme_tree(), ()):

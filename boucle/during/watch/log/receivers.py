@@ -1,5 +1,6 @@
 """Django signal receivers that write the events of other apps to the room's log."""
 
+from contextlib import suppress
 from typing import Any
 
 from django.utils.text import Truncator
@@ -10,6 +11,7 @@ from boucle.during.watch.enums import Priority
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Signal
 from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
@@ -19,9 +21,9 @@ MAX_TITLE_BEFORE_NOTE = 60
 
 def log_danger(*, situation: Situation | None, summary: str, **kwargs: Any) -> None:
     if situation is not None and not situation.is_closed:
-        entries.create_entry(
-            room=actions.get_or_create_room(situation), draft=entries.EntryDraft(summary, priority=Priority.URGENT)
-        )
+        draft = entries.EntryDraft(summary, priority=Priority.URGENT)
+        with suppress(NotAllowedError):  # the situation has just closed, which must not undo a call for help
+            entries.create_entry(room=actions.get_or_create_room(situation), draft=draft)
 
 
 def log_action(*, situation: Situation, text: str, user: User | None, **kwargs: Any) -> None:

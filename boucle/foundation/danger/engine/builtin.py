@@ -47,20 +47,23 @@ def extract_features(normalized: str, concepts: list[str]) -> tuple[np.ndarray, 
     characters = {line[at : at + size] for size in (3, 4, 5) for at in range(len(line) - size + 1)}
     phrases = {f"={word}" for word in words} | {f"={first[:6]} {second[:6]}" for first, second in pairwise(words)}
     pairs = [f"{first}+{second}" for first, second in combinations(concepts, 2)]
-    columns = [_hash(ngram) % NGRAM_BUCKETS for ngram in (*sorted(characters), *sorted(phrases))]
-    columns += [NGRAM_BUCKETS + _hash(name) % CONCEPT_BUCKETS for name in (*concepts, *pairs)]
+    ngram_columns = _hash_features([*sorted(characters), *sorted(phrases)]) % NGRAM_BUCKETS
+    concept_columns = NGRAM_BUCKETS + _hash_features([*concepts, *pairs]) % CONCEPT_BUCKETS
     sizes = [len(characters), len(phrases), len(concepts), len(pairs)]
     values = [_CHARACTERS_NORM * max(sizes[0], 1) ** -0.5, max(sizes[1], 1) ** -0.5, _CONCEPT_VALUE, _PAIR_VALUE]
-    return np.array(columns, dtype=np.intp), np.repeat(values, sizes)
+    return np.concatenate([ngram_columns, concept_columns], dtype=np.intp), np.repeat(values, sizes)
 
 
 def _is_in_another_alphabet(passage: str) -> bool:
-    letters = [letter for letter in core_text.fold(passage) if letter.isalpha()]
+    folded = core_text.fold(passage)
+    if folded.isascii():
+        return False
+    letters = [letter for letter in folded if letter.isalpha()]
     return sum(not letter.isascii() for letter in letters) > max(1, len(letters) / 2)
 
 
-def _hash(feature: str) -> int:
-    return zlib.crc32(feature.encode())
+def _hash_features(features: list[str]) -> np.ndarray:
+    return np.fromiter(map(zlib.crc32, map(str.encode, features)), np.int64, len(features))
 
 
 @cache

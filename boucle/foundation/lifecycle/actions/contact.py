@@ -8,6 +8,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Purpose, State
@@ -82,7 +83,7 @@ def build_contact(contribution: Contribution | None, purpose: Purpose) -> Contac
 
 
 def save_details(contact: Contact, details: ContactDetails) -> Contact:
-    set_details(contact, details).save()
+    core_actions.save(set_details(contact, details))
     return contact
 
 

@@ -2,11 +2,12 @@
 
 from typing import Any
 
-from boucle.foundation.core import clock, fast_select, text, tiles
+from boucle.foundation.core import actions as core_actions
+from boucle.foundation.core import clock, text, tiles
 from boucle.foundation.lifecycle import queries, registry
 from boucle.foundation.lifecycle.enums import Role
 from boucle.foundation.lifecycle.models import Contribution, Revision
-from boucle.foundation.situations.models import Theme
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.territories.models import Territory
 
 
@@ -17,20 +18,13 @@ def set_shared_fields(contribution: Contribution, content: dict[str, Any]) -> No
     if "text" in content:
         contribution.text = text.clean(content["text"])
     if "theme" in content:
-        contribution.theme = _get_theme(content["theme"]) if content["theme"] else None
+        contribution.theme = situations_queries.get_theme(content["theme"]) if content["theme"] else None
     if "territory" in content and content["territory"] != (
         contribution.territory.code if contribution.territory_id else ""
     ):
         contribution.territory = Territory.objects.get(code=content["territory"])
     if "lat" in content and "lon" in content:
         _set_location(contribution, content["lat"], content["lon"])
-
-
-def _get_theme(slug: str) -> Theme:
-    theme = fast_select.get_by_unique_field(Theme, "slug", slug)
-    if theme is None:
-        raise Theme.DoesNotExist(slug)
-    return theme
 
 
 def _set_location(contribution: Contribution, lat: float | None, lon: float | None) -> None:
@@ -50,7 +44,7 @@ def apply_content(contribution: Contribution, content: dict[str, Any]) -> None:
 
 
 def save_with_kind(contribution: Contribution, content: dict[str, Any]) -> None:
-    contribution.save()
+    core_actions.save(contribution)
     registry.get_kind(contribution.kind).apply(contribution, content)
 
 
@@ -62,7 +56,7 @@ def append_revision(contribution: Contribution, content: dict[str, Any], role: R
 def create_revision(
     contribution: Contribution, content: dict[str, Any], role: Role, *, number: int, is_waiting: bool
 ) -> Revision:
-    return Revision.objects.create(
+    revision = Revision(
         contribution=contribution,
         number=number,
         content=content,
@@ -70,3 +64,5 @@ def create_revision(
         created_at=clock.now(),
         is_waiting=is_waiting,
     )
+    core_actions.insert(revision)
+    return revision

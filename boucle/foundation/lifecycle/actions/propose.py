@@ -32,6 +32,9 @@ class ProposalResult:
     is_new: bool
 
 
+Callback = Callable[[ProposalResult], object]
+
+
 class ProposalOptions(TypedDict, total=False):
     origin: Origin
     source: str  # provenance, shown to the public
@@ -49,15 +52,18 @@ def propose(
     by: rules.Principal,
     situation: Situation | None = None,
     contact: ContactDetails | None = None,
+    on_created: Callback | None = None,
     **options: Unpack[ProposalOptions],
 ) -> ProposalResult:
     """Create a contribution with its first revision and transition, and assign it to moderators.
 
     A repeated `form_key` returns the contribution that it first created. Raise NotAllowedError if the situation is
     closed.
+
+    `on_created` runs in the transaction that inserts the contribution. Prefer it to an enclosing transaction, which
+    would hold SQLite's write lock during the preparation too.
     """
-    form_key = options.get("form_key")
-    replay = _find_replay(form_key)
+    replay = _find_replay(options.get("form_key"))
     if replay is not None:
         return replay
     if situation is not None and situation.is_closed:
@@ -73,17 +79,26 @@ def propose(
         created_at=clock.now(),
         **options,
     )
-    return _insert_with_retry(contribution, lambda: _insert_contribution(contribution, content, contact, by), secret)
+    lifecycle_content.set_shared_fields(contribution, content)
+    routing.set_first_assignee(contribution)
+    result = ProposalResult(contribution, secret, True)
+    return _insert_with_retry(result, lambda: _insert_contribution(contribution, content, contact, by), on_created)
 
 
-def _insert_with_retry(contribution: Contribution, insert: Callable[[], Contribution], secret: str) -> ProposalResult:
+def _insert_with_retry(
+    result: ProposalResult, insert: Callable[[], None], on_created: Callback | None
+) -> ProposalResult:
     """Insert a contribution. Handle two races: the same form submitted twice, and a reference that is already taken.
 
     With a million contributions, one new reference in 30,000 is already taken.
     """
+    contribution = result.contribution
     for _attempt in range(MAX_REFERENCE_ATTEMPTS):
         try:
-            return ProposalResult(insert(), secret, True)
+            with transaction.atomic():
+                insert()
+                if on_created is not None:
+                    on_created(result)
         except IntegrityError:
             replay = _find_replay(contribution.form_key)
             if replay is not None:
@@ -91,6 +106,8 @@ def _insert_with_retry(contribution: Contribution, insert: Callable[[], Contribu
             if not Contribution.objects.filter(reference=contribution.reference).exists():
                 raise
             contribution.pk, contribution.reference = None, ids.generate_reference()
+        else:
+            return result
     raise rules.NotAllowedError(_("No reference was available. Submit it again."))
 
 
@@ -103,12 +120,9 @@ def _find_replay(form_key: UUID | None) -> ProposalResult | None:
     return ProposalResult(existing, "", False) if existing else None
 
 
-@transaction.atomic
 def _insert_contribution(
     contribution: Contribution, content: dict[str, Any], contact: ContactDetails | None, by: rules.Principal
-) -> Contribution:
-    lifecycle_content.set_shared_fields(contribution, content)
-    routing.set_first_assignee(contribution)
+) -> None:
     # Fills the reverse one-to-one cache, saving a query.
     registry.get_kind(contribution.kind).model(contribution=contribution)
     lifecycle_content.save_with_kind(contribution, content)
@@ -117,4 +131,3 @@ def _insert_contribution(
     if contact:
         lifecycle_contact.save_details(lifecycle_contact.build_contact(contribution, Purpose.AUTHOR), contact)
     record.record_transition(contribution, verb=Verb.PROPOSE, target=State.PROPOSED, role=role, by=by, is_first=True)
-    return contribution

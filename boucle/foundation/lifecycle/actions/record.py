@@ -50,7 +50,7 @@ def record_transition(
     if not is_first:
         contribution.state = target
         contribution.save()
-    transition.save(force_insert=True)
+    core_actions.insert(transition)
     enqueue_jobs([transition])
     return transition
 

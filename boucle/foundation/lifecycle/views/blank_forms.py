@@ -1,9 +1,10 @@
-"""Cache the blank forms that thousands of residents open at once after an alert."""
+"""Cache the blank forms and blank receipts that thousands of residents need at once after an alert."""
 
 import re
 import uuid
 from collections.abc import Callable
 from functools import wraps
+from typing import Any
 
 from django.core.cache import caches
 from django.core.cache.utils import make_template_fragment_key
@@ -13,6 +14,7 @@ from django.utils.translation import get_language
 
 from boucle.foundation.core.page_cache.keys import build_cache_key
 from boucle.foundation.guard.forms import sign_timestamp
+from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 
 CACHE_SECONDS = 5
@@ -46,6 +48,16 @@ def cache_blank_form(view: View) -> View:
         return response
 
     return wrapper
+
+
+def get_blank_receipt(request: HttpRequest, context: dict[str, Any], render: Callable[[], str]) -> str:
+    """Return the page that `render` makes from `context`, shared between anonymous visitors with an equal context."""
+    page_key = None if request.GET else build_cache_key({**request.META, "REQUEST_METHOD": "GET"})
+    if page_key is None:
+        return render()
+    home = layout.get_request_territory(request)
+    key = make_template_fragment_key("blank_receipt", [page_key, get_language(), home.pk, home.revision, context])
+    return str(caches["template_fragments"].get_or_set(key, render, CACHE_SECONDS))
 
 
 def _renew_tokens(html: str, request: HttpRequest) -> str:

@@ -12,16 +12,19 @@ from django.utils.decorators import method_decorator
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import ids, page_cache
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions, queries, rules
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.lifecycle.views import blank_forms, form_actions
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.views import layout
+
+# Placeholders in a blank receipt. They are random, so that no other text on the page can contain them.
+BLANK_REFERENCE, BLANK_SECRET = ids.generate_secret(), ids.generate_secret()
 
 require_form_methods = method_decorator(require_http_methods(["GET", "HEAD", "POST"]))
 
@@ -97,16 +100,29 @@ class ContributionPages(ABC):
         self, request: HttpRequest, result: actions.ProposalResult, context: dict[str, Any]
     ) -> HttpResponseBase:
         """Render the receipt. It includes the private link only on the first submission of the form."""
-        path = self.build_private_path(result.secret) if result.secret else ""
-        contribution, link = result.contribution, request.build_absolute_uri(path) if path else ""
-        context = {
-            **context,
-            "row": contribution,
-            "path": path,
-            "link": link,
-            "exercise": contribution.nature not in PUBLIC_NATURES,
-        }
-        return page_cache.mark_private(self.render(request, "receipt", context))
+        row = result.contribution
+        context = {**context, "row": row, "exercise": row.nature not in PUBLIC_NATURES}
+        return page_cache.mark_private(self._render_receipt_page(request, result.secret, context))
+
+    def render_shared_receipt(
+        self, request: HttpRequest, result: actions.ProposalResult, context: dict[str, Any]
+    ) -> HttpResponseBase:
+        """Like `render_receipt`, but write the reference and the private link into a cached blank receipt.
+
+        The template cannot read the contribution. `context` is the cache key, so it must hold plain values only.
+        """
+        row, secret = result.contribution, BLANK_SECRET if result.secret else ""
+        context = {**context, "row": {"reference": BLANK_REFERENCE}, "exercise": row.nature not in PUBLIC_NATURES}
+        blank = blank_forms.get_blank_receipt(
+            request, {**context, "secret": secret}, lambda: self._render_receipt_page(request, secret, context).text
+        )
+        html = blank.replace(BLANK_REFERENCE, row.reference).replace(BLANK_SECRET, result.secret)
+        return page_cache.mark_private(HttpResponse(html))
+
+    def _render_receipt_page(self, request: HttpRequest, secret: str, context: dict[str, Any]) -> HttpResponse:
+        path = self.build_private_path(secret) if secret else ""
+        link = request.build_absolute_uri(path) if path else ""
+        return self.render(request, "receipt", {**context, "path": path, "link": link})
 
     # Views behind the private link.
 

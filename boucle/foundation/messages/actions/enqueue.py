@@ -13,7 +13,8 @@ from django.utils import translation
 
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Invitation, User
-from boucle.foundation.core import clock, ids, wakeup
+from boucle.foundation.core import actions as core_actions
+from boucle.foundation.core import clock, fast_select, ids, wakeup
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.enums import Origin, Purpose, Verb
 from boucle.foundation.lifecycle.models import Contact, Contribution, Transition
@@ -24,7 +25,6 @@ PRERENDERED_RETENTION = timedelta(days=7)
 UNNOTIFIED_ORIGINS = {Origin.IMPORT, Origin.STAFF}  # importing 10,000 rows must not send 10,000 emails
 
 
-@transaction.atomic
 def enqueue_email(
     *,
     template: str,
@@ -41,20 +41,23 @@ def enqueue_email(
     `context` holds the template's public values. `once` holds its private values, such as links and user text, and is
     cleared after sending.
     """
-    email, _ = OutgoingEmail.objects.get_or_create(
+    # Look first: even an ignored insert advances the table's sequence, and that write would wake the worker.
+    if queued := fast_select.get_by_unique_field(OutgoingEmail, "dedupe", dedupe):
+        return queued
+    email = OutgoingEmail(
         dedupe=dedupe,
-        defaults={
-            "template": Template(template),
-            "contact": contact,
-            "user": user,
-            "reply_to": reply_to,
-            "language": language or translation.get_language() or settings.LANGUAGE_CODE,
-            "context": dict(context or {}),
-            "once": dict(once or {}),
-            "created_at": clock.now(),
-            "next_at": clock.now(),
-        },
+        template=Template(template),
+        contact=contact,
+        user=user,
+        reply_to=reply_to,
+        language=language or translation.get_language() or settings.LANGUAGE_CODE,
+        context=dict(context or {}),
+        once=dict(once or {}),
+        created_at=clock.now(),
+        next_at=clock.now(),
     )
+    if not core_actions.insert(email, unless_taken="dedupe"):
+        return OutgoingEmail.objects.get(dedupe=dedupe)
     wakeup.wake_workers()
     return email
 
@@ -102,7 +105,7 @@ def _get_author_recipient(contribution: Contribution) -> tuple[Contact | None, U
 
     Return `(None, None)` if the author cannot be notified.
     """
-    contact = contribution.contacts.authors().order_by("id").with_email().first()
+    contact = next((each for each in queries.list_author_contacts(contribution) if each.email), None)
     return contact, contribution.author if contact is None and contribution.origin not in UNNOTIFIED_ORIGINS else None
 
 
@@ -144,13 +147,15 @@ def notify_author(
     contact, user = _get_author_recipient(contribution)
     if contact is None and user is None:
         return None
+    if once is None or "private_path" not in once:
+        once = {"private_path": queries.build_private_path(contribution), **(once or {})}
     return enqueue_email(
         template=template,
         dedupe=dedupe,
         contact=contact,
         user=user,
         context={**build_contribution_context(contribution), **(context or {})},
-        once={"private_path": queries.build_private_path(contribution), **(once or {})},
+        once=once,
         language=contribution.language,
     )
 

@@ -736,6 +736,7 @@ CREATE INDEX "library_sheet_reuse_of_id_1b7adb1c" ON "library_sheet" ("reuse_of_
 CREATE INDEX "library_sheet_session_id_7b66d642" ON "library_sheet" ("session_id");
 CREATE INDEX "sheet_in_session" ON "library_sheet" ("session_id", "position");
 CREATE INDEX "sheet_link" ON "library_sheet" ("link") WHERE NOT ("link" = '');
+CREATE INDEX "contact_details" ON "lifecycle_contact" ("street", "email", "phone");
 CREATE INDEX "live_event_at_62328d2f" ON "live_event" ("at");
 CREATE INDEX "live_event_channel_id_47c1334e" ON "live_event" ("channel_id");
 CREATE INDEX "mfa_authenticator_user_id_0c3a50c0" ON "mfa_authenticator" ("user_id");
@@ -1045,6 +1046,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('library', '0008_lice
 INSERT INTO django_migrations (app, name, applied) VALUES ('library', '0009_licences_nobody_gave', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('library', '0010_notes_of_references', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('library', '0011_rename_models', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('lifecycle', '0010_contact_details', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('live', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('mfa', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('mfa', '0002_authenticator_timestamps', CURRENT_TIMESTAMP);

@@ -2,6 +2,7 @@
 
 from boucle.foundation.situations.queries.situations import (
     find_by_slug,
+    get_chosen_theme_ids,
     get_current_situation,
     list_active_situations,
     list_due_for_reminder,
@@ -20,6 +21,7 @@ from boucle.foundation.situations.queries.templates import (
 from boucle.foundation.situations.queries.themes import (
     Branch,
     build_theme_choices,
+    get_theme,
     get_theme_tree,
     list_root_themes,
     list_theme_subtree_ids,
@@ -33,7 +35,9 @@ __all__ = [
     "build_theme_choices",
     "find_by_slug",
     "find_template",
+    "get_chosen_theme_ids",
     "get_current_situation",
+    "get_theme",
     "get_theme_tree",
     "list_active_situations",
     "list_due_for_reminder",

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date
+from typing import Any
 
 from django.db.models import F, OuterRef, Q, QuerySet, Subquery, prefetch_related_objects
 
@@ -94,8 +95,17 @@ def list_offered_themes(situation: Situation | None = None) -> list[Branch]:
     tree = get_theme_tree()
     if situation is None:
         return tree
-    chosen = set(situation.themes.values_list("id", flat=True))
+    chosen = get_chosen_theme_ids(situation)
     return [pruned for root in tree if (pruned := _prune_branch(root, chosen)) is not None] if chosen else tree
+
+
+def get_chosen_theme_ids(situation: Situation) -> set[int]:
+    return {pk for (pk,) in _list_chosen_themes(situation.pk)}
+
+
+@fast_select.cache_values_sql
+def _list_chosen_themes(situation_id: int) -> QuerySet[Any, tuple[int]]:
+    return Situation.themes.through.objects.filter(situation=situation_id).values_list("theme")
 
 
 def _prune_branch(root: Branch, chosen: set[int]) -> Branch | None:

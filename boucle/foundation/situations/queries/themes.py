@@ -1,5 +1,6 @@
 """The theme tree: a few dozen rows, loaded whole in one query."""
 
+import copy
 import functools
 from collections import defaultdict
 from collections.abc import Iterable
@@ -42,6 +43,14 @@ def _build_tree(rows: fast_select.Rows) -> list[Branch]:
 
 def _build_branch(theme: Theme, below: dict[int | None, list[Theme]]) -> Branch:
     return Branch(theme, tuple(_build_branch(child, below) for child in below.get(theme.pk, ())))
+
+
+def get_theme(slug: str) -> Theme:
+    """Return an instance that is not shared with other requests, or raise `Theme.DoesNotExist`."""
+    for theme in _build_themes(_fetch_theme_rows()):
+        if theme.slug == slug:
+            return copy.copy(theme)
+    raise Theme.DoesNotExist(slug)
 
 
 def list_root_themes() -> list[Theme]:

@@ -17,9 +17,11 @@ from boucle.during.watch.signals import queue, similarity_index
 from boucle.during.watch.signals.actions import ingest, membership
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.images import EncodedImage
 from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.actions.contact import RETENTION_AFTER_SITUATION
 from boucle.foundation.lifecycle.enums import State
@@ -49,30 +51,35 @@ def submit_observation(
 ) -> lifecycle_actions.ProposalResult:
     """Store a report and send it to a crisis room. Raises NotAllowedError if no room can receive it.
 
-    - `author` identifies a repeat author who left no phone or email.
-    - `follow` is a function that returns the path of the report's private page, given its secret.
-    - `home` is the territory whose form was used. `crisis` is the id of the situation that the author chose.
+    `author` identifies a repeat author who left no phone or email. `follow` returns the path of the private page, given
+    its secret. `home` is the territory whose form was used. `crisis` is the id of the situation that the author chose.
     """
     situation = _choose_situation(territory, home or territory, content, crisis)
     classification = classifier.classify_with_danger([content["text"]])[0]
-    with transaction.atomic():
-        proposed = lifecycle_actions.propose(
-            kind="observation",
-            territory=territory,
-            content={**content, "topic": classification.topic},
-            by=rules.Principal(user=user),
-            situation=None if situation.is_closed else situation,
-            contact=contact,
-            form_key=form_key,
-        )
-        if proposed.is_new:
-            if photo is not None:
-                Observation.objects.filter(pk=proposed.contribution.pk).update(photo=photo.image)
-            draft = _build_draft(proposed.contribution, situation, contact.phone or contact.email or author, is_urgent)
-            ingest.store_message(room=actions.get_or_create_room(situation), draft=draft, classification=classification)
-    if proposed.is_new and contact.email:
-        messages_actions.send_receipt(contribution=proposed.contribution, path=follow(proposed.secret))
-    return proposed
+    room = actions.get_or_create_room(situation)
+
+    def send_to_room(proposed: lifecycle_actions.ProposalResult) -> None:
+        _save_photo(proposed.contribution, photo)
+        if contact.email:
+            messages_actions.send_receipt(contribution=proposed.contribution, path=follow(proposed.secret))
+        draft = _build_draft(proposed.contribution, situation, contact.phone or contact.email or author, is_urgent)
+        ingest.store_message(room=room, draft=draft, classification=classification)
+
+    return lifecycle_actions.propose(
+        kind="observation",
+        territory=territory,
+        content={**content, "topic": classification.topic},
+        by=rules.Principal(user=user),
+        situation=None if situation.is_closed else situation,
+        contact=contact,
+        on_created=send_to_room,
+        form_key=form_key,
+    )
+
+
+def _save_photo(contribution: Contribution, photo: EncodedImage | None) -> None:
+    if photo is not None:
+        Observation.objects.filter(pk=contribution.pk).update(photo=photo.image)
 
 
 def _choose_situation(territory: Territory, home: Territory, content: dict[str, Any], chosen: str) -> Situation:
@@ -171,8 +178,7 @@ def correct_observation(
     is_urgent: bool = False,
 ) -> None:
     revised = lifecycle_actions.revise(contribution=contribution, content=content, by=by, seen=seen)
-    if photo is not None:
-        Observation.objects.filter(pk=contribution.pk).update(photo=photo.image)
+    _save_photo(contribution, photo)
     for message in _lock_messages(contribution).select_related("room__situation"):
         _correct_message(message, revised, is_urgent=is_urgent)
 
@@ -254,7 +260,6 @@ def purge_photos() -> int:
 
 
 def save_observation_content(contribution: Contribution, content: dict[str, Any]) -> None:
-    observation = fast_select.get_by_unique_field(Observation, "contribution", contribution.pk)
-    observation = observation or Observation(contribution=contribution)
+    observation = lifecycle_queries.load_kind_row(contribution, Observation)
     observation.topic = content.get("topic", observation.topic)
-    observation.save(force_insert=observation._state.adding)
+    core_actions.save(observation)

@@ -20,6 +20,7 @@ from boucle.during.watch.signals.reporting.forms import CorrectReportForm, Repor
 from boucle.during.watch.sources.rooms import list_open_situations
 from boucle.during.watch.views import get_watched_territory
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import fast_select
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries, rules
@@ -30,6 +31,7 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages
 from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import Level
@@ -103,6 +105,9 @@ class ReportPages(ContributionPages):
         form_actions.run_with_message(request, "", lambda: act(contribution=own.contribution, by=by))
         return redirect(self.build_private_path(secret))
 
+    def render_receipt(self, request: HttpRequest, result: ProposalResult, context: dict[str, Any]) -> HttpResponseBase:
+        return self.render_shared_receipt(request, result, {**context, "phone": ""})
+
     def get_revised_message(self, contribution: Contribution) -> str:
         return _("Change saved.")
 
@@ -114,13 +119,14 @@ PAGES = ReportPages()
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @cache_blank_form
+@fast_select.read_once(Situation)
 def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Report an observation to the crisis room without an account. With no open situation, shows whom to call."""
     requested = get_watched_territory(slug)
     place, visitor = layout.set_nearest_page_context(request, requested), guard_rules.get_visitor(request)
     context: dict[str, Any] = {
         "title": _("Report what you see"),
-        "phone": find_help_phone(place),
+        "phone": lambda: find_help_phone(place),  # the receipt does not show it
         "back": reverse("exchange:start", args=[territories_queries.find_nearest_open(place).slug]),
         "back_label": _("Help one another"),
     }

@@ -1,0 +1,107 @@
+"""A report, a request for help and an API proposal run few statements, and share nothing private."""
+
+import re
+import uuid
+
+import pytest
+from django.db import connection
+from django.test import Client
+from django.test.utils import CaptureQueriesContext
+
+from boucle.commons.opendata.actions import keys
+from boucle.during.exchange.models import Need
+from boucle.during.exchange.needs import actions as needs_actions
+from boucle.foundation.core import clock, fast_select
+from boucle.foundation.guard.forms import sign_timestamp
+from boucle.foundation.lifecycle import actions, queries, rules
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations.actions import load_themes
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.situations.queries import get_current_situation
+from tests import scenes
+from tests.factories import watch
+
+REPORT, ASK = "report/", "neighbours/ask/"
+ANSWERS = {"text": "Des courses à porter", "address": "3 rue du Lac", "in_danger": "no", "theme": "manger"}
+
+
+@scenes.scene
+def crew() -> watch.Crew:
+    load_themes()
+    return watch.crew()
+
+
+@pytest.fixture
+def place(crew):
+    return crew.room.situation.territory
+
+
+def submit(place, page, phone, client=None, **answers):
+    form = {**ANSWERS, "key": uuid.uuid4(), "stamp": sign_timestamp(), "phone": phone, **answers}
+    response = (client or Client()).post(f"/t/{place.slug}/{page}", form)
+    assert response.status_code == 200
+    return response
+
+
+def list_statements(run):
+    """Leave out savepoints, and the rate limit and row locks that only PostgreSQL has."""
+    return [each["sql"] for each in run if not re.search("SAVEPOINT|accounts_cache|FOR UPDATE", each["sql"])]
+
+
+@pytest.mark.parametrize(("page", "limit"), [(REPORT, 15), (ASK, 12)])
+def test_a_form_and_its_receipt_run_few_statements(place, page, limit):
+    submit(place, page, "0639980001")
+    with CaptureQueriesContext(connection) as run:
+        submit(place, page, "0639980002")
+    assert len(list_statements(run)) <= limit
+
+
+def test_an_api_proposal_runs_few_statements(place, client):
+    headers = {"Authorization": f"Bearer {keys.create_key(name='partner')}", "Idempotency-Key": "soup"}
+    fiche = {"title": "Soupe chaude", "text": "Une soupe servie chaque soir à la salle des fêtes.", "theme": "manger"}
+    fiche |= {"territory": place.code, "contact": {"email": "soupe@example.org"}}
+    with CaptureQueriesContext(connection) as run:
+        response = client.post("/api/v1/fiches", fiche, "application/json", headers=headers)
+    assert response.status_code == 201, response.text
+    assert len(list_statements(run)) <= 18
+
+
+@pytest.mark.parametrize("page", [REPORT, ASK])
+def test_each_author_of_a_shared_receipt_gets_their_own_reference_and_link(place, page):
+    receipts = [submit(place, page, f"063998000{number}", due_on="2099-01-01") for number in range(2)]
+    assert [bool(each.templates) for each in receipts] == [True, False]
+    rows = [queries.find_by_secret(re.search(r"([^/]+)/</code>", each.text)[1]) for each in receipts]
+    assert [[row.reference in each.text for row in rows] for each in receipts] == [[True, False], [False, True]]
+    assert all("no-store" in each["Cache-Control"] for each in receipts)
+
+
+def test_a_receipt_is_not_shared_with_another_deadline_a_repeat_or_a_member(place, crew, client):
+    submit(place, ASK, "0639980001", due_on="2099-01-01")
+    assert "mars" in submit(place, ASK, "0639980002", due_on="2099-03-01").text
+    assert "<code>" not in submit(place, ASK, "0639980001", due_on="2099-01-01").text
+    client.force_login(crew.mayor)
+    assert submit(place, ASK, "0639980003", client, due_on="2099-01-01").templates
+
+
+def test_a_repeated_request_is_recognised_however_its_number_is_written(place):
+    for phone in ("06.39.98.00.01", "+33 6 39 98 00 01", "0639980001", "0199980001"):
+        submit(place, ASK, phone)
+    assert Need.objects.count() == 2
+
+
+def test_an_emergency_is_stored_if_the_crisis_closes_during_the_request(place, crew):
+    with fast_select.read_once(Situation):
+        situation = get_current_situation(place)
+        Situation.objects.filter(pk=situation.pk).update(closed_at=clock.now(), closed_by=crew.mayor)
+        assert get_current_situation(place) == situation
+        content, contact = {"title": "Aide", "text": "Vite"}, actions.ContactDetails(phone="0639980001")
+        needs_actions.submit_need(territory=place, content=content, contact=contact, follow=None, alarm="Vite")
+    assert get_current_situation(place) is None
+    assert Need.objects.get().is_urgent
+
+
+def test_nothing_is_stored_if_the_callback_of_a_proposal_fails(place):
+    content = {"title": "Aide", "text": "Des courses"}
+    with pytest.raises(ZeroDivisionError):
+        actions.propose(kind="need", territory=place, content=content, by=rules.ANONYMOUS, on_created=lambda _: 1 / 0)
+    assert not Contribution.objects.filter(kind="need").exists()
