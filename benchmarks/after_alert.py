@@ -282,6 +282,7 @@ def _simulate(options: argparse.Namespace) -> Night:
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
     shutil.rmtree(ground.DATA_DIR / "after_alert", ignore_errors=True)
     os.environ["BOUCLE_BEHIND_PROXY"] = "1"
+    os.environ.setdefault("BOUCLE_STATIC", str(ground.DATA_DIR / "static"))  # kept, since compressing is slow
     ground.setup_database("after_alert")
     from boucle.foundation.situations.actions import load_themes
     from tests import gateways

@@ -45,13 +45,13 @@ def setup_database(name: str) -> None:
     os.environ.setdefault("BOUCLE_LOG_LEVEL", "ERROR")
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
     import django
-    from django.core.management import call_command
 
     django.setup()
     from boucle.foundation.running import schema
+    from boucle.foundation.running.actions import static_files
 
     schema.migrate()
-    call_command("collectstatic", verbosity=0, interactive=False)  # a kept database may predate new files
+    static_files.collect_if_changed()  # a kept database may predate new files
 
 
 def setup_with_fiches(number: int) -> None:
