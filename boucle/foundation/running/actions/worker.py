@@ -5,7 +5,6 @@ Commits wake the threads. If the database is full, busy or unreachable, they wai
 
 import logging
 import os
-import sys
 import threading
 import time
 from collections.abc import Callable
@@ -24,8 +23,6 @@ MAX_BACKOFF_SECONDS = 15.0  # while the database is unavailable
 GRACE_SECONDS = 8.0  # container engines kill a process after ten seconds
 # A thread that commits keep waking for nothing rests longer each time, up to these limits.
 REST_STEP_SECONDS, MAX_URGENT_REST_SECONDS, MAX_REST_SECONDS = 0.1, 0.5, 3.0
-# A thread in a transaction waits for the GIL after each statement and each row: 5 ms by default.
-SWITCH_INTERVAL_SECONDS = 0.0005
 
 
 class WorkerThread:
@@ -100,7 +97,6 @@ class Worker:
 
     def run(self) -> bool:
         """Run the threads until the worker stops; return whether they all finished within the grace period."""
-        sys.setswitchinterval(SWITCH_INTERVAL_SECONDS)
         listener = self.recover_and_listen()
         for worker_thread in self.threads:
             worker_thread.thread.start()
