@@ -7,9 +7,11 @@ import pytest
 from playwright.sync_api import Browser, Page
 from pytest_django.live_server_helper import LiveServer
 
+from boucle.foundation.running.front import refusal
+
 
 class Proxy:
-    """Wraps the live server. `fault` is "502", "hang", "redirect" (to a static copy) or "lost" (a POST's response)."""
+    """Wraps the server. `fault`: "502", "busy", "hang", "redirect" (to a static copy) or "lost" (a POST's response)."""
 
     def __init__(self, application) -> None:
         self.application, self.fault, self.released = application, "", threading.Event()
@@ -18,6 +20,8 @@ class Proxy:
         fault = self.fault
         if not fault or (fault == "lost" and environ["REQUEST_METHOD"] != "POST"):
             return self.application(environ, start)
+        if fault == "busy":
+            return [refusal.render(environ, start, can_read_form=False)]
         if fault == "hang":
             self.released.wait(60)
         elif fault == "lost":

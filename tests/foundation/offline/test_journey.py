@@ -115,6 +115,9 @@ def test_a_resident_reads_dated_pages_and_is_told_that_nobody_has_their_request(
 ) -> None:
     phone.goto("/t/bron/")
     wait_until_saved(phone, "/t/bron/alerts/", "/t/bron/neighbours/ask/", "/offline/")
+    proxy.fault = "busy"
+    phone.goto("/t/bron/alerts/")
+    expect(phone.locator(".saved-copy")).to_contain_text("Le site est lent")
     proxy.fault = "hang"
     phone.goto("/t/bron/alerts/")
     expect(phone.locator(".saved-copy")).to_contain_text(str(clock.today().year))

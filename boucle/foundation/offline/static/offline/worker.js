@@ -70,10 +70,11 @@ async function servePage(event, url) {
   fetched.then(() => { isSlow = false; });
   const response = await Promise.race([fetched, ...(copy || !url.search ? [giveUpAfter(copy ? SLOW : SLOW_WITHOUT_COPY)] : [])]);
   if (response && response.status < 500) return response;
+  if (response?.status === 503 && response.headers.has("Retry-After")) isSlow = true; // the site is up, but too busy
   if (copy) return addOutageBanner(copy, isSlow);
   if ([500, 503].includes(response?.status)) return response; // the site's own error page says more
   const list = await findUnexpired(CONFIG.fallback);
-  return list ? addOutageBanner(list) : await fetched || Response.error();
+  return list ? addOutageBanner(list, isSlow) : await fetched || Response.error();
 }
 
 // While the server is down, its proxy may redirect to a static copy. A redirect deletes the saved page, so first check
