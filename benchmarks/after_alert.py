@@ -144,7 +144,7 @@ class Night:
     async def work(self, session: str) -> None:
         """Read the overview and the signals, write in the log, and now and then publish a closed road."""
         room, stream = f"/room/{self.room}/", await self.connect()
-        cookie = f"sessionid={session}; csrftoken={CSRF_TOKEN}"
+        cookie, saved_at = f"sessionid={session}; csrftoken={CSRF_TOKEN}", 0
         for turn in itertools.count(self.rng.randrange(20)):
             await asyncio.sleep(self.rng.uniform(0.5, 1.5) * STAFF_PAUSE_SECONDS)
             if time.monotonic() > self.end:
@@ -156,8 +156,10 @@ class Night:
                     f"{room}map/",
                     {**token, "kind": "road", "streets": f"rue {uuid.uuid4().hex[:6]}", "publish": 1},
                 )
-            if await self.request("staff", stream, url, form, Cookie=cookie) is None:
+            if await self.request("staff", stream, url, form, Cookie=f"{cookie}; saved_at={saved_at}") is None:
                 stream = await self.connect()
+            if form:  # the cookie that keeps a member from reading a summary older than their form
+                saved_at = int(time.time() * 1000)
         stream[1].close()
 
 

@@ -15,9 +15,10 @@ unpack() {
         dpkg-deb --extract "$archive" "$home/root" || return 1
     done
     rm -r "$home/lists" "$home/cache"
+    libraries=$home/root/usr/lib/$(uname -m)-linux-gnu
     cat >"$BIN/$PACKAGE" <<END
 #!/bin/sh
-export LD_LIBRARY_PATH="$home/root/usr/lib/$(uname -m)-linux-gnu:$home/root/lib/$(uname -m)-linux-gnu"
+export LD_LIBRARY_PATH="$libraries:$libraries/pulseaudio:$home/root/lib/$(uname -m)-linux-gnu"
 export XDG_DATA_HOME="$home/root/usr/share" # its fonts
 [ -d /etc/fonts ] || export FONTCONFIG_PATH="$home/root/etc/fonts"
 exec "$home/root/usr/lib/chromium/$PACKAGE" "\$@"

@@ -313,8 +313,8 @@ def forgotten_places() -> None:
     from boucle.after.lessons.queries import facts
     from boucle.commons.search.fulltext import vocabulary
     from boucle.during.watch.log import listing
-    from boucle.foundation.core import fragment_cache
     from boucle.foundation.live import queries as live_queries
+    from boucle.foundation.live import summaries
     from boucle.foundation.territories import queries as territories_queries
 
     caches["template_fragments"].clear()
@@ -323,7 +323,7 @@ def forgotten_places() -> None:
     facts.get_cached_event_facts.cache_clear()
     listing.render_listing.cache_clear()
     listing.get_session_cache_slot.cache_clear()
-    fragment_cache.fragments.clear()
+    summaries.get_slot.cache_clear()
     live_queries.buffers.clear()
 
 

@@ -5,12 +5,13 @@ from datetime import timedelta
 from typing import Any
 
 from django.core.exceptions import PermissionDenied, ValidationError
+from django.db.models import Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.accounts import queries
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Invitation, Scope, User
-from boucle.foundation.core import clock, tokens
+from boucle.foundation.core import clock, fast_select, tokens
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
@@ -41,8 +42,7 @@ class ScopeOffer:
 
 
 def can(user: queries.AnyUser, right: Right, *, territory_id: int, theme_id: int | None) -> bool:
-    held = queries.list_scopes(user).filter(queries.match_right(right))
-    return held.filter(queries.match_covering(territory_id, theme_id)).exists()
+    return _holds(user, queries.match_right(right), territory_id, theme_id)
 
 
 def check_right(user: queries.AnyUser, right: Right, *, territory_id: int, theme_id: int | None) -> None:
@@ -51,8 +51,19 @@ def check_right(user: queries.AnyUser, right: Right, *, territory_id: int, theme
 
 
 def can_coordinate(user: queries.AnyUser, territory_id: int) -> bool:
-    held = queries.list_scopes(user).filter(post=Post.COORDINATOR)
-    return held.filter(queries.match_covering(territory_id, None)).exists()
+    return _holds(user, Q(post=Post.COORDINATOR), territory_id, None)
+
+
+def _holds(user: queries.AnyUser, condition: Q, territory_id: int, theme_id: int | None) -> bool:
+    if not (user.is_authenticated and user.is_active) or max(abs(territory_id), abs(theme_id or 0)) > queries.MAX_ID:
+        return False
+    return bool(_find_scope(user.pk, condition, territory_id, theme_id))
+
+
+@fast_select.cache_values_sql
+def _find_scope(user_id: int, condition: Q, territory_id: int, theme_id: int | None) -> QuerySet[Any, Any]:
+    held = Scope.objects.filter(condition, queries.match_covering(territory_id, theme_id), user=user_id)
+    return held.order_by().values_list("pk")[:1]
 
 
 def check_coordinate(user: queries.AnyUser, territory_id: int) -> None:

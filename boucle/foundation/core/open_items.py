@@ -55,6 +55,8 @@ class ItemSource:
     shared: Q | None = None
     # Must match at least every row whose `unattended_since` has passed. If it is None, staff are never notified.
     unattended: Q | None = None
+    # The time of a row's latest news, if keys are "<kind>:<pk>". It lets the frequent pass skip notified emergencies.
+    attention_field: str = ""
 
 
 def if_past(at: datetime | None) -> datetime | None:

@@ -17,7 +17,7 @@ NEXT_NUMBER_SQL = """
 """
 
 
-@transaction.atomic
+@transaction.atomic(savepoint=False)
 def broadcast(channel: str, **data: Any) -> int:
     """Publish an event and return its number. Pages see it once the transaction commits."""
     with connection.cursor() as cursor:

@@ -3,6 +3,7 @@
 import re
 from functools import cache
 from importlib import resources
+from io import BytesIO
 from zipfile import ZipFile
 
 from django.utils.safestring import SafeString, mark_safe
@@ -36,7 +37,12 @@ THEME_ICONS = {
 @cache
 def render_icon(name: str) -> SafeString:
     """Render the icon that has this name at lucide.dev. Raise KeyError if none has."""
-    with (resources.files("lucide") / "lucide.zip").open("rb") as file, ZipFile(file) as archive:
-        drawing = archive.read(f"{name}.svg").decode()
+    drawing = _open_archive().read(f"{name}.svg").decode()
     shapes = " ".join("".join(re.findall(r"<(?!/|svg)[^>]+>", drawing)).split()).replace(" />", "/>")
     return mark_safe(f'<svg class="icon" viewBox="0 0 24 24" aria-hidden="true">{shapes}</svg>')
+
+
+@cache
+def _open_archive() -> ZipFile:
+    """Its index is slow to read. It is kept in memory, because forked processes would share a file's position."""
+    return ZipFile(BytesIO((resources.files("lucide") / "lucide.zip").read_bytes()))

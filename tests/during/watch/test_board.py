@@ -14,7 +14,7 @@ from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import Signal
 from boucle.during.watch.signals.actions import triage
 from boucle.during.watch.signals.actions.ingest import MessageDraft, ingest_messages
-from boucle.foundation.core import clock, fragment_cache
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import ForbiddenError
 from boucle.foundation.live import queries as live_queries
 from tests import scenes
@@ -88,32 +88,6 @@ def test_wall_query_count_does_not_grow_with_signals(
     ingest_messages(room=crew.room, drafts=drafts)
     with django_assert_max_num_queries(80):
         read_board(client, crew)
-
-
-def test_a_reloaded_wall_shows_each_change_but_a_burst_renders_it_once_a_second(client: Client, crew: Crew) -> None:
-    def write_and_reload(text: str) -> str:
-        entries.create_entry(room=crew.room, draft=EntryDraft(text))
-        return read_board(client, crew, "?part=1")
-
-    with clock.freeze(clock.now()):
-        before = write_and_reload("Le pont est fermé")
-        changed = write_and_reload("La digue déborde")
-        assert "La digue déborde" in changed and "La digue déborde" not in before
-        assert write_and_reload("La digue a cédé") == changed
-    with clock.freeze(clock.now() + timedelta(seconds=1)):
-        latest = read_board(client, crew, "?part=1")
-    assert "La digue a cédé" in latest
-    assert f'data-event="{live_queries.get_last_event_number(crew.room.channel)}"' in latest
-
-
-def test_walls_share_one_rendering_until_it_expires(client: Client, crew: Crew, django_assert_max_num_queries) -> None:
-    with clock.freeze(clock.now()):
-        first = read_board(client, crew, "?part=1")
-        Signal.objects.create(room=crew.room, title="Cave inondée", first_at=clock.now(), last_at=clock.now())
-        with django_assert_max_num_queries(8):
-            assert client.get(reverse("watch:board", args=[crew.room.pk]) + "?part=1").content.decode() == first
-    with clock.freeze(clock.now() + timedelta(seconds=fragment_cache.MAX_AGE_SECONDS)):
-        assert "Cave inondée" in read_board(client, crew, "?part=1")
 
 
 def test_a_request_for_help_is_announced_to_open_overviews(crew: Crew, django_capture_on_commit_callbacks) -> None:

@@ -9,7 +9,7 @@ import pytest
 from django.http import StreamingHttpResponse
 
 from boucle.foundation.core.page_cache import PageCache, cache_control
-from boucle.foundation.running.front import bridge, router
+from boucle.foundation.running.front import bridge, pools, router
 from tests.roles import read_main
 
 TIMEOUT = 20
@@ -141,9 +141,9 @@ def test_a_declared_emergency_passes_a_queue_that_refuses_other_forms(site, body
     assert run(night()) == [200, 503]
 
 
-def test_under_pressure_a_slow_request_does_not_hold_up_its_pool(site):
-    site.router.pages = bridge.Pool("pages", site.application, threads=2)
-    site.router.pages.is_pressed = lambda: True
+def test_under_pressure_a_slow_request_does_not_hold_up_its_pool(site, monkeypatch):
+    monkeypatch.setattr(pools, "MAX_UNPRESSED", 0)
+    site.router = router.Router(site.cache, site.cache, threads=2)
 
     async def night():
         slow = asyncio.create_task(site.request("/form/"))
@@ -170,3 +170,22 @@ def test_a_large_upload_arrives_whole_and_headers_cannot_be_disguised(site, monk
 @pytest.mark.django_db
 def test_a_download_stops_when_its_reader_leaves(site):
     assert run(site.request("/export/", leaves_after=3))[1].startswith(b"rowrow") and site.chunks < 100
+
+
+def test_a_crowd_waits_for_one_rendering_of_an_uncached_page_without_filling_the_queue(site, monkeypatch):
+    monkeypatch.setattr(router, "MAX_WAITING", 5)
+
+    async def night():
+        return await asyncio.gather(*(site.request() for _ in range(100)))
+
+    assert run(night()) == [(200, b"first")] * 100 and len(site.seen) == 1
+
+
+def test_an_emergency_and_the_staff_get_their_turn_before_a_line_of_forms_ends(site):
+    async def night():
+        forms = [site.request("/report/", [b"in_danger=no"]) for _ in range(50)]
+        staff = site.request("/room/", headers=[(b"cookie", b"sessionid=1")])
+        await asyncio.gather(*forms, staff, site.request("/urgent/", [b"in_danger=yes"]))
+
+    run(night())
+    assert {"/urgent/", "/room/"} < {each["PATH_INFO"] for each in site.seen[:5]} and len(site.seen) == 52

@@ -48,7 +48,7 @@ ALL_ROWS = Q(pk__isnull=False)
 
 def list_item_sources() -> list[ItemSource]:
     return [
-        _build_need_source(),
+        build_need_source(),
         _build_report_source(),
         _build_note_source(),
         _build_callback_source(),
@@ -61,7 +61,7 @@ def _select_reports() -> QuerySet[Match]:
     return Match.objects.filter(is_reported=True).select_related("need__contribution", "need__owner").order_by("pk")
 
 
-def _build_need_source() -> ItemSource:
+def build_need_source() -> ItemSource:
     is_urgent = Q(urgent_since__isnull=False)
     return ItemSource(
         kind="need",
@@ -81,6 +81,7 @@ def _build_need_source() -> ItemSource:
         urgent=is_urgent,
         shared=ALL_ROWS,
         unattended=is_urgent | Q(attention_at__isnull=False) | Q(due_at__lte=clock.now() + EARLY_WARNING),
+        attention_field="attention_at",
     )
 
 

@@ -6,7 +6,8 @@ from itertools import compress
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import Count, Prefetch, Q, QuerySet
+from django.db.models import CharField, Count, Exists, OuterRef, Prefetch, Q, QuerySet, Value
+from django.db.models.functions import Cast, Concat
 from django.urls import reverse
 
 from boucle.before.plans.activation import open_items
@@ -115,8 +116,20 @@ def list_open_items(
     territory_ids = None if user is None else list_visible_territory_ids(user)
     if territory_ids == []:
         return []
+    chosen = _find_sources(kind) if kind else list_sources_with_items()
+    return list_groups(chosen, situation, territory_ids, limit=limit, offset=offset)
+
+
+def list_groups(
+    chosen: list[ItemSource],
+    situation: Situation | None,
+    territory_ids: list[int] | None = None,
+    *,
+    limit: int = 5,
+    offset: int = 0,
+) -> list[ItemGroup]:
     found = []
-    for source in _list_sources_to_query(kind):
+    for source in chosen:
         rows = _select_rows(source, situation, territory_ids)
         counts = _count_rows(rows, source, situation)
         if counts["all"]:
@@ -141,11 +154,11 @@ def list_open_items(
 
 
 def select_open(situation: Situation, kind: str) -> QuerySet[Any]:
-    return _select_rows(_list_sources_to_query(kind)[0], situation, None)
+    return _select_rows(_find_sources(kind)[0], situation, None)
 
 
 def count_open(situation: Situation, kind: str, *conditions: Q) -> ScopedCount:
-    [source] = _list_sources_to_query(kind)
+    [source] = _find_sources(kind)
     counts = _count_rows(_select_rows(source, situation, None).filter(*conditions), source, situation)
     return ScopedCount(counts["all"] - counts["other"], counts["other"])
 
@@ -155,14 +168,12 @@ def count_emergencies(groups: Iterable[ItemGroup]) -> ScopedCount:
     return sum((group.scoped_urgent for group in groups if group.kind != "task"), ScopedCount())
 
 
-def _list_sources_to_query(kind: str) -> list[ItemSource]:
-    """Return the item source named `kind` or, if `kind` is empty, every source that has an item.
+def _find_sources(kind: str) -> list[ItemSource]:
+    return [source for source in _list_sources() if source.kind == kind]
 
-    Skipping an empty source saves a few milliseconds.
-    """
-    candidates = _list_sources()
-    if kind:
-        return [source for source in candidates if source.kind == kind]
+
+def list_sources_with_items(*skipped_kinds: str) -> list[ItemSource]:
+    candidates = [source for source in _list_sources() if source.kind not in skipped_kinds]
     return list(compress(candidates, exist_together([source.rows for source in candidates])))
 
 
@@ -189,6 +200,10 @@ def list_unattended(*, urgent_only: bool = False) -> Iterator[tuple[ItemSource, 
         if source.unattended is None or (urgent_only and source.urgent is None):
             continue
         rows = _select_rows(source, None, None).filter(source.unattended)
+        if urgent_only and source.attention_field:
+            key = Concat(Value(f"{source.kind}:"), Cast(OuterRef("pk"), CharField()))
+            notified = Escalation.objects.filter(key=key, is_urgent=True)
+            rows = rows.exclude(Exists(notified.filter(unattended_since__gte=OuterRef(source.attention_field))))
         for row in rows.filter(source.urgent) if urgent_only else rows:
             item = source.build(row)
             if item.unattended_since is not None and item.unattended_since <= now:

@@ -27,10 +27,10 @@ IS_ALARMING = Q(is_danger_asked=True)
 
 
 def list_item_sources() -> list[ItemSource]:
-    return [_build_signal_source(), _build_task_source(), _build_log_entry_source()]
+    return [build_signal_source(), _build_task_source(), _build_log_entry_source()]
 
 
-def _build_signal_source() -> ItemSource:
+def build_signal_source() -> ItemSource:
     is_followed = Q(room__situation__closed_at=None) | Q(attention_at__isnull=False)
     tasks = Task.objects.open().filter(signals=OuterRef("pk"), is_refused=False)
     signals = Signal.objects.filter(queue.OPEN, is_followed).annotate(
@@ -52,6 +52,7 @@ def _build_signal_source() -> ItemSource:
         urgent=queue.URGENT,
         shared=queue.UNREAD,
         unattended=Q(attention_at__lte=clock.now()) & (queue.UNREAD | is_unanswered),
+        attention_field="attention_at",
     )
 
 

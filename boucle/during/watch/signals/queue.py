@@ -9,14 +9,14 @@ from datetime import timedelta
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import Case, Count, Exists, Min, OuterRef, Prefetch, Q, QuerySet, When
+from django.db.models import Case, Count, Exists, Max, Min, OuterRef, Prefetch, Q, QuerySet, Sum, When
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch.enums import MessageCategory, Origin, Topic, Urgency, VerificationLevel
 from boucle.during.watch.models import Message, Observation, Reply, Room, Signal
 from boucle.during.watch.queries import is_exercise
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, phones
+from boucle.foundation.core import clock, fast_select, phones
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks.models import Task
@@ -103,6 +103,13 @@ def build_order() -> tuple[Any, ...]:
         default=5,
     )
     return rank, "-urgency", "-voices", "first_at", "id"
+
+
+@fast_select.cache_values_sql
+def get_emergency_version() -> QuerySet[Any, Any]:
+    """Return a value that changes when an emergency of the site opens, ends or gets a message."""
+    urgent = Signal.objects.filter(URGENT, ended_at=None, merged_into=None).order_by("room_id")
+    return urgent.values_list("room").annotate(Count("pk"), Max("pk"), Sum("messages_count"))
 
 
 def list_first_signals(room: Room) -> list[Signal]:

@@ -11,7 +11,7 @@ from django.utils.translation import pgettext_lazy
 
 from boucle.during.exchange.queries.callees import select_callees_to_reach
 from boucle.during.exchange.queries.needs import select_open_needs
-from boucle.during.watch.models import Signal
+from boucle.during.watch.models import Room, Signal
 from boucle.during.watch.people import queries as people_queries
 from boucle.during.watch.resources import queries as resources_queries
 from boucle.during.watch.signals import queue
@@ -20,6 +20,8 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core.counts import count_together
 from boucle.foundation.core.navigation import NavLink
+from boucle.foundation.live import queries as live_queries
+from boucle.foundation.live.summaries import Reader
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
@@ -163,7 +165,10 @@ def build_workspace(request: HttpRequest) -> Workspace | None:
         return None
     if not accounts_rules.can(request.user, Right.SEE, territory_id=situation.territory_id, theme_id=None):
         return None
-    arguments, counts, menu = _build_route_arguments(situation), _count_waiting(situation), []
+    channel = Room(pk=situation.pk).channel
+    reader = Reader(request, channel, live_queries.get_last_event_number(channel))
+    counts = reader.get("menu", lambda: _count_waiting(situation))
+    arguments, menu = _build_route_arguments(situation), []
     allowed = _list_allowed_pages(situation, request.user)
     for section in SECTIONS:
         links = [

@@ -15,6 +15,7 @@ from boucle.foundation.core.page_cache.cache_control import Headers, StartRespon
 MIN_GZIP_BYTES = 600
 OVERHEAD_BYTES = 2000  # headers and Python objects
 VISITS_COUNTER = "visits"
+IS_RUSH = "boucle.is_rush"  # in the environ: a crowd is reading the site
 UNREAD = "boucle.unread"  # in the environ of a request that only brings its page up to date
 NOT_VISITS = ("HTTP_HX_REQUEST", "HTTP_OFFLINE_COPY", UNREAD)
 UNCACHED_HEADERS = frozenset({"etag", "content-length", cache_control.CACHE_HEADER.lower()})

@@ -1,6 +1,7 @@
 """Cache the blank forms and blank receipts that thousands of residents need at once after an alert."""
 
 import re
+import threading
 import uuid
 from collections.abc import Callable
 from functools import wraps
@@ -13,11 +14,13 @@ from django.middleware.csrf import get_token
 from django.utils.translation import get_language
 
 from boucle.foundation.core.page_cache.keys import build_cache_key
+from boucle.foundation.core.page_cache.pages import IS_RUSH
 from boucle.foundation.guard.forms import sign_timestamp
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
 
-CACHE_SECONDS = 5
+CACHE_SECONDS = 30  # a change in the territory ends it at once, except in a rush
 TOKEN_NAMES = {"csrfmiddlewaretoken", "key", "stamp"}
 TOKEN_FIELD = re.compile(rf'(<input type="hidden" name="({"|".join(TOKEN_NAMES)})" value=")[^"]*')
 
@@ -30,22 +33,27 @@ def cache_blank_form(view: View) -> View:
     Each visitor still gets a new CSRF token, idempotency key and timestamp.
     """
 
+    rendering = threading.Lock()  # or each thread would render the page when it expires
+
     @wraps(view)
     def wrapper(request: HttpRequest, slug: str) -> HttpResponseBase:
         page_key = None if request.GET else build_cache_key(request.META)
         place = territories_queries.find_by_slug(slug) if page_key else None
         if place is None:
             return view(request, slug)
-        home, cache = territories_queries.find_nearest_open(place), caches["template_fragments"]
-        key = make_template_fragment_key("blank_form", [page_key, get_language(), home.pk, home.revision])
-        if html := cache.get(key):
+        home = territories_queries.find_nearest_open(place)
+        key = make_template_fragment_key("blank_form", [page_key, get_language(), home.pk])
+        if html := _find_page(request, key, home):
             return HttpResponse(_renew_tokens(html, request))
-        response = view(request, slug)
-        html = response.text if isinstance(response, HttpResponse) and response.status_code == 200 else ""
-        # If two visitors got the same idempotency key, the second call for help could pass for a repeat.
-        if {found[2] for found in TOKEN_FIELD.finditer(html)} == TOKEN_NAMES:
-            cache.set(key, html, CACHE_SECONDS)
-        return response
+        with rendering:
+            if html := _find_page(request, key, home):
+                return HttpResponse(_renew_tokens(html, request))
+            response = view(request, slug)
+            html = response.text if isinstance(response, HttpResponse) and response.status_code == 200 else ""
+            # If two visitors got the same idempotency key, the second call for help could pass for a repeat.
+            if {found[2] for found in TOKEN_FIELD.finditer(html)} == TOKEN_NAMES:
+                _keep_page(key, home, html)
+            return response
 
     return wrapper
 
@@ -56,8 +64,18 @@ def get_blank_receipt(request: HttpRequest, context: dict[str, Any], render: Cal
     if page_key is None:
         return render()
     home = layout.get_request_territory(request)
-    key = make_template_fragment_key("blank_receipt", [page_key, get_language(), home.pk, home.revision, context])
-    return str(caches["template_fragments"].get_or_set(key, render, CACHE_SECONDS))
+    key = make_template_fragment_key("blank_receipt", [page_key, get_language(), home.pk, context])
+    return _find_page(request, key, home) or _keep_page(key, home, render())
+
+
+def _find_page(request: HttpRequest, key: str, home: Territory) -> str:
+    revision, html = caches["template_fragments"].get(key, (0, ""))
+    return str(html) if revision == home.revision or request.META.get(IS_RUSH) else ""
+
+
+def _keep_page(key: str, home: Territory, html: str) -> str:
+    caches["template_fragments"].set(key, (home.revision, html), CACHE_SECONDS)
+    return html
 
 
 def _renew_tokens(html: str, request: HttpRequest) -> str:

@@ -1,5 +1,5 @@
 """The ASGI application in front of the WSGI one, so that a rush of one kind of request never holds up the others.
 
 `router` answers cached pages and live polls on the event loop, and sends every other request to the pool of threads for
-its kind. `bridge` runs WSGI in those threads. `refusal` is the page shown when a pool's queue is full.
+its kind. `pools` take turns, and `bridge` runs WSGI in them. `refusal` is the page shown when a queue is full.
 """

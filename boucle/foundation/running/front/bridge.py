@@ -7,9 +7,7 @@ import asyncio
 import io
 import logging
 import sys
-from collections import deque
 from collections.abc import Awaitable, Callable, Iterable
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from tempfile import SpooledTemporaryFile
 from typing import Any
@@ -24,8 +22,6 @@ Send = Callable[[Message], Awaitable[None]]
 MAX_PREFETCHED_BYTES = 16 * 1024 * 1024  # read before taking a thread, so that a slow phone holds none
 MAX_BYTES_IN_MEMORY = 256 * 1024
 BLOCK_BYTES = 64 * 1024
-MAX_COUNTED_SECONDS = 2.0
-SLOW_SECONDS = 0.5
 
 logger = logging.getLogger("boucle.requests")
 
@@ -123,72 +119,21 @@ class Response:
         await self.send({"type": "http.response.body", "body": body, "more_body": has_more})
 
 
-class Pool:
-    """Threads for one kind of request. Its counts are only changed on the event loop.
-
-    Threads share one processor and one write lock, so more of them only slow each other down. While `is_pressed`, the
-    pool therefore runs one request at a time, and starts another only beside a slow one.
-    """
-
-    def __init__(self, name: str, application: Application, threads: int) -> None:
-        self.application, self.threads = application, threads
-        self.is_pressed: Callable[[], bool] = lambda: False
-        self.executor = ThreadPoolExecutor(threads, thread_name_prefix=name)
-        self.queue: deque[asyncio.Future[None]] = deque()
-        self.running, self.mean_seconds, self.started_at = 0, 0.0, 0.0
-        self.timer: asyncio.TimerHandle | None = None
-
-    @property
-    def waiting(self) -> int:
-        return len(self.queue)
-
-    @property
-    def expected_wait(self) -> float:
-        return self.waiting * self.mean_seconds / max(1, self.running)
-
-    async def serve(self, environ: dict[str, Any], response: Response) -> None:
-        loop = asyncio.get_running_loop()
-        self.queue.append(turn := loop.create_future())
-        self._start_next()
-        try:
-            await turn
-            started = loop.time()
-            await loop.run_in_executor(self.executor, self._run, environ, response, loop)
-            # Capped, so that one long download does not look like an overload.
-            self.mean_seconds += (min(loop.time() - started, MAX_COUNTED_SECONDS) - self.mean_seconds) / 10
-        finally:
-            self.running -= not turn.cancelled()
-            self._start_next()
+def run(application: Application, environ: dict[str, Any], response: Response, loop: asyncio.AbstractEventLoop) -> None:
+    chunks: Iterable[bytes] = ()
+    try:
+        chunks = application(environ, response.start)
+        is_stream = getattr(chunks, "streaming", False)
+        is_sized = any(name.lower() == "content-length" for name, _value in response.headers)
+        for chunk in chunks:
+            if response.is_abandoned:
+                break
+            response.body += chunk
+            if is_stream and (not is_sized or len(response.body) >= BLOCK_BYTES):
+                asyncio.run_coroutine_threadsafe(response.flush(has_more=True), loop).result()
+    except Exception:  # a stream has put its failure in its body, so the response is ended as it is
         if not response.is_abandoned:
-            await response.flush()
-
-    def _start_next(self) -> None:
-        loop = asyncio.get_running_loop()
-        if self.timer:
-            self.timer.cancel()
-        while self.queue and self.running < self.threads:
-            if self.running and self.is_pressed() and loop.time() < self.started_at + SLOW_SECONDS:
-                self.timer = loop.call_at(self.started_at + SLOW_SECONDS, self._start_next)
-                return
-            if not (turn := self.queue.popleft()).cancelled():
-                self.running, self.started_at = self.running + 1, loop.time()
-                turn.set_result(None)
-
-    def _run(self, environ: dict[str, Any], response: Response, loop: asyncio.AbstractEventLoop) -> None:
-        chunks: Iterable[bytes] = ()
-        try:
-            chunks = self.application(environ, response.start)
-            is_stream = getattr(chunks, "streaming", False)
-            is_sized = any(name.lower() == "content-length" for name, _value in response.headers)
-            for chunk in chunks:
-                if response.is_abandoned:
-                    break
-                response.body += chunk
-                if is_stream and (not is_sized or len(response.body) >= BLOCK_BYTES):
-                    asyncio.run_coroutine_threadsafe(response.flush(has_more=True), loop).result()
-        except Exception:  # a stream has put its failure in its body, so the response is ended as it is
-            if not response.is_abandoned:
-                logger.exception("response failed")
-        finally:
-            if close := getattr(chunks, "close", None):
-                close()  # in this thread, which owns the database connection
+            logger.exception("response failed")
+    finally:
+        if close := getattr(chunks, "close", None):
+            close()  # in this thread, which owns the database connection

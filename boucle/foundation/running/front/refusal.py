@@ -1,6 +1,7 @@
 """The page shown at once when too many requests are waiting. It needs no database, and keeps the visitor's form."""
 
 from contextlib import suppress
+from functools import cache
 from typing import Any
 
 from django.core.exceptions import BadRequest, SuspiciousOperation
@@ -29,14 +30,20 @@ def render(environ: dict[str, Any], start: StartResponse, *, can_read_form: bool
             fields = [(name, each) for name, values in request.POST.lists() for each in values]
     if any("password" in name for name, _value in fields):
         fields = []
-    context = {
-        "is_form": request.method == "POST",
-        "fields": fields,
-        "texts": [value for _name, value in fields if len(value.split()) >= MIN_SHOWN_WORDS],
-        "has_files": bool(fields and request.FILES),
-    }
-    with translation.override(translation.get_language_from_request(request)):
-        body = render_to_string("running/busy.html", context).encode()
+    language, is_form = translation.get_language_from_request(request), request.method == "POST"
+    if fields:
+        texts = [value for _name, value in fields if len(value.split()) >= MIN_SHOWN_WORDS]
+        body = _render_page(language, is_form=True, fields=fields, texts=texts, has_files=bool(request.FILES))
+    else:
+        body = _render_blank_page(language, is_form=is_form)
     request.close()
     start("503 Service Unavailable", [*HEADERS, ("Content-Length", str(len(body)))])
     return body
+
+
+def _render_page(language: str, **context: Any) -> bytes:
+    with translation.override(language):
+        return render_to_string("running/busy.html", context).encode()
+
+
+_render_blank_page = cache(_render_page)  # or refusing would take the time that the queues need to empty

@@ -4,6 +4,7 @@ import asyncio
 import io
 import re
 import time
+from collections import deque
 from typing import Any
 
 from django.conf import settings
@@ -13,12 +14,15 @@ from boucle.foundation.core.page_cache.keys import CacheKey
 from boucle.foundation.core.page_cache.middleware import RECHECK_SECONDS
 from boucle.foundation.live import middleware as live
 from boucle.foundation.running.front import refusal
-from boucle.foundation.running.front.bridge import Body, Message, Pool, Receive, Response, Send, build_environ
+from boucle.foundation.running.front.bridge import Body, Message, Receive, Response, Send, build_environ
+from boucle.foundation.running.front.pools import Pool, Scheduler
 
 MAX_WAIT_SECONDS = 15.0  # expected, in one queue; a phone gives up at about this point
 MAX_WAITING = 1000
-BUSY_RECHECK_SECONDS = 0.5  # so that a page that changes all the time is not rendered all the time
-MAX_UNCHECKED_SECONDS = 10.0  # past this, a reader waits rather than get a page that may have been withdrawn
+BUSY_RECHECK_SECONDS = 1.0  # so that a page that changes all the time is not rendered all the time
+BUSY_READS_PER_SECOND = 20
+# Past these ages, a reader waits rather than get a page that may lack an alert: with no check under way, and with one.
+MAX_UNCHECKED_SECONDS, MAX_CHECKING_SECONDS = 2.0, 10.0
 # The answer to `danger.forms`'s question, in either encoding of a form.
 DECLARES_DANGER = re.compile(rb'(?:^|&)in_danger=yes|name="in_danger"\r\n\r\nyes')
 MAX_SEARCHED_BYTES = 64 * 1024
@@ -28,12 +32,24 @@ SAFE_METHODS = ("GET", "HEAD")
 class Router:
     def __init__(self, application: Application, cache: PageCache, threads: int) -> None:
         self.cache = cache
-        self.forms, self.emergencies = Pool("forms", application, threads), Pool("emergencies", application, 1)
-        self.staff, self.pages = Pool("staff", application, threads), Pool("pages", application, threads)
-        for pool in (self.forms, self.staff, self.pages):
-            pool.is_pressed = lambda: self.forms.waiting > 1
-        self.checks, self.polls = Pool("checks", application, 2), Pool("polls", application, 1)
+        self.scheduler = scheduler = Scheduler()
+        self.emergencies = Pool("emergencies", application, scheduler, 1, share=4)
+        self.checks = Pool("checks", application, scheduler, 2, share=2)
+        self.staff = Pool("staff", application, scheduler, threads, share=2)
+        self.forms = Pool("forms", application, scheduler, threads, share=2)
+        self.pages = Pool("pages", application, scheduler, threads)
+        self.polls = Pool("polls", application, Scheduler(), 1)  # one short query each
         self.checking: dict[CacheKey, asyncio.Task[None]] = {}
+        self.loading: dict[CacheKey, asyncio.Future[None]] = {}
+        self.reads = deque([-1.0], BUSY_READS_PER_SECOND)  # their times
+
+    @property
+    def is_rush(self) -> bool:
+        return time.monotonic() - self.reads[0] < 1
+
+    @property
+    def is_busy(self) -> bool:
+        return self.is_rush or any(pool.waiting for pool in self.scheduler.pools)
 
     async def __call__(self, scope: Message, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
@@ -45,21 +61,37 @@ class Router:
             response.body += body
             return await response.flush()
         key = keys.build_cache_key(environ)
-        if key in self.cache.pages and key is not None and not self.cache.is_under_maintenance():
+        if key is None or self.cache.is_under_maintenance():
+            return await self._serve_in_pool(environ, receive, response)
+        if self.pages.waiting and (loading := self.loading.get(key)):  # a crowd asks for a page that is not cached yet
+            await asyncio.wait([loading], timeout=MAX_CHECKING_SECONDS)
+        if key in self.cache.pages:
             return await self._serve_cached(key, environ, response)
-        return await self._serve_in_pool(environ, receive, response)
+        if key in self.loading:
+            return await self._serve_in_pool(environ, receive, response)
+        self.loading[key] = asyncio.get_running_loop().create_future()
+        try:
+            return await self._serve_in_pool(environ, receive, response)
+        finally:
+            self.loading.pop(key).set_result(None)
 
     async def _serve_cached(self, key: CacheKey, environ: dict[str, Any], response: Response) -> None:
         """On a quiet site, a reader waits for the page to be checked. On a busy one, they get the last version."""
-        page = self.cache.pages.get(key)
-        age = time.monotonic() - page.checked_at if page else MAX_UNCHECKED_SECONDS
-        is_busy = any(pool.waiting for pool in (self.forms, self.emergencies, self.staff, self.pages, self.checks))
-        if page is None or age >= MAX_UNCHECKED_SECONDS or (age > RECHECK_SECONDS and not is_busy):
+        page, now = self.cache.pages.get(key), time.monotonic()
+        age = now - page.checked_at if page else 0
+        self.reads.append(now)
+        max_age = MAX_CHECKING_SECONDS if key in self.checking else MAX_UNCHECKED_SECONDS
+        if page is None or (age > RECHECK_SECONDS and not self.is_busy):
             return await self.checks.serve(environ, response)
         if age > BUSY_RECHECK_SECONDS and key not in self.checking:
             unread = environ | {pages.UNREAD: True}
             self.checking[key] = asyncio.create_task(self.checks.serve(unread, Response(None)))
             self.checking[key].add_done_callback(lambda _task: self.checking.pop(key))
+        if age > max_age:
+            await asyncio.wait([self.checking[key]])
+            page = self.cache.pages.get(key)
+            if page is None or page.checked_at <= now - max_age:  # it was withdrawn, or the check failed
+                return await self.checks.serve(environ, response)
         response.body += b"".join(pages.serve(page, environ, response.start))
         return await response.flush()
 
@@ -72,7 +104,7 @@ class Router:
                 return None
             if pool is self.forms and DECLARES_DANGER.search(body.peek(MAX_SEARCHED_BYTES)):
                 pool = min(self.emergencies, self.forms, key=lambda each: each.expected_wait)
-            environ["wsgi.input"] = io.BufferedReader(body)
+            environ["wsgi.input"], environ[pages.IS_RUSH] = io.BufferedReader(body), self.is_rush
             if pool.waiting >= MAX_WAITING or pool.expected_wait > MAX_WAIT_SECONDS:
                 response.body += refusal.render(environ, response.start, can_read_form=not body.has_more)
                 return await response.flush()

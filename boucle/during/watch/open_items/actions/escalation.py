@@ -7,6 +7,7 @@ import hashlib
 from collections import Counter, defaultdict
 from datetime import timedelta
 from functools import cache, partial
+from typing import Any
 
 from django.conf import settings
 from django.db import transaction
@@ -139,22 +140,38 @@ def _send_and_record(
     by_user: dict[User, list[DueItem]], handled: list[tuple[DueItem, list[User]]], *, wakes: bool
 ) -> None:
     sent, now = {user: _notify_member(user, items, wakes=wakes) for user, items in by_user.items()}, clock.now()
-    for (_label, item, round_), users in handled:
-        others = [user for user in users if round_ > 1 or user.pk != item.author_id]
-        escalation, _created = Escalation.objects.update_or_create(
+    told = {
+        item.key: [user for user in users if round_ > 1 or user.pk != item.author_id]
+        for (_label, item, round_), users in handled
+    }
+    escalations = {
+        item.key: Escalation(
             key=item.key,
-            defaults={
-                "territory_id": item.territory_id,
-                "unattended_since": item.unattended_since or now,
-                "is_urgent": item.wakes,
-                "is_with_author": bool(users) and not others,
-                "rounds": round_,
-                "notified_at": now,
-            },
+            territory_id=item.territory_id,
+            unattended_since=item.unattended_since or now,
+            is_urgent=item.wakes,
+            is_with_author=bool(users) and not told[item.key],
+            rounds=round_,
+            notified_at=now,
         )
-        escalation.emails.set(email for user in others for email in sent[user].emails)
-        escalation.sms.set(message for user in others for message in sent[user].sms)
+        for (_label, item, round_), users in handled
+    }
+    # In bulk, because thousands of items fall due together after a rush, and forms wait for this transaction.
+    fields = ["territory", "unattended_since", "is_urgent", "is_with_author", "rounds", "notified_at"]
+    saved = Escalation.objects.bulk_create(
+        escalations.values(), update_conflicts=True, unique_fields=["key"], update_fields=fields
+    )
+    notices = [(each.pk, sent[user]) for each in saved for user in told[each.key]]
+    emails = {(pk, email.pk) for pk, notice in notices for email in notice.emails}
+    texts = {(pk, text.pk) for pk, notice in notices for text in notice.sms}
+    _replace_links(Escalation.emails.through, "outgoingemail_id", saved, emails)
+    _replace_links(Escalation.sms.through, "outgoingsms_id", saved, texts)
     _cancel_replaced_messages()
+
+
+def _replace_links(link: Any, column: str, escalations: list[Escalation], pairs: set[tuple[int, int]]) -> None:
+    link.objects.filter(escalation__in=escalations).delete()
+    link.objects.bulk_create(link(escalation_id=pk, **{column: message}) for pk, message in sorted(pairs))
 
 
 def _cancel_replaced_messages() -> None:

@@ -1,11 +1,14 @@
 """The triage queue of signals (groups of messages about one event), a signal's page, and the form to record a call."""
 
+from functools import cache
 from typing import Any
 from uuid import UUID
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.shortcuts import redirect, render
+from django.template.loader import render_to_string
 from django.urls import reverse
+from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -20,6 +23,7 @@ from boucle.foundation.core import clock, ids
 from boucle.foundation.core.params import get_seen, parse_int
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.live.summaries import Reader
 from boucle.foundation.sms import queries as sms_queries
 
 
@@ -32,22 +36,21 @@ def signal_list(request: HttpRequest, number: int) -> HttpResponseBase:
     if "part" in request.GET:
         return render(request, "watch/signals/waiting.html", {"room": ctx.room, **context})
     if rows := context["queue"].rows:  # a wide screen opens the gravest signal beside the list
-        rows[0].room = ctx.room
-        context |= _build_signal_context(ctx, rows[0], queue.list_message_rows(rows[0]))
+        context |= _build_signal_context(ctx, rows[0], context["list_first_messages"]())
     return render_room(request, ctx, "watch/signals/queue.html", context)
 
 
 def _build_queue_context(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]:
     filters = queue.parse_filters(request.GET)
-    last_message = queue.get_last_message_id(ctx.room)
-    page = queue.load_queue_page(ctx.room, ctx.user, filters, parse_page_number(request.GET))
-    query_string = filters.to_query_string()
-    return {
-        "queue": page,
-        "backlog": queue.measure_backlog(ctx.room),
-        "elsewhere": queue.count_waiting_elsewhere(ctx.room),
-        "last_message": last_message,
-        "max_unread": queue.MAX_UNREAD_IN_ROW,
+    number, reader = parse_page_number(request.GET), Reader(request, ctx.room.channel, ctx.last_event_id)
+    shared = reader.get(
+        ("signals", filters, number, filters.held == "me" and ctx.user.pk),
+        lambda: _load_queue(ctx, filters, number),
+        version=queue.get_emergency_version(),
+    )
+    page, query_string = shared["queue"], filters.to_query_string()
+    return shared | {
+        "shown_event": reader.shown_event,
         "filters": filters,
         "address": query_string,
         "category_tabs": [
@@ -57,11 +60,28 @@ def _build_queue_context(request: HttpRequest, ctx: RoomContext) -> dict[str, An
         "all_count": sum(page.counts.values()),
         "all_address": filters.to_query_string(reading=""),
         "unheld_address": filters.to_query_string(held="nobody"),
-        "category_labels": SHORT_CATEGORY_LABELS.items(),
         "choices": _build_filter_fields(filters),
-        "now": clock.now(),
         "previous": f"?{filters.to_query_string(page=page.page - 1)}" if page.page > 1 else "",
         "following": f"?{filters.to_query_string(page=page.page + 1)}" if page.page < page.pages else "",
+    }
+
+
+def _load_queue(ctx: RoomContext, filters: queue.Filters, number: int) -> dict[str, Any]:
+    last_message = queue.get_last_message_id(ctx.room)
+    page = queue.load_queue_page(ctx.room, ctx.user, filters, number)
+    row_context = {
+        "signals": page.rows,
+        "category_labels": [(value, capfirst(str(label))) for value, label in SHORT_CATEGORY_LABELS.items()],
+        "max_unread": queue.MAX_UNREAD_IN_ROW,
+        "now": clock.now(),
+    }
+    return {
+        "queue": page,
+        "queue_rows": render_to_string("watch/signals/rows.html", row_context),
+        "list_first_messages": cache(lambda: queue.list_message_rows(page.rows[0])),
+        "last_message": last_message,
+        "backlog": queue.measure_backlog(ctx.room),
+        "elsewhere": queue.count_waiting_elsewhere(ctx.room),
     }
 
 

@@ -5,7 +5,7 @@
   const PAUSE = 1000; // milliseconds between reloads while events keep coming
   const MOST = 6, LONGEST = 160;
   let heard = []; // lines that the next answer may not have yet
-  let timer = 0;
+  let timer = setTimeout(catchUp, PAUSE);
 
   // The server caches the wall, so a response may predate the last event.
   function catchUp() {

@@ -1,4 +1,4 @@
-// Refreshes the queue within eight seconds of an event. Whoever has scrolled down is shown that something arrived.
+// Refreshes the queue about a second after an event. Whoever has scrolled down is shown that something arrived.
 "use strict";
 (() => {
   const queue = document.querySelector("#waiting");
@@ -7,10 +7,17 @@
   queue.addEventListener("live", ({ detail }) => {
     if (detail.what !== "signal") return;
     hasNews = hasNews || detail.count !== 0;
-    livePage.refresh(detail.count === 0 ? 2000 : 1000 + Math.random() * 7000);
+    livePage.refresh(detail.count === 0 ? 2000 : 500 + Math.random() * 1000);
   });
 
+  // Readers share one list, so a response may predate the last event.
+  function catchUp() {
+    if (Number(queue.querySelector("[data-event]").dataset.event) < Number(queue.dataset.after)) livePage.refresh(1000);
+  }
+  document.addEventListener("DOMContentLoaded", catchUp);
+
   queue.addEventListener("live:refreshed", () => {
+    catchUp();
     hasNews = hasNews && queue.getBoundingClientRect().top < -200;
     if (!hasNews) return;
     const button = Object.assign(document.createElement("button"), { type: "button", className: "button news", textContent: queue.dataset.new });

@@ -1,0 +1,126 @@
+"""Compute what a channel's pages show once per change, and share it between the readers of one process.
+
+In a rush, changes never stop. Readers then get the last summary while one thread computes the next, with two
+exceptions: a summary is never older than its reader's last form, nor of another `version` than the one asked for.
+"""
+
+import logging
+import threading
+from collections.abc import Callable, Hashable
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field
+from datetime import tzinfo
+from functools import lru_cache
+from typing import Any, TypeVar, cast
+
+from django.conf import settings
+from django.db import connection
+from django.http import HttpRequest, HttpResponse
+from django.utils import timezone, translation
+
+from boucle.foundation.core import clock
+from boucle.foundation.core.params import parse_int
+
+T = TypeVar("T")
+
+MAX_AGE_SECONDS = 5  # deadlines pass, and some changes publish no event
+MIN_INTERVAL_SECONDS = 1  # between two computations caused by events
+RUSH_EVENTS_PER_SECOND = 3
+MAX_RUSH_AGE_SECONDS = 15
+MAX_SUMMARIES = 128
+SAVED_COOKIE = "saved_at"  # Unix milliseconds; a cookie, because the next page may come from another process
+
+logger = logging.getLogger(__name__)
+refresher = ThreadPoolExecutor(1, thread_name_prefix="summaries")
+
+
+@dataclass(frozen=True)
+class _Summary:
+    value: Any
+    version: Hashable
+    event: int  # the latest that it is sure to include
+    started_at: float
+    follows_event: bool
+
+    @property
+    def age(self) -> float:
+        return clock.now().timestamp() - self.started_at
+
+
+@dataclass
+class _Slot:
+    summary: _Summary | None = None
+    lock: threading.Lock = field(default_factory=threading.Lock)
+    is_queued: bool = False
+
+
+class Reader:
+    """One request's access to the summaries of a channel, whose latest event is `event`. It checks no rights."""
+
+    def __init__(self, request: HttpRequest, channel: str, event: int) -> None:
+        self.channel, self.event = channel, event
+        self.shown_event = event  # lowered by each older summary, so that the page knows to ask again
+        self.saved_at = parse_int(request.COOKIES.get(SAVED_COOKIE), 0, max_digits=14) / 1000
+
+    def get(self, name: Hashable, compute: Callable[[], T], *, version: Hashable = None) -> T:
+        """Return the result of `compute`, which must not depend on the reader. Do not modify it."""
+        if not settings.SHARE_SUMMARIES:
+            return compute()
+        language, zone = translation.get_language(), timezone.get_current_timezone()
+        slot = get_slot(self.channel, name, language, zone)
+        summary = self._find_usable(slot, version)
+        if summary is None:
+            with slot.lock:
+                summary = self._find_usable(slot, version) or self._compute(slot, compute, version)
+        elif summary.age >= MAX_AGE_SECONDS and not slot.is_queued:
+            slot.is_queued = True
+            refresher.submit(self._refresh, slot, summary, compute, language, zone)
+        self.shown_event = min(self.shown_event, summary.event)
+        return cast(T, summary.value)
+
+    def _find_usable(self, slot: _Slot, version: Hashable) -> _Summary | None:
+        summary = slot.summary
+        if summary is None or summary.version != version or summary.started_at < self.saved_at:
+            return None
+        missed = self.event - summary.event
+        if missed > 0 and not summary.follows_event:  # the first change after a calm shows at once
+            return None
+        in_rush = min(max(missed / RUSH_EVENTS_PER_SECOND, MIN_INTERVAL_SECONDS), MAX_RUSH_AGE_SECONDS)
+        return summary if 0 <= summary.age < (in_rush if missed > 0 else MAX_AGE_SECONDS) else None
+
+    def _compute(self, slot: _Slot, compute: Callable[[], Any], version: Hashable) -> _Summary:
+        started_at, follows_event = clock.now().timestamp(), bool(slot.summary and slot.summary.event < self.event)
+        slot.summary = _Summary(compute(), version, self.event, started_at, follows_event)
+        return slot.summary
+
+    def _refresh(self, slot: _Slot, old: _Summary, compute: Callable[[], Any], language: str, zone: tzinfo) -> None:
+        try:
+            with slot.lock, translation.override(language), timezone.override(zone):
+                if slot.summary is old:
+                    self._compute(slot, compute, old.version)
+        except Exception:
+            logger.warning("summary not refreshed", exc_info=True)
+            slot.summary = None  # the next reader computes it, or sees the error
+            connection.close()
+        finally:
+            slot.is_queued = False
+
+
+@lru_cache(maxsize=MAX_SUMMARIES)
+def get_slot(*key: Hashable) -> _Slot:
+    return _Slot()
+
+
+def note_saves(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HttpRequest], HttpResponse]:
+    """Middleware that notes when a member sent a form. It must be outside any that opens a transaction."""
+
+    def handle(request: HttpRequest) -> HttpResponse:
+        response = get_response(request)
+        if request.method == "POST" and settings.SESSION_COOKIE_NAME in request.COOKIES:
+            now, is_secure = str(int(clock.now().timestamp() * 1000)), settings.SESSION_COOKIE_SECURE
+            response.set_cookie(
+                SAVED_COOKIE, now, max_age=MAX_RUSH_AGE_SECONDS, secure=is_secure, httponly=True, samesite="Lax"
+            )
+        return response
+
+    return handle
