@@ -1,7 +1,7 @@
 """Compute what a channel's pages show once per change, and share it between the readers of one process.
 
 In a rush, changes never stop. Readers then get the last summary while one thread computes the next, with two
-exceptions: a summary is never older than its reader's last form, nor of another `version` than the one asked for.
+exceptions: a summary includes its reader's last form, and is of the `version` that was asked for.
 """
 
 import logging
@@ -62,31 +62,37 @@ class Reader:
         self.shown_event = event  # lowered by each older summary, so that the page knows to ask again
         self.saved_at = parse_int(request.COOKIES.get(SAVED_COOKIE), 0, max_digits=14) / 1000
 
-    def get(self, name: Hashable, compute: Callable[[], T], *, version: Hashable = None) -> T:
-        """Return the result of `compute`, which must not depend on the reader. Do not modify it."""
+    def get(self, name: Hashable, compute: Callable[[], T], *, version: Hashable = None, can_lag: bool = False) -> T:
+        """Return the result of `compute`, which must not depend on the reader. Do not modify it.
+
+        With `can_lag`, a summary may predate the reader's own form during a rush.
+        """
         if not settings.SHARE_SUMMARIES:
             return compute()
         language, zone = translation.get_language(), timezone.get_current_timezone()
         slot = get_slot(self.channel, name, language, zone)
-        summary = self._find_usable(slot, version)
+        summary = self._find_usable(slot, version, can_lag)
         if summary is None:
             with slot.lock:
-                summary = self._find_usable(slot, version) or self._compute(slot, compute, version)
+                summary = self._find_usable(slot, version, can_lag) or self._compute(slot, compute, version)
         elif summary.age >= MAX_AGE_SECONDS and not slot.is_queued:
             slot.is_queued = True
             refresher.submit(self._refresh, slot, summary, compute, language, zone)
         self.shown_event = min(self.shown_event, summary.event)
         return cast(T, summary.value)
 
-    def _find_usable(self, slot: _Slot, version: Hashable) -> _Summary | None:
+    def _find_usable(self, slot: _Slot, version: Hashable, can_lag: bool) -> _Summary | None:
         summary = slot.summary
-        if summary is None or summary.version != version or summary.started_at < self.saved_at:
+        if summary is None or summary.version != version:
             return None
         missed = self.event - summary.event
+        is_rush = missed >= RUSH_EVENTS_PER_SECOND * MAX_AGE_SECONDS
+        if summary.started_at < self.saved_at and not (can_lag and is_rush):
+            return None
         if missed > 0 and not summary.follows_event:  # the first change after a calm shows at once
             return None
-        in_rush = min(max(missed / RUSH_EVENTS_PER_SECOND, MIN_INTERVAL_SECONDS), MAX_RUSH_AGE_SECONDS)
-        return summary if 0 <= summary.age < (in_rush if missed > 0 else MAX_AGE_SECONDS) else None
+        allowed = min(max(missed / RUSH_EVENTS_PER_SECOND, MIN_INTERVAL_SECONDS), MAX_RUSH_AGE_SECONDS)
+        return summary if 0 <= summary.age < (allowed if missed > 0 else MAX_AGE_SECONDS) else None
 
     def _compute(self, slot: _Slot, compute: Callable[[], Any], version: Hashable) -> _Summary:
         started_at, follows_event = clock.now().timestamp(), bool(slot.summary and slot.summary.event < self.event)

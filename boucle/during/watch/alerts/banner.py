@@ -11,6 +11,7 @@ from boucle.during.watch.enums import CapMessageType, CapSeverity
 from boucle.during.watch.models import ExternalAlert, PublicAlert
 from boucle.during.watch.sources import queries as sources_queries
 from boucle.foundation.core import clock
+from boucle.foundation.core.counts import exist_together
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
@@ -104,9 +105,12 @@ def _get_recent_ends(place: Territory) -> tuple[tuple[PublicAlert, ...], tuple[S
 
 @territories_queries.cache_by_revision
 def _has_banner_content(place: Territory) -> bool:
-    alerts = queries.select_public(place).filter(queries.match_shown() | _match_recent_cancel())
-    has_any = Exists(alerts) | Exists(sources_queries.select_warnings(place)) | Exists(_select_recently_closed(place))
-    return Territory.objects.filter(has_any, pk=place.pk).exists()
+    """Look at the whole site: this query is far quicker to build than the territory's, and a false yes is harmless."""
+    since = clock.now() - ALL_CLEAR_PERIOD
+    is_recent = Q(expires_at__gt=since) | Q(sent_at__gt=since) | Q(room__situation__closed_at=None)
+    alerts = PublicAlert.objects.filter(is_recent, sent_at__isnull=False)
+    warnings = ExternalAlert.objects.filter(is_here=True, is_over=False)
+    return any(exist_together([alerts, warnings, Situation.objects.filter(closed_at__gt=since)]))
 
 
 @territories_queries.cache_by_revision

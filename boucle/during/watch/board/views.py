@@ -37,7 +37,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
         "open_count": sum((group.scoped for group in groups), ScopedCount()),
         "urgent_count": count_emergencies(groups),
         "rows": rank_items(groups)[:MAX_ITEMS],
-        "picture": reader.get("picture", lambda: _render_picture(ctx)),
+        "picture": reader.get("picture", lambda: _render_picture(ctx), can_lag=True),
         "state": reader.get("state", lambda: _render_state(room)),
         "shown_event": reader.shown_event,
     }

@@ -167,7 +167,7 @@ def build_workspace(request: HttpRequest) -> Workspace | None:
         return None
     channel = Room(pk=situation.pk).channel
     reader = Reader(request, channel, live_queries.get_last_event_number(channel))
-    counts = reader.get("menu", lambda: _count_waiting(situation))
+    counts = reader.get("menu", lambda: _count_waiting(situation), can_lag=True)
     arguments, menu = _build_route_arguments(situation), []
     allowed = _list_allowed_pages(situation, request.user)
     for section in SECTIONS:

@@ -36,7 +36,7 @@ class Router:
         self.emergencies = Pool("emergencies", application, scheduler, 1, share=4)
         self.checks = Pool("checks", application, scheduler, 2, share=2)
         self.staff = Pool("staff", application, scheduler, threads, share=2)
-        self.forms = Pool("forms", application, scheduler, threads, share=2)
+        self.forms = Pool("forms", application, scheduler, threads, share=3)
         self.pages = Pool("pages", application, scheduler, threads)
         self.polls = Pool("polls", application, Scheduler(), 1)  # one short query each
         self.checking: dict[CacheKey, asyncio.Task[None]] = {}
