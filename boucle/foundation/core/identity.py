@@ -5,12 +5,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from boucle.foundation.core import phones
+from boucle.foundation.core import honorifics, phones
 from boucle.foundation.core.text import fold, tokenize
 
-MALE_TITLES = frozenset({"m", "mr", "monsieur"})
-FEMALE_TITLES = frozenset({"mme", "madame", "mlle", "mademoiselle", "mrs", "ms"})
-TITLES = MALE_TITLES | FEMALE_TITLES | {"dr", "docteur"}
 JOB_TITLE = re.compile(
     r",|\b(maire|mairie|bourgmestre|adjoint|echevin|secretari?a[ti]|responsable|referent|coordi|direct|service|chef)"
 )
@@ -27,7 +24,7 @@ class Identity:
     @cached_property
     def words(self) -> list[str]:
         words = tokenize(self.name)
-        return words[1:] if words[1:] and words[0] in TITLES else words
+        return words[1:] if words[1:] and words[0] in honorifics.INDIVIDUAL else words
 
     @cached_property
     def numbers(self) -> set[str]:
@@ -96,7 +93,7 @@ def _is_same_name(one: list[str], other: list[str]) -> bool:
 def _are_names_compatible(one: Identity, other: Identity) -> bool:
     """Return whether two names may belong to one person. Either may be empty or abbreviated, as in “H. Le Goff”."""
     titles = {word for each in (one, other) for word in tokenize(each.name)[:1]}
-    if titles & MALE_TITLES and titles & FEMALE_TITLES:
+    if titles & honorifics.MALE and titles & honorifics.FEMALE:
         return False
     return _is_same_name(one.words, other.words) or any(
         all(word in full or any(each[0] == word for each in full) for word in short)

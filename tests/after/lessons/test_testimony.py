@@ -11,7 +11,6 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.after.lessons import models
-from boucle.after.lessons.engine import names
 from boucle.after.lessons.enums import Channel, Speaker
 from boucle.after.lessons.testimonies import actions as testimonies_actions
 from boucle.foundation.core import clock
@@ -92,19 +91,11 @@ def test_the_author_can_leave_names_that_are_not_people_unmasked(place: Territor
     assert models.Testimony.objects.get().words == words
 
 
-@pytest.mark.parametrize(
-    ("text", "found"),
-    [
-        ("Plus rien au robinet dès six heures dix.", []),
-        ("Le docteur est venu. Marie Lambert aussi.", []),  # any sentence starts with a capital
-        ("J’ai vu Marie Lambert et M. Noël.", ["Marie Lambert", "M. Noël"]),
-        ("Écrivez à zoe.martin@exemple.be, ou au +32 470 12 34 56.", ["zoe.martin@exemple.be", "+32 470 12 34 56"]),
-        ("Le bus va de La Brouck à Prayon Haut.", []),
-        ("En 2026 il y avait 4310 foyers, 14 et 22.", []),
-    ],
-)
-def test_likely_personal_names_are_detected(text: str, found: list[str]) -> None:
-    assert [one.text for one in names.find_personal_data(text, {"La Brouck", "Prayon"})] == found
+def test_a_name_in_capitals_an_address_and_an_international_number_are_masked(place: Territory) -> None:
+    words = "Mme ROUX est restée seule au 12 rue des Lilas. Il fallait appeler le +33 (0)6 39 98 00 12 avant midi."
+    send(place, 422, words=words)
+    send(place, words=words, names="mask")
+    assert models.Testimony.objects.get().words == "[…] est restée seule au […]. Il fallait appeler le […] avant midi."
 
 
 def test_unquotable_text_is_stored_in_no_public_row(place: Territory) -> None:

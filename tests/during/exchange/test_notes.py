@@ -6,7 +6,7 @@ from io import BytesIO
 import pytest
 
 from boucle.during.exchange.actions import claim_need
-from boucle.during.exchange.engine import access, scams, text_rules
+from boucle.during.exchange.engine import scams, text_rules
 from boucle.during.exchange.enums import TrustLevel
 from boucle.during.exchange.matching import disclosure
 from boucle.during.exchange.matching.actions import notes, workflow
@@ -14,6 +14,7 @@ from boucle.during.exchange.models import Offer
 from boucle.during.exchange.needs import actions as needs_actions
 from boucle.during.exchange.register import parser
 from boucle.foundation.core import clock
+from boucle.foundation.privacy import access
 from tests.factories import accounts, exchange
 from tests.foundation.sms.helpers import reply
 

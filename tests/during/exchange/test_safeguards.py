@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 
 from boucle.during.exchange.circles import actions as circles_actions
-from boucle.during.exchange.engine import access, scams, text_rules
+from boucle.during.exchange.engine import scams, text_rules
 from boucle.during.exchange.enums import Event, MatchStatus, Stage, TrustLevel
 from boucle.during.exchange.matching.actions import notifications, periodic, reports, workflow
 from boucle.during.exchange.models import Match, Need, Note, Notification
@@ -19,6 +19,7 @@ from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.actions import outcome
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.privacy import access
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts

@@ -10,7 +10,7 @@ from boucle.during.watch.enums import Direction, FirstHand, VerificationLevel
 from boucle.during.watch.models import Notice, Signal
 from boucle.during.watch.verification import actions as verification_actions
 from boucle.during.watch.verification.actions import Evidence
-from boucle.during.watch.verification.notices import actions, personal_data
+from boucle.during.watch.verification.notices import actions
 from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -129,34 +129,3 @@ def test_an_ended_notice_leaves_the_lists_and_a_notice_can_be_extended(crew: Cre
         with pytest.raises(NotAllowedError):
             actions.end_notice(notice=notice, user=crew.press)
     assert road.rung == VerificationLevel.CONFIRMED
-
-
-@pytest.mark.parametrize(
-    ("text", "found"),
-    [
-        ("Fuite au 12 rue des Lilas, côté cour", ["12 rue des Lilas"]),
-        ("Rue des Lilas 12, 4020 Liège", ["Rue des Lilas 12"]),
-        ("Appelez Mme Dupont au 06 12 34 56 78", ["06 12 34 56 78", "Mme Dupont"]),
-        ("Écrire à awa.diop@example.org", ["awa.diop@example.org"]),
-        ("La rue du 11 Novembre est fermée depuis 18 h 30", []),
-        ("Rue de la Gare fermée le 12 mars de 8 h à 19 h, appelez le 112", []),
-        ("La famille peut revenir avenue Jean Jaurès dès 2027", []),
-    ],
-)
-def test_what_looks_personal_is_found(text: str, found: list[str]) -> None:
-    assert personal_data.find_personal_data(text) == found
-
-
-def test_an_address_loses_its_house_number() -> None:
-    addresses = ("12 bis, rue des Lilas", "rue des Lilas 12", "École, 3 place du Marché", "rue du 8 Mai 1945")
-    assert [personal_data.strip_house_number(each) for each in addresses] == [
-        "rue des Lilas",
-        "rue des Lilas",
-        "École, place du Marché",
-        "rue du 8 Mai 1945",
-    ]
-
-
-def test_a_water_level_after_a_street_is_not_a_house_number():
-    assert personal_data.find_personal_data("La Laïta déborde quai Brizeux, 4,10 m.") == []
-    assert personal_data.find_personal_data("Il habite quai Brizeux, 4, au fond.") == ["quai Brizeux, 4"]

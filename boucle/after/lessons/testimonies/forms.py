@@ -7,7 +7,6 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.after.lessons.engine import names
 from boucle.after.lessons.enums import Channel, Speaker
 from boucle.after.lessons.forms.fields import EventChoiceForm, build_event_field, validate_not_future
 from boucle.after.lessons.models import Testimony
@@ -16,6 +15,7 @@ from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries
 from boucle.foundation.lifecycle.forms import RevisionForm
+from boucle.foundation.privacy import detector
 from boucle.foundation.situations.models import Situation
 
 MASK, KEEP = "mask", "keep"
@@ -70,9 +70,10 @@ class TestimonyForm(EventChoiceForm):
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
         words = data.get("words") or ""
-        self.found = [span.text for span in names.find_personal_data(words, self.places)]
+        spans = detector.find(words, detector.Detail, places=self.places)
+        self.found = [span.text for span in spans]
         if self.found and data.get("names") == MASK:
-            data["words"] = names.mask_personal_data(words, self.places)
+            data["words"] = detector.mask(words, spans)
         elif self.found and data.get("names") != KEEP:
             self.add_error(
                 "names",

@@ -3,6 +3,8 @@
 import re
 from collections.abc import Iterable
 
+from boucle.foundation.core import honorifics
+
 INTRODUCTION_PATTERN = re.compile(
     r"^(?:[-*•→]\s+)?[*_]*(?P<label>"
     r"(?:intervenant|participant|orat(?:eur|rice)|t[ée]moin|invit[ée]|discutant|speaker"
@@ -16,7 +18,7 @@ NAME_PATTERN = re.compile(rf"(?:{NAME}|{WORD}(?=\s*(?:[,(;–—:.]|$)))")
 SEPARATOR_PATTERN = re.compile(
     rf"\s*;\s*|(?<=\))\s*(?:,|et|&)\s*|,?\s+(?:et|&|and)\s+(?={WORD})|,\s*(?={NAME}\s*(?:[,(;.]|et\s|&|$))"
 )
-HONORIFICS = r"(?:MM?\.|Mr|Mmes?|Mlle|Monsieur|Madame|Dr\.?|Docteure?|[A-ZÀ-ÖØ-Þ]\.)"
+HONORIFICS = rf"(?:(?=[A-Z]){honorifics.build_pattern(honorifics.ALL)}\.?|[A-ZÀ-ÖØ-Þ]\.)"
 MIN_SURNAME_LENGTH = 3
 
 

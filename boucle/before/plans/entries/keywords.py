@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 
+from boucle.foundation.core import honorifics
 from boucle.foundation.files.cells.kinds import PLACE_ALIASES
 
 
@@ -49,7 +50,7 @@ OWNERSHIP: Mapping[str, str] = {
     "own": "propre|a la commune|de la commune|commune|communal|communale|municipal|municipale|mairie|ville|cpas|ccas"
     "|interne|service des travaux|services techniques|service technique|regie|voirie|espaces verts|cantine",
     "private": "prive|privee|particulier|entreprise|agriculteur|convention|sous convention|location|loue|gaec|earl|sarl"
-    "|scea|ferme|garage|association|asbl|monsieur|madame|mme|mr|sprl|srl|sas|ets",
+    "|scea|ferme|garage|association|asbl|sprl|srl|sas|ets|" + "|".join(sorted(honorifics.CIVIL - {"m"})),
     "pooled": "mutualise|mutualisee|partage|partagee|intercommunal|intercommunale|intercommunalite|en commun"
     "|communaute|agglomeration|agglo|metropole|syndicat",
 }

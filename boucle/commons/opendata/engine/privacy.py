@@ -4,8 +4,12 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 
-from boucle.commons.opendata.engine import home_security, synonyms
+from boucle.commons.opendata.engine import synonyms
 from boucle.foundation import files
+from boucle.foundation.core import honorifics
+from boucle.foundation.privacy import detector
+from boucle.foundation.privacy.detector import Detail
+from boucle.foundation.privacy.given_names import GIVEN_NAMES, starts_with_given_name
 
 # For a list of people: the private field that replaces each public field. "" means that the column is dropped.
 PRIVATE_TARGETS = {
@@ -24,7 +28,7 @@ PERSON_HEADER = re.compile(
     r"|particulier|hebergeur|preteur)s?$"
 )
 CONTACT_WORDS = synonyms.PERSON_WORDS - {"benevole", "adherent", "personne"}  # roles in an organisation
-MOBILE = r"(?<!\d)(?<!\d[.,])(?:(?:\+|00)(?:33 ?(?:\(0\) ?)?[67]|32 ?(?:\(0\) ?)?4)|0%s)(?:[\s./-]?\d){8}(?!\d)"
+MOBILE = r"(?:(?:\+|00)(?:330?[67]|320?4)|0%s)\d{8}"
 FRENCH_MOBILE, BELGIAN_MOBILE = re.compile(MOBILE % "[67]"), re.compile(MOBILE % "[467]")  # 04 is a landline in France
 WEBMAIL = re.compile(
     r"[\w.+-]{1,64}@(?:gmail|hotmail|outlook|live|msn|yahoo|icloud|aol|gmx|proton|protonmail|orange|wanadoo|free|sfr"
@@ -39,15 +43,6 @@ PUBLIC_CONTACT_WORDS = frozenset(
     " inscription inscriptions magasin mails mairie permanence principal pro professionnel public publique"
     " renseignements reservation salle secretariat siege standard telephones".split()
 ).union(PLAIN_CONTACT_WORDS, synonyms.LINKING_WORDS, synonyms.GENERIC_NOUNS)
-HONORIFICS = frozenset("m mr mme mlle monsieur madame mademoiselle mrs ms famille".split())
-# Matches “Demander Mme Roux”, but not “rue M. Berthelot”.
-NAMED_PERSON = re.compile(
-    r"(?<![\w.])(?<![Rr]ue )(?<!enue )(?<!lace )(?<!alle )(?<!cole )(?:M\.|Mr\.?|Mme\.?|Mlle|[Mm]onsieur|[Mm]adame)"
-    r" [A-ZÉ][\w'-]+"
-)
-INTRODUCED_PERSON = re.compile(
-    r"(?i:\b(?:demander|contacter|contact ?:|appeler|aupr[èe]s de) |\()([A-ZÉ][\w-]+)(?: \w+)?"
-)
 HOME_ADDRESS = re.compile(r"\b(chez|domiciles?|bij|c/o)\b", re.IGNORECASE)
 HOST = re.compile(
     r"\b(?i:chez|bij|domicile d[e'’])\s*(?:(?:les?|la|[ld]['’])\s*)?(?<![^\W\d_])[A-ZÀ-Ý][\w'-]*(?: [A-ZÀ-Ý][\w'-]+)?"
@@ -55,22 +50,6 @@ HOST = re.compile(
 SHOP_TITLE = re.compile(
     r"((bar|bistrot?|boucherie|boulangerie|brasserie|cafe|epicerie|friterie|garage|pizzeria|restaurant|snack) )?"
     r"chez \w+"
-)
-GIVEN_NAMES = frozenset(
-    """
-    ahmed alain alexandre alice andre anne annie antoine aurelie bernard brigitte bruno camille caroline catherine
-    celine chantal charles chloe christian christine christophe claire claude colette corinne daniel danielle david
-    denise didier dominique elisabeth elodie emilie emma eric fatima florence francois francoise frederic georges gerard
-    guillaume guy helene henri hugo isabelle jacqueline jacques jean jeanne jerome joseph julie julien karim laura
-    laurence laurent lea louis louise luc lucas lucie manon marc marcel maria marie martine mathieu maxime michel
-    michele mohamed monique nadia nathalie nicolas nicole odette odile olivier pascal patricia patrick paul pauline
-    philippe pierre rene robert roger sandrine sarah sebastien simone sophie stephane stephanie suzanne sylvie therese
-    thierry thomas valerie veronique vincent yves yvette agnes albert annick arlette arnaud baudouin beatrice benoit
-    bernadette cecile cedric christiane claudine delphine denis emmanuel etienne evelyne fabienne fabrice fernand
-    francine francis franck freddy genevieve germaine ghislaine gilbert gilles ginette herve huguette jeannine
-    jocelyne joel joelle josette josiane liliane lucien lucienne madeleine marguerite maryse maurice micheline mireille
-    nadine paulette raymond raymonde regine renee roland samir serge solange virginie willy xavier yvonne zoe
-    """.split()
 )
 PLACE_WORDS = frozenset(
     "association boulangerie cafe centre chez college ecole espace ferme foyer garage gymnase lycee maison mediatheque"
@@ -155,17 +134,16 @@ def find_personal_text(values: Iterable[str], country: str) -> list[str]:
 
     These are mobile numbers, personal email addresses, people's names, and anything that could help a burglar.
     """
-    joined = "\n|\n".join(values)
-    mobile = BELGIAN_MOBILE if country.upper() == "BE" else FRENCH_MOBILE
-    found = [match for pattern in (mobile, NAMED_PERSON) for match in pattern.findall(joined)]
-    found += home_security.find_disclosures(joined)
-    found += [each[0].lstrip("(") for each in INTRODUCED_PERSON.finditer(joined) if _is_given_name(each[1])]
-    if "@" in joined:
-        found += [
-            *WEBMAIL.findall(joined),
-            *(each[0] for each in NAMED_EMAIL.finditer(joined) if _is_given_name(each[1])),
-        ]
-    return found
+    spans = detector.find("\n|\n".join(values), (*detector.CONTACT, Detail.NAME, Detail.ACCESS_CODE))
+    return [span.text.strip() for span in spans if not _may_be_an_office(span, country)]
+
+
+def _may_be_an_office(span: detector.Span, country: str) -> bool:
+    if span.type is Detail.PHONE:
+        mobile = BELGIAN_MOBILE if country.upper() == "BE" else FRENCH_MOBILE
+        return not mobile.fullmatch(re.sub(r"[^\d+]", "", span.text))
+    is_named = (named := NAMED_EMAIL.search(span.text)) and starts_with_given_name(named[1])
+    return span.type is Detail.EMAIL and not (is_named or WEBMAIL.match(span.text))
 
 
 def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: str) -> list[str]:
@@ -201,10 +179,6 @@ def _find_name_columns(mapping: Mapping[str, str], rows: Sequence[Mapping[str, s
     return [each for each in titles if 3 * sum(is_person_name(row.get(each, "")) for row in rows) >= len(rows)]
 
 
-def _is_given_name(word: str) -> bool:
-    return files.normalize_header(word).partition(" ")[0] in GIVEN_NAMES
-
-
 def is_person_name(value: str) -> bool:
     """Return True for a personal name such as "Mme Roux" or "ROUX Anne", but not for "Salle Jean Moulin"."""
     parts = [files.normalize_header(part).partition(" ")[0] for part in value.split()]
@@ -216,4 +190,4 @@ def is_person_name(value: str) -> bool:
     is_styled = len(parts) == 2 and len(capitals) > MAX_ACRONYM_LENGTH and capitals.isupper() and other.istitle()
     if is_styled and capitals.isalpha() and not PLACE_WORDS.intersection(parts):
         return True
-    return parts[0] in HONORIFICS or parts[0] in GIVEN_NAMES or is_surname_first
+    return parts[0] in honorifics.CIVIL | {"famille"} or parts[0] in GIVEN_NAMES or is_surname_first

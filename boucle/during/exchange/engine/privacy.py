@@ -2,13 +2,15 @@
 
 import re
 
-from boucle.during.exchange.engine.access import STREET_TYPES, find_access_detail
+from boucle.foundation.core import honorifics
+from boucle.foundation.core.text import fold
+from boucle.foundation.privacy import detector
+from boucle.foundation.privacy.access import STREET_TYPES, find_access_detail
 
+# Beyond the detector, since a dispatcher can reword: any long number, any word after a title, and living alone.
 _PATTERNS = (
-    r"\S+@\S+",
-    r"\d(?:[\s./()-]{0,2}\d){8,}",
-    rf"\b\d+\s*(?:bis|ter|[a-z])?[\s,]+(?:{STREET_TYPES})\b",
-    r"\b(?:mme|mlle|madame|monsieur|mrs?)\b\.? \w+",
+    r"\d(?:[\s.-]?\d){8,}",
+    rf"\b{honorifics.build_pattern(honorifics.CIVIL - {'m'})}\b\.? \w+",
     r"(?<!\d )(?<!\d)\bm\. ?\w+",
     r"\b(?:vit|vivant|habite|est|ans,?|toute?) seule?\b|\bliv(?:es|ing) alone\b",
     r"\bcodes?\b",
@@ -23,11 +25,14 @@ _COMMON = re.compile(
 
 
 def find_private_detail(text: str, *, identity: str, public: str) -> str:
-    """Return the first private detail found in `text`, or "". All arguments must be lower-case and unaccented.
+    """Return the first private detail found in `text`, or "". `identity` and `public` must be folded.
 
     Each word of `identity` (the requester's names and street) is treated as private. The words of `public`, such as the
     commune's name, may be shown anyway.
     """
+    if details := detector.list_texts(text):
+        return details[0]
+    text = fold(text)
     if found := _PRIVATE.search(text):
         return found.group()
     if detail := find_access_detail(text):

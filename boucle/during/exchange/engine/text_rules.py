@@ -5,7 +5,7 @@ Input texts must be lower-case and unaccented.
 
 import re
 
-from boucle.during.exchange.engine.access import STREET_TYPES, find_access_detail
+from boucle.foundation.privacy.access import STREET_TYPES, find_access_detail
 
 _CHILD = r"(?:enfants?|filles?|fils|bebes?|garcons?|gamins?|petite?s|jumeaux|jumelles|child(?:ren)?|kids?|daughter)"
 _CHILDCARE_VERB = (

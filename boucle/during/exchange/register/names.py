@@ -1,13 +1,8 @@
 """Compare people's names, ignoring titles and word order."""
 
-from boucle.foundation.core import text
+from boucle.foundation.core import honorifics, text
 
-TITLES = {
-    **dict.fromkeys(("m", "mr", "monsieur", "dhr", "meneer", "herr"), "m"),
-    **dict.fromkeys(
-        ("mme", "madame", "mlle", "melle", "mademoiselle", "veuve", "vve", "mrs", "mevr", "mevrouw", "frau"), "mme"
-    ),
-}
+TITLES = dict.fromkeys(honorifics.MALE, "m") | dict.fromkeys(honorifics.FEMALE, "mme")
 SEXES = {
     **dict.fromkeys(("h", "homme", "masculin", "male", "man"), "m"),
     **dict.fromkeys(("f", "femme", "feminin", "female", "v", "vrouw"), "mme"),

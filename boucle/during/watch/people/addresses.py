@@ -9,9 +9,9 @@ from django.db.models import QuerySet
 from boucle.during.watch.enums import ZoneKind
 from boucle.during.watch.models import Party, Zone
 from boucle.during.watch.subscribers import streets
-from boucle.during.watch.verification.notices import personal_data
 from boucle.during.watch.zones.impact import Impact
 from boucle.foundation.core import text
+from boucle.foundation.privacy import addresses as privacy_addresses
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_containing, match_within
@@ -37,7 +37,7 @@ class StreetIndex:
         if not names:  # perhaps misspelt
             names = [name for key in self.by_word if streets.is_in_street(words, [key]) for name in self.by_word[key]]
         best = max(names, key=lambda name: len(set(text.tokenize(name)) & set(words)), default="")
-        party.street = best or personal_data.strip_house_number(party.address)
+        party.street = best or privacy_addresses.strip_house_number(party.address)
         match = HOUSE_NUMBER.search(party.address)
         party.number = int(match[1] or match[2]) if match else 0
 

@@ -10,9 +10,10 @@ from boucle.during.watch.enums import Channel, Direction, MessageCategory, Origi
 from boucle.during.watch.models import Household, LogEntry, Room, Signal, StatusUpdate
 from boucle.during.watch.reports.sections import CITATION
 from boucle.during.watch.shelters.queries import build_name_key, select_real_shelters
-from boucle.during.watch.verification.notices import personal_data
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.privacy import addresses as privacy_addresses
+from boucle.foundation.privacy import detector
 from boucle.foundation.territories.queries import match_within
 
 RUN_LENGTH = 7  # in words; shorter phrases, such as "de la cellule de crise", recur by chance
@@ -31,7 +32,7 @@ Words = tuple[str, ...]
 
 def find_private_details(text: str) -> list[str]:
     """Return the names, addresses, contact details, door codes and illnesses that the text seems to hold."""
-    return [*personal_data.find_personal_data(text), *dict.fromkeys(PRIVATE_DETAILS.findall(fold(text)))]
+    return [*detector.list_texts(text), *dict.fromkeys(PRIVATE_DETAILS.findall(fold(text)))]
 
 
 def find_listed_names(room: Room, text: str) -> list[str]:
@@ -67,7 +68,7 @@ def can_share_title(signal: Signal, origins: Iterable[str] = PUBLIC_ORIGINS) -> 
 
 def get_shareable_street(signal: Signal) -> str:
     """Return the signal's street without its number, or "" if it could lead to a person in danger."""
-    street = personal_data.strip_house_number(signal.place)
+    street = privacy_addresses.strip_house_number(signal.place)
     return "" if signal.urgency == Urgency.HIGH or find_private_details(street) else street
 
 

@@ -2,8 +2,8 @@
 
 import re
 
-from boucle.during.exchange.engine.access import STREET_TYPES
 from boucle.foundation.core import text
+from boucle.foundation.privacy.access import STREET_TYPES
 
 MAX_LINE_LENGTH = 5000
 COUNT = r"[0-9]{1,4}(?![0-9])"

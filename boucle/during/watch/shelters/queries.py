@@ -38,6 +38,7 @@ from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import cache_by_revision, match_containing, match_within
 
 MIN_PHONE_DIGITS = 6
+# Not `core.honorifics`: name keys are stored, so this list cannot change without a migration.
 TITLES = frozenset({"famille", "family", "m", "mr", "mrs", "mme", "mlle", "monsieur", "madame", "et"})
 MESSAGE_PREFIX = "shelter:"
 # This includes households that have left, because they may still need help, for example to find a relative.

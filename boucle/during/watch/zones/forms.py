@@ -12,13 +12,13 @@ from django.utils.translation import gettext_lazy
 from boucle.before.dominos.models import Service
 from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.enums import ZoneKind
-from boucle.during.watch.verification.notices import personal_data
 from boucle.during.watch.workspace.forms import KeyedForm
 from boucle.during.watch.zones import address_base, cascade, engine, follow_up
 from boucle.during.watch.zones.actions import ZoneDraft
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import LineField, TextField, textarea
+from boucle.foundation.privacy import addresses as privacy_addresses
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
@@ -56,7 +56,7 @@ class ZoneForm(KeyedForm):
         lines = (text.clean_line(line)[:200] for line in entered)
         if self.territory.level == Level.COMMUNE:  # in a wider territory, a comma separates the street from its commune
             lines = (part.strip() for line in lines for part in line.split(","))
-        names = (personal_data.strip_house_number(line) for line in lines if re.search(r"[^\W\d]", line))
+        names = (privacy_addresses.strip_house_number(line) for line in lines if re.search(r"[^\W\d]", line))
         return [name for name in dict.fromkeys(names) if name and text.fold(name) != text.fold(self.territory.name)]
 
     def clean(self) -> dict[str, Any]:

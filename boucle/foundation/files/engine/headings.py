@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from itertools import chain, islice, pairwise
 
-from boucle.foundation.core import text
+from boucle.foundation.core import honorifics, text
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells import refusals
 from boucle.foundation.files.engine.table import Note, Row
@@ -15,7 +15,7 @@ HEADING_MARKS = "-=*_—–>:"
 HEADING_NOTE = _("Line %(line)s is read as a heading, not as a row: “%(said)s”.")
 EXCLUDED_NOTE = _("“%(said)s” seems to list refusals or former entries. Check that its rows should be imported.")
 GROUP = re.compile(r"(personnes|benevoles|inscrits|abonnes|habitants|membres|participants|nouveaux|autres|liste)\b")
-PERSONAL_DETAIL = re.compile(r"@|(\d\D?){6}|^\d|^(m|mr|mme|mlle|monsieur|madame|dr|famille)\b")
+PERSONAL_DETAIL = re.compile(rf"@|(\d\D?){{6}}|^\d|^{honorifics.build_pattern(honorifics.ALL)}\b")
 
 
 def mark_people_headings(rows: Iterable[Row], first_column: str) -> Iterator[Row]:

@@ -7,12 +7,14 @@ from dataclasses import dataclass
 from boucle.before.plans.importing.engine import blocks
 from boucle.before.plans.importing.engine.blocks import Block, Paragraph
 from boucle.before.plans.importing.engine.outline import Chapter
+from boucle.foundation.core import honorifics
 from boucle.foundation.core.text import tokenize
 
 MAX_STEPS = 30
 MAX_STEP_LENGTH = 300
 CARD_TITLE = re.compile(r"\bfiches? (de |d )?(reflexe|action|mission|role|poste|tache)s?\b|^fiches?\b")
-FILLER = re.compile(r"\b(d|de|des|du|l|la|le|les|a|et|m|mme|monsieur|madame|n|no|\d+|cellule|pole|responsable)\b")
+HONORIFIC = honorifics.build_pattern(honorifics.CIVIL)
+FILLER = re.compile(rf"\b(d|de|des|du|l|la|le|les|a|et|{HONORIFIC}|n|no|\d+|cellule|pole|responsable)\b")
 # The names that a heading may use for each role of the model plan. Filler words are omitted.
 ROLE_NAMES = {
     "director": r"((maire|bourgmestre|dos|directeur operations( secours)?) ?)+",

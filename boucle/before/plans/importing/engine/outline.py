@@ -5,8 +5,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
-from boucle.before.plans.importing.engine import personal_data
 from boucle.before.plans.importing.engine.blocks import Block, Paragraph
+from boucle.foundation.privacy import detector
 
 MAX_TITLE_LENGTH = 120
 MIN_STYLED_HEADINGS = 3  # with fewer, the author did not really use styles
@@ -73,7 +73,7 @@ def _guess_rank(paragraph: Paragraph, body_size: float, is_in_list: bool) -> Ran
         text[0].islower()
         or sum(map(str.isalpha, text)) < 3
         or CONTENTS_LINE.search(text)
-        or personal_data.CONTACT.search(text)
+        or detector.find(text, detector.CONTACT)
     ):
         return None
     is_large = paragraph.size > body_size + 1

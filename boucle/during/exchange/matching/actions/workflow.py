@@ -82,7 +82,7 @@ def _check_summary(need: Need, offer: Offer, summary: str) -> None:
     # Treat every proper noun as private: in a request made for a neighbour, the name is only in the text.
     names = privacy.list_proper_nouns(f"{need.contribution.text}\n{summary}")
     detail = privacy.find_private_detail(
-        text.fold(text.clean_line(summary)),
+        text.clean_line(summary),
         identity=text.fold(" ".join([contact.name, contact.street, *names] if contact else names)),
         public=text.fold(need.contribution.territory.name),
     )

@@ -15,7 +15,6 @@ from boucle.during.watch.models import Notice, Room, Signal, Zone
 from boucle.during.watch.verification import locks
 from boucle.during.watch.verification import queries as verification_queries
 from boucle.during.watch.verification import rules as verification_rules
-from boucle.during.watch.verification.notices import personal_data
 from boucle.during.watch.verification.notices.content import DATETIME_FIELDS, PLAIN_FIELDS
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -25,6 +24,7 @@ from boucle.foundation.lifecycle.enums import Origin, Reason, State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import SYSTEM, NotAllowedError, Principal
 from boucle.foundation.live import actions as live_actions
+from boucle.foundation.privacy import addresses as privacy_addresses
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
 
@@ -68,7 +68,7 @@ def _clean_content(signal: Signal, content: dict[str, Any]) -> dict[str, Any]:
     cleaned["said"] = core_text.clean_line(content.get("said", "")) if is_denial else ""
     cleaned["seen"] = core_text.clean_line(content.get("seen", "")) if is_denial else ""
     cleaned["text"] = core_text.clean(content.get("text", ""))
-    cleaned["address"] = personal_data.strip_house_number(core_text.clean_line(content.get("address", "")))
+    cleaned["address"] = privacy_addresses.strip_house_number(core_text.clean_line(content.get("address", "")))
     cleaned["lat"], cleaned["lon"] = (_round_degrees(content.get(name)) for name in ("lat", "lon"))
     if not cleaned["title"]:
         raise NotAllowedError(_("Enter the verified information in one sentence."))

@@ -12,10 +12,12 @@ from boucle.during.watch.models import Notice, Signal
 from boucle.during.watch.reports import privacy
 from boucle.during.watch.signals import similarity_index
 from boucle.during.watch.verification import engine
-from boucle.during.watch.verification.notices import contradictions, personal_data
+from boucle.during.watch.verification.notices import contradictions
 from boucle.during.watch.verification.notices.actions import DECIMALS
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateTimeField, LineField, TextField, textarea
+from boucle.foundation.privacy import addresses as privacy_addresses
+from boucle.foundation.privacy import detector
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.forms import AddressChoiceForm, PlaceForm
 from boucle.foundation.territories.models import Territory
@@ -123,8 +125,8 @@ class NoticeForm(AddressChoiceForm, PlaceForm):
         elif until and until <= clock.now():
             self.add_error("until", _("This time has passed. If it is over, say so from the signal’s page."))
         public_texts = [data.get(name) or "" for name in PUBLIC_TEXT_FIELDS]
-        self.personal = personal_data.find_personal_data(
-            "\n".join([*public_texts, personal_data.strip_house_number(data.get("address") or "")])
+        self.personal = detector.list_texts(
+            "\n".join([*public_texts, privacy_addresses.strip_house_number(data.get("address") or "")])
         )
         if self.personal and not data.get("is_clean"):
             self.add_error(

@@ -25,7 +25,3 @@ PATTERNS = (
     r"\b(?:keys? (?:is |are )?(?:under|behind|hidden)|key ?(?:box|safe)|(?:house|home|flat) is empty|sleutel onder)\b",
 )
 DISCLOSURE = re.compile("|".join(PATTERNS), re.IGNORECASE)
-
-
-def find_disclosures(value: str) -> list[str]:
-    return [found.strip() for found in DISCLOSURE.findall(value)]
