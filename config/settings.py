@@ -95,6 +95,7 @@ MIDDLEWARE = [
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
     "allauth.account.middleware.AccountMiddleware",
+    "boucle.site.access.middleware.AccessMiddleware",
 ]
 
 ROOT_URLCONF = "config.urls"

@@ -25,9 +25,9 @@ from boucle.foundation.territories.addresses import actions as addresses_actions
 from boucle.foundation.territories.models import Territory
 
 TROOZ = "BE-62122"
-SEE_RIGHTS, DECIDE_RIGHTS = frozenset({Right.SEE}), frozenset({Right.SEE, Right.DECIDE})
+OPERATE_RIGHTS, DECIDE_RIGHTS = frozenset({Right.SEE, Right.OPERATE}), frozenset({Right.SEE, Right.DECIDE})
 MEMBERS = (
-    seed.Member("telephone@boucle.example", "Odile, au téléphone", TROOZ, rights=SEE_RIGHTS),
+    seed.Member("telephone@boucle.example", "Odile, au téléphone", TROOZ, rights=OPERATE_RIGHTS),
     seed.Member("verification@boucle.example", "Karim, à la vérification", TROOZ, rights=DECIDE_RIGHTS),
     seed.Member("bourgmestre@boucle.example", "Anne, bourgmestre", TROOZ, post=Post.COORDINATOR),
     seed.Member("communication@boucle.example", "Léa, à la communication", TROOZ, rights=DECIDE_RIGHTS),

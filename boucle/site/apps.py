@@ -6,7 +6,11 @@ class SiteConfig(AppConfig):
     label = "site"
 
     def ready(self) -> None:
+        from boucle.foundation.accounts import events, registry
         from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+        from boucle.site.departures import actions, queries
         from boucle.site.setup.datasets.actions import queue
 
         register_periodic(PeriodicTask("map data", 3, queue.run_next_load, threads=1))
+        events.scope_reduced.connect(actions.release_scope)
+        registry.OUTSIDER_PROVIDERS.append(queries.select_outsiders)

@@ -2,6 +2,7 @@
 
 from django.urls import path
 
+from boucle.site.departures.views import end_access
 from boucle.site.setup.datasets.views import dataset_list
 from boucle.site.setup.views import administration, api_keys, checklist, settings, themes
 from boucle.site.views import home, languages, legal, pages
@@ -19,6 +20,7 @@ urlpatterns = [
     path("guide/", pages.guide_list, name="guides"),
     path("guide/<str:role>/", pages.guide_detail, name="guide"),
     path("logo/<slug:key>.webp", checklist.logo, name="logo"),
+    path("account/people/end-access/<int:number>/", end_access, name="end_access"),
     path("setup/", checklist.checklist, name="setup"),
     path("setup/administrators/", administration.administrator_list, name="administrators"),
     path("setup/backups/", administration.backup_list, name="backups"),

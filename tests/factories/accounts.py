@@ -50,3 +50,7 @@ def referent(
 def stranger() -> User:
     """Signed in, with no scope anywhere: must see nothing that is not public."""
     return user(name="A stranger")
+
+
+def observer(territory: Territory) -> User:
+    return referent(territory, rights=frozenset({Right.SEE}))

@@ -50,7 +50,7 @@ def section_owner(section: Section) -> User:
 
 def staff(plan: Plan) -> User:
     """A member who sees everything in the territory, and writes nothing."""
-    return accounts.referent(plan.territory, rights=frozenset({Right.SEE}))
+    return accounts.referent(plan.territory, rights=frozenset({Right.SEE, Right.OPERATE}))
 
 
 def client_for(user: User | None = None) -> Client:

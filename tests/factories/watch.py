@@ -34,7 +34,7 @@ def crew(*, is_exercise: bool = False) -> Crew:
     make = situations.exercise if is_exercise else situations.situation
     room = actions.get_or_create_room(make(here, by=mayor))
     people = {
-        "phone": accounts.referent(here, rights=frozenset({Right.SEE}), name="Telephone"),
+        "phone": accounts.referent(here, rights=frozenset({Right.SEE, Right.OPERATE}), name="Telephone"),
         "checker": accounts.referent(here, name="Checker"),
         "press": accounts.referent(here, name="Communication"),
         "mayor": mayor,

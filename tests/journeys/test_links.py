@@ -97,7 +97,7 @@ def staff() -> Reader:
     )
     trooz = Territory.objects.get(code=liege_basin.TROOZ)
     accounts_actions.grant_scope(
-        user=user, offer=accounts_rules.ScopeOffer(territory=trooz, rights=frozenset({Right.SEE}))
+        user=user, offer=accounts_rules.ScopeOffer(territory=trooz, rights=frozenset({Right.SEE, Right.OPERATE}))
     )
     return user, [reverse("tasks:mine")]
 

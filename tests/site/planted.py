@@ -3,13 +3,11 @@
 import io
 import itertools
 import uuid
-from collections.abc import Iterator
 from dataclasses import dataclass, field
 from http import HTTPStatus
 from typing import Any
 
 from django.test import Client
-from django.urls import URLPattern, URLResolver, get_resolver
 
 from boucle.after.library.reports.actions import publish
 from boucle.commons.search.counts import actions as counts_actions
@@ -20,6 +18,7 @@ from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
+from boucle.site.access.routes import iter_routes
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType
 from tests.before.plans.test_entries_leaks import SECRET, SHOWN, create_marked_sections
@@ -161,15 +160,6 @@ def plant_people(town: Town) -> None:
     town.references["c"] = [row.contribution.reference]
 
 
-def routes(resolver: URLResolver, before: str = "") -> Iterator[str]:
-    for each in resolver.url_patterns:
-        path = before + str(each.pattern)
-        if isinstance(each, URLResolver):
-            yield from routes(each, path)
-        elif isinstance(each, URLPattern):
-            yield path
-
-
 def build_urls(path: str, town: Town) -> list[str]:
     """Build a route's URLs: one, or several when its reference may be of several things."""
     names = [part.split(">")[0].split(":")[-1] for part in path.split("<")[1:]]
@@ -197,7 +187,7 @@ def fetch_all_routes(client: Client, town: Town) -> dict[str, Response]:
     that gives data for its other formats.
     """
     found: dict[str, Response] = {}
-    for path in dict.fromkeys(routes(get_resolver())):
+    for path in dict.fromkeys(route.path for route in iter_routes()):
         first, *others = build_urls(path, town) or [""]
         waiting = [first] if first else []
         while waiting:

@@ -15,6 +15,8 @@ from django.utils import translation
 from playwright.sync_api import Page
 from pytest_django import DjangoAssertNumQueries, Settings
 
+from boucle.foundation.accounts.enums import Access
+from boucle.foundation.accounts.views.current_user import declare
 from boucle.foundation.core import counters
 from boucle.foundation.running.queries import diagnostics
 from boucle.site.views import errors
@@ -38,7 +40,10 @@ def fails(name: str) -> Callable[[HttpRequest], HttpResponse]:
     return view
 
 
-urlpatterns = [*(path(f"{name}/", fails(name)) for name in RAISED), path("", include("config.urls"))]
+urlpatterns = [
+    *(path(f"{name}/", declare(Access.PUBLIC, fails(name))) for name in RAISED),
+    path("", include("config.urls")),
+]
 handler400, handler403 = errors.bad_request, errors.forbidden
 handler404, handler500 = errors.not_found, errors.server_error
 

@@ -9,6 +9,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import LineField, TextField, textarea
@@ -50,6 +51,8 @@ class MemberField(forms.EmailField):
             raise ValidationError(
                 _("Nobody has an account with the address “%(address)s”: invite them first.") % {"address": address}
             )
+        if user.is_observer:
+            raise ValidationError(accounts_rules.READ_ONLY_OWNER)
         return user
 
 

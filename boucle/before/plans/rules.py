@@ -35,22 +35,29 @@ def is_section_owner(section: Section, user: accounts_queries.AnyUser) -> bool:
     return user.is_authenticated and user.is_active and section.keeper_id == user.pk
 
 
-def is_staff(plan: Plan, user: accounts_queries.AnyUser) -> bool:
+def is_staff(plan: Plan, user: accounts_queries.AnyUser, right: Right = Right.SEE) -> bool:
     """Return whether the user is on the plan's crisis staff, who may read its private parts.
 
-    The crisis staff are the section owners, plus the members who may see every theme in one of the plan's territories.
+    The crisis staff are the section owners, plus the members with `right` on every theme of a plan's territory.
     """
     if not (user.is_authenticated and user.is_active):
         return False
-    if accounts_rules.can(user, Right.SEE, territory_id=plan.territory_id, theme_id=None):
+    if accounts_rules.can(user, right, territory_id=plan.territory_id, theme_id=None):
         return True  # the usual case; returning here avoids querying the shared territories
-    seeing = (accounts_rules.can(user, Right.SEE, territory_id=place, theme_id=None) for place in plan.place_ids[1:])
+    seeing = (accounts_rules.can(user, right, territory_id=place, theme_id=None) for place in plan.place_ids[1:])
     return any(seeing) or plan.sections.filter(keeper=user.pk).exists()
 
 
 def check_staff(plan: Plan, user: accounts_queries.AnyUser) -> None:
     if not is_staff(plan, user):
         raise ForbiddenError(_("This part of the plan is for its crisis staff."))
+
+
+def check_download(plan: Plan, user: accounts_queries.AnyUser) -> None:
+    """Staff documents hold private numbers. Those who run a crisis need them on paper; others need to export."""
+    if not (is_staff(plan, user, Right.OPERATE) or is_staff(plan, user, Right.EXPORT)):
+        check_staff(plan, user)
+        raise ForbiddenError(accounts_rules.DENIED_MESSAGES[Right.EXPORT])
 
 
 def can_read(plan: Plan, user: accounts_queries.AnyUser) -> bool:

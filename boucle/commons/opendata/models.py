@@ -129,6 +129,7 @@ class ApiKey(models.Model):
     territory = models.ForeignKey(Territory, models.CASCADE, null=True, blank=True, related_name="+")  # null: anywhere
     per_hour = models.PositiveIntegerField(default=60)
     created_at = models.DateTimeField()
+    created_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
     revoked_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:

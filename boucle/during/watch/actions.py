@@ -30,7 +30,7 @@ def lock_room(room: Room) -> Room:
 @transaction.atomic
 def take_seat(*, room: Room, user: User, role: str) -> Seat:
     """Record the user's role, which then appears on what they write. Raise NotAllowedError if it is empty."""
-    rules.check_enter(room, user)
+    rules.check_operate(room, user)
     clean_role = text.clean_line(role)[:MAX_ROLE_LENGTH]
     if not clean_role:
         raise NotAllowedError(_("Enter your role: telephone, verification, communication…"))

@@ -6,12 +6,9 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 
 
-def check_enter(room: Room, user: accounts_queries.AnyUser) -> None:
-    """Raise PermissionDenied unless the user may read the room and write to its log.
-
-    This needs the right to see every theme of the territory.
-    """
-    accounts_rules.check_right(user, Right.SEE, territory_id=room.situation.territory_id, theme_id=None)
+def check_operate(room: Room, user: accounts_queries.AnyUser) -> None:
+    """Raise PermissionDenied unless the user may write in the room."""
+    accounts_rules.check_right(user, Right.OPERATE, territory_id=room.situation.territory_id, theme_id=None)
 
 
 def can_enter(room: Room, user: accounts_queries.AnyUser) -> bool:

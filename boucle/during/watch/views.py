@@ -19,8 +19,9 @@ from boucle.during.watch import actions, queries, rules
 from boucle.during.watch.log.handover import actions as handover_actions
 from boucle.during.watch.models import Room, Seat
 from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.enums import Access, Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import fast_select
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import queries as live_queries
@@ -52,7 +53,8 @@ class HtmlGZipMiddleware(GZipMiddleware):
 
 def room_view(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
     """Decorate a room view to require login, disable caching and gzip the page for slow connections."""
-    return never_cache(login_required(decorator_from_middleware(HtmlGZipMiddleware)(view)))
+    compressed = decorator_from_middleware(HtmlGZipMiddleware)(view)
+    return current_user.declare(Access.ROOM, never_cache(login_required(compressed)))
 
 
 def get_room_context(request: HttpRequest, number: int) -> RoomContext:
@@ -63,7 +65,7 @@ def get_room_context(request: HttpRequest, number: int) -> RoomContext:
     situation = fast_select.get_by_unique_field(Situation, "id", number) if number < 2**63 else None
     if situation is None:
         raise Http404
-    accounts_rules.check_right(request.user, Right.SEE, territory_id=situation.territory_id, theme_id=None)
+    current_user.check_room_right(request, situation.territory_id)
     assert isinstance(request.user, User)
     situation.territory = fast_select.select(Territory, "WHERE id = %s", situation.territory_id)[0]
     room = actions.get_or_create_room(situation)

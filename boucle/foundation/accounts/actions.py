@@ -11,6 +11,7 @@ from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.core.mail import get_connection, send_mail
 from django.db import transaction
+from django.db.models import QuerySet
 from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils.translation import gettext
@@ -20,6 +21,7 @@ from boucle.foundation.accounts import events, rules
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.core import clock, ids, text
+from boucle.foundation.territories.models import Territory
 
 INVITATION_DAYS = 7
 
@@ -66,7 +68,15 @@ def grant_scope(*, user: User, offer: rules.ScopeOffer) -> Scope:
         post=offer.post,
         defaults=offer.rights_fields(),
     )
+    _update_observer_flag(user)
     return scope
+
+
+def _update_observer_flag(user: User) -> None:
+    scopes = list(Scope.objects.filter(user=user))
+    is_observer = bool(scopes) and all(scope.is_read_only for scope in scopes)
+    User.objects.filter(pk=user.pk).update(is_observer=is_observer)
+    user.is_observer = is_observer
 
 
 def _validate_offer(offer: rules.ScopeOffer) -> None:
@@ -163,13 +173,27 @@ def build_offer(row: Invitation | Scope) -> rules.ScopeOffer:
 def update_scope(*, by: User, scope: Scope, rights: frozenset[Right], is_deputy: bool) -> Scope:
     offer = rules.ScopeOffer(scope.territory, scope.theme, Post(scope.post), rights, is_deputy)
     rules.check_offer(by, offer)
-    return grant_scope(user=scope.user, offer=offer)
+    updated = grant_scope(user=scope.user, offer=offer)
+    if updated.is_read_only:
+        events.scope_reduced.send(sender=None, scope=updated, by=by)
+    return updated
 
 
 @transaction.atomic
 def remove_scope(*, by: User, scope: Scope) -> None:
     rules.check_remove_scope(by, scope)
     scope.delete()
+    _update_observer_flag(scope.user)
+    events.scope_reduced.send(sender=None, scope=scope, by=by)
+
+
+@transaction.atomic
+def revoke_access(*, user: User, places: QuerySet[Territory]) -> None:
+    """Delete the user's scopes in these places, end their sessions and void their sign-in links."""
+    user.scopes.filter(territory__in=places).delete()
+    _update_observer_flag(user)
+    user.access_ended_at = clock.now()
+    user.save(update_fields=["access_ended_at"])
 
 
 @transaction.atomic

@@ -8,7 +8,7 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.accounts import queries, rules
-from boucle.foundation.accounts.enums import Post, Right
+from boucle.foundation.accounts.enums import OBSERVER, Post, Right
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.fields import DateField, PhoneField
@@ -88,10 +88,12 @@ class RightsForm(forms.Form):
         label=_("Rights"),
         choices=[
             (Right.SEE, _("See what is not public, contacts included")),
-            (Right.DECIDE, _("Decide: publish, return, reject, archive, merge")),
+            (Right.OPERATE, _("Operate the crisis room: log, calls, people, tasks")),
+            (Right.DECIDE, _("Decide: publish, return, reject, archive, merge (includes operating)")),
             (Right.EDIT, _("Correct a fiche on its author’s behalf")),
             (Right.EXPORT, _("Export what is not public")),
         ],
+        help_text=_("With the first right alone, a referent only reads, and their work goes to you."),
         coerce=Right,
         initial=[Right.SEE, Right.DECIDE],
         error_messages={"required": _("Choose at least one right.")},
@@ -128,6 +130,7 @@ class InviteForm(PhoneForm, RightsForm):
         choices=[
             (Post.REFERENT, _("Crisis team member (referent)")),
             (Post.COORDINATOR, _("Coordinator: also activates the plan and invites")),
+            (OBSERVER, _("Observer: read-only (councillor, prefecture)")),
         ],
         initial=Post.REFERENT,
         widget=forms.RadioSelect,
@@ -153,7 +156,7 @@ class InviteForm(PhoneForm, RightsForm):
         self.user = user
         rights = self.fields["rights"]
         rights.required, rights.initial = False, []
-        rights.help_text = _("Nothing ticked: a coordinator gets all your rights, and a referent the first two.")
+        rights.help_text = _("Nothing ticked: a coordinator gets all your rights, and a referent the first three.")
 
     @property
     def uses_advanced(self) -> bool:
@@ -177,6 +180,8 @@ class InviteForm(PhoneForm, RightsForm):
         data = super().clean() or {}
         if data.get("post") == Post.COORDINATOR and data.get("theme"):
             self.add_error("theme", _("A coordinator has every theme of the territory."))
+        if data.get("post") == OBSERVER and set(data.get("rights", ())) - {Right.SEE, Right.EXPORT}:
+            self.add_error("rights", _("An observer can only see and export."))
         if not self.errors:
             try:
                 rules.check_offer(self.user, self.build_offer())
@@ -186,7 +191,9 @@ class InviteForm(PhoneForm, RightsForm):
 
     def build_offer(self) -> rules.ScopeOffer:
         data = self.cleaned_data
-        usual = Right if data["post"] == Post.COORDINATOR else (Right.SEE, Right.DECIDE)
+        if data["post"] == OBSERVER:
+            return rules.ScopeOffer(data["territory"], data["theme"], rights=frozenset({Right.SEE, *data["rights"]}))
+        usual = Right if data["post"] == Post.COORDINATOR else (Right.SEE, Right.OPERATE, Right.DECIDE)
         held = (each for each in usual if rules.can(self.user, each, territory_id=data["territory"].pk, theme_id=None))
         return rules.ScopeOffer(
             data["territory"],

@@ -28,6 +28,9 @@ class User(AbstractBaseUser, PermissionsMixin):
     phone = models.CharField(max_length=30, blank=True)  # shown to colleagues when an email could not be sent
     is_active = models.BooleanField(default=True)
     is_staff = models.BooleanField(default=False)  # may install and configure the site; gives no right to moderate
+    # Every scope is read-only. The actions keep this up to date, so that checking a request costs no query.
+    is_observer = models.BooleanField(default=False, db_default=False)
+    access_ended_at = models.DateTimeField(null=True, blank=True)  # the last time, in any territory
     joined_at = models.DateTimeField(auto_now_add=True)
 
     objects: ClassVar[UserManager] = UserManager()
@@ -39,25 +42,39 @@ class User(AbstractBaseUser, PermissionsMixin):
     def __str__(self) -> str:
         return str(_("former member")) if self.email == self.erased_email else self.name or self.email
 
+    def get_session_auth_hash(self) -> str:
+        """Ending a person's access signs them out on every device."""
+        ended = str(self.access_ended_at.timestamp()) if self.access_ended_at else ""
+        return super().get_session_auth_hash() + ended
+
     @property
     def erased_email(self) -> str:
         return f"erased-{self.pk}@boucle.invalid"
 
 
 class Rights(models.Model):
-    """The fields that `Scope` and `Invitation` share: a post, a territory, a theme and four rights."""
+    """The fields that `Scope` and `Invitation` share: a post, a territory, a theme and five rights."""
 
     post = models.CharField(max_length=12, choices=Post.choices, default=Post.REFERENT)
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     theme = models.ForeignKey(Theme, models.PROTECT, null=True, blank=True, related_name="+")  # null: every theme
     is_deputy = models.BooleanField(default=False)  # a deputy gets items only when the regular holders are absent
     can_see = models.BooleanField(default=True)  # reads what is not public, contacts included
+    can_operate = models.BooleanField(default=True, db_default=True)  # writes in the crisis room, and is on duty
     can_decide = models.BooleanField(default=True)  # publishes, returns, rejects, archives, merges
     can_edit = models.BooleanField(default=False)  # corrects a fiche on its author's behalf
     can_export = models.BooleanField(default=False)  # exports non-public rows
 
     class Meta:
         abstract = True
+
+    @property
+    def is_read_only(self) -> bool:
+        return not (self.post == Post.COORDINATOR or self.can_operate or self.can_decide or self.can_edit)
+
+    @property
+    def post_label(self) -> str:
+        return str(_("observer")) if self.is_read_only else self.get_post_display()
 
 
 class Scope(Rights):
@@ -90,15 +107,16 @@ class Scope(Rights):
                 violation_error_message=_("A coordinator has every theme of the territory."),
             ),
             models.CheckConstraint(
-                condition=models.Q(can_see=True) | models.Q(can_decide=False, can_edit=False, can_export=False),
+                condition=models.Q(can_see=True)
+                | models.Q(can_operate=False, can_decide=False, can_edit=False, can_export=False),
                 name="scope_sees_what_it_acts_on",
-                violation_error_message=_("To decide, edit or export, you also need the right to see."),
+                violation_error_message=_("To operate, decide, edit or export, you also need the right to see."),
             ),
         ]
         indexes = [models.Index(fields=["territory", "theme"], name="scope_place")]
 
     def __str__(self) -> str:
-        return f"{self.get_post_display()}, {self.territory}" + (f", {self.theme}" if self.theme else "")
+        return f"{self.post_label}, {self.territory}" + (f", {self.theme}" if self.theme else "")
 
 
 class Invitation(Rights):
@@ -125,4 +143,4 @@ class Invitation(Rights):
         ]
 
     def __str__(self) -> str:
-        return f"{self.get_post_display()}, {self.territory}"
+        return f"{self.post_label}, {self.territory}"

@@ -281,3 +281,9 @@ def list_responsible(territory_id: int, *conditions: Q) -> list[list[User]]:
 def list_nearest_coordinators(territory_id: int) -> list[User]:
     """Return the present coordinators of the nearest territory that has any, or else their deputies."""
     return next(iter(list_responsible(territory_id, match_present(), Q(post=Post.COORDINATOR))), [])
+
+
+def list_outsiders(user: AnyUser, place: Territory | None = None) -> list[User]:
+    """Return the people who have no scope in the coordinator's territories, but facilitate or own something there."""
+    places = Territory.objects.filter(outward__outside=place) if place else list_coordinated_territories(user)
+    return [each for provider in registry.OUTSIDER_PROVIDERS for each in provider(places)]

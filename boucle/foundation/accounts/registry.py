@@ -1,7 +1,9 @@
-"""Registry through which the plans app suggests people to invite."""
+"""Registry through which higher packages suggest people to invite, and list outside contributors."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
+
+from django.db.models import QuerySet
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.identity import Identity
@@ -16,6 +18,7 @@ class Candidate:
 
 
 CANDIDATE_PROVIDERS: list[Callable[[Territory, User | None], list[Candidate]]] = []
+OUTSIDER_PROVIDERS: list[Callable[[QuerySet[Territory]], QuerySet[User]]] = []
 
 
 def list_candidates(territory: Territory, reader: User | None = None) -> list[Candidate]:

@@ -12,12 +12,15 @@ from boucle.foundation.accounts import queries
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.core import clock, fast_select, tokens
+from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
 SIGN_IN_LINK_MAX_AGE = timedelta(days=1)
+READ_ONLY_OWNER = _("This person has read-only access: choose somebody else, or change their rights.")
 DENIED_MESSAGES = {
     Right.SEE: _("Your account cannot see this: it lies outside the places and themes entrusted to you."),
+    Right.OPERATE: _("Your access is read-only here: ask the coordinator of the territory."),
     Right.DECIDE: _("Your account cannot decide here: ask the coordinator of the territory."),
     Right.EDIT: _("Your account cannot correct fiches here: ask the coordinator of the territory."),
     Right.EXPORT: _("Your account cannot export from here: ask the coordinator of the territory."),
@@ -35,7 +38,10 @@ class ScopeOffer:
     is_deputy: bool = False
 
     def rights_fields(self) -> dict[str, bool]:
-        return {"is_deputy": self.is_deputy} | {f"can_{right.value}": right in self.rights for right in Right}
+        """Whoever coordinates or decides also operates: they start crises, sign reports and approve alerts."""
+        leads = Right.DECIDE in self.rights or (self.post == Post.COORDINATOR and Right.SEE in self.rights)
+        rights = self.rights | {Right.OPERATE} if leads else self.rights
+        return {"is_deputy": self.is_deputy} | {f"can_{right.value}": right in rights for right in Right}
 
     def fields(self) -> dict[str, Any]:
         return {"post": self.post, "territory": self.territory, "theme": self.theme} | self.rights_fields()
@@ -103,6 +109,11 @@ def check_remove_scope(user: User, scope: Scope) -> None:
         )
 
 
+def check_can_own(user: User) -> None:
+    if user.is_observer:
+        raise NotAllowedError(str(READ_ONLY_OWNER))
+
+
 def is_invitation_open(invitation: Invitation) -> bool:
     return invitation.accepted_at is None and invitation.expires_at > clock.now()
 
@@ -127,7 +138,8 @@ def build_sign_in_secret(user: User) -> str:
 
 
 def _build_link_signer(user: User) -> tokens.TokenSigner:
-    return tokens.TokenSigner(f"boucle.accounts.link {user.last_login} {user.password}", SIGN_IN_LINK_MAX_AGE)
+    ended = user.access_ended_at.timestamp() if user.access_ended_at else ""
+    return tokens.TokenSigner(f"boucle.accounts.link {user.last_login} {user.password}{ended}", SIGN_IN_LINK_MAX_AGE)
 
 
 def find_link_user(secret: str) -> User | None:

@@ -56,12 +56,13 @@ def list_user_tasks(user: User) -> QuerySet[Task]:
 
 
 def list_ended_by(user: User, since: datetime) -> QuerySet[Task]:
+    since = max(since, user.access_ended_at or since)
     return list_tasks().filter(ended_by=user, ended_at__gte=since).order_by("-ended_at", "-id")
 
 
 def list_unclaimed_tasks(user: User) -> QuerySet[Task]:
-    """List the open tasks that have a role but no owner, in the territories where the user sees every theme."""
-    held = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.SEE), theme__isnull=True)
+    """List the open tasks that have a role but no owner, in the territories where the user operates on every theme."""
+    held = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.OPERATE), theme__isnull=True)
     places = accounts_queries.list_covered_territories(held).order_by().values("pk")
     return list_tasks().open().filter(territory__in=places, owner__isnull=True).exclude(role="")
 
@@ -77,7 +78,7 @@ def list_overdue_tasks(now: datetime | None = None) -> QuerySet[Task]:
 
 def list_possible_owners(task: Task) -> QuerySet[User]:
     scopes = Scope.objects.filter(
-        accounts_queries.match_covering(task.territory_id, None), accounts_queries.match_right(Right.SEE)
+        accounts_queries.match_covering(task.territory_id, None), accounts_queries.match_right(Right.OPERATE)
     )
     here = Q(pk__in=scopes.order_by().values("user"), is_active=True)
     return User.objects.filter(here | Q(pk=task.owner_id)).order_by("name", "id")

@@ -1,6 +1,6 @@
 """Permissions on tasks.
 
-A task's owner and the territory's coordinators may act on the task. If the task has a role, any member who can see
+A task's owner and the territory's coordinators may act on the task. If the task has a role, any member who operates on
 every theme of the territory may act on it too. So may any user who passes one of the checks in `registry.ROLE_CHECKS`.
 """
 
@@ -27,14 +27,14 @@ def check_create(territory_id: int, user: AnyUser) -> None:
 
 
 def is_owner(task: Task, user: AnyUser) -> bool:
-    return user.is_authenticated and user.is_active and task.owner_id == user.pk
+    return user.is_authenticated and user.is_active and not user.is_observer and task.owner_id == user.pk
 
 
 def can_act_for_role(task: Task, user: AnyUser) -> bool:
     if not task.role or not (user.is_authenticated and user.is_active):
         return False
-    sees = accounts_rules.can(user, Right.SEE, territory_id=task.territory_id, theme_id=None)
-    return sees or any(role_check(task, user) for role_check in registry.ROLE_CHECKS)
+    operates = accounts_rules.can(user, Right.OPERATE, territory_id=task.territory_id, theme_id=None)
+    return operates or any(role_check(task, user) for role_check in registry.ROLE_CHECKS)
 
 
 def can_perform(task: Task, user: AnyUser) -> bool:

@@ -41,6 +41,10 @@ def _is_member(scopes: Scopes) -> bool:
     return bool(scopes)
 
 
+def _is_observer(scopes: Scopes) -> bool:
+    return bool(scopes) and all(scope.is_read_only for scope in scopes)
+
+
 def _can_see_all_themes(scopes: Scopes) -> bool:
     return any(scope.can_see and scope.theme_id is None for scope in scopes)
 
@@ -117,6 +121,7 @@ STAFF_MENU = (
         "book-open",
         (
             _build_coordinator_item(_("Plans"), "plans:kept", "boucle.before.plans.urls.staff.patterns"),
+            StaffMenuItem(_("Plans"), "plans:list", _is_observer, in_territory=True, is_public=True),
             _build_coordinator_item(
                 _("Domino effects"), "dominos:list", "boucle.before.dominos.urls.urlpatterns", is_public=True
             ),
@@ -159,7 +164,7 @@ def build_staff_menu(request: HttpRequest) -> list[NavLink]:
     Each group links to its first item. Its items are its children, except one that has its name.
     """
     scopes = list(accounts_queries.list_scopes(request.user))
-    place = _pick_coordinated_territory(request, scopes)
+    place = scopes[0].territory if _is_observer(scopes) else _pick_coordinated_territory(request, scopes)
     is_of_page = place is not None and place == getattr(request, "territory", None)
     home = navigation.get_request_home(request, place) if is_of_page else navigation.find_home_territory(place)
     items = [item for group in STAFF_MENU for item in group.items if item.is_allowed(scopes)]

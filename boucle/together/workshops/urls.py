@@ -42,7 +42,7 @@ participant_patterns = [
     path("w/<str:code>/choose/", people_views.choose_table_or_role, name="choose"),
     path("w/<str:code>/project/<int:number>/", cards_views.draft_project, name="draft"),
     path("w/<str:code>/table/", tables_views.rapporteur_dashboard, name="rapporteur"),
-    path("w/<str:code>/table/<slug:command>/", tables_views.run_rapporteur_command),
+    path("w/<str:code>/table/<slug:command>/", tables_views.run_rapporteur_command, name="table_command"),
     path("w/<str:code>/dates/", meeting_views.answer_dates, name="dates"),
     path("w/<str:code>/meeting.ics", meeting_views.download_calendar, name="calendar"),
     path("w/<str:code>/leave/", people_views.leave_workshop, name="leave"),

@@ -41,7 +41,7 @@ def listed() -> Plan:
 
 def test_an_activation_notifies_everybody_in_the_plan_at_once(mailoutbox: list[Any], client: Client) -> None:
     plan = listed()
-    member = accounts.referent(plan.territory, rights=frozenset({Right.SEE}))
+    member = accounts.referent(plan.territory, rights=frozenset({Right.SEE, Right.OPERATE}))
     scenario = plan_active_factories.scenario(plan)
     client.force_login(plans.manager(plan))
     asked = client.get(reverse("plans:activate", args=[plan.slug, scenario.pk])).content.decode()

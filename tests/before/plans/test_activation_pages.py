@@ -53,7 +53,7 @@ def manager_client(of: Plan | Scenario | Activation) -> Client:
 
 
 def staff(plan: Plan) -> User:
-    return accounts.referent(plan.territory, rights=frozenset({Right.SEE}))
+    return accounts.referent(plan.territory, rights=frozenset({Right.SEE, Right.OPERATE}))
 
 
 def plan_url(name: str, *args: object) -> str:

@@ -101,7 +101,7 @@ def test_forged_references_outside_the_scope_count_for_nothing(signed_in: Signed
 
 
 def test_without_the_right_to_decide_each_one_is_refused(row: Contribution, signed_in: SignedIn) -> None:
-    client = signed_in(accounts.referent(row.territory, rights=frozenset({Right.SEE})))
+    client = signed_in(accounts.referent(row.territory, rights=frozenset({Right.SEE, Right.OPERATE})))
     answer = client.post("/moderation/bulk/", {"verb": "publish", "item": ticked(row)})
     assert states(row) == [State.PROPOSED]
     assert "outside your scope" in answer.content.decode()

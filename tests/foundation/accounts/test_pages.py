@@ -38,7 +38,7 @@ def test_a_visitor_signs_in_first(page: str, db: None) -> None:
 def test_my_space_shows_my_scopes(bron: Territory, themes: Themes) -> None:
     page = signed_in(accounts.referent(bron, themes["eau"])).get("/account/").content.decode()
     assert "Référent ou référente, Bron, Trouver de l’eau" in page
-    assert "voir, décider" in page and "Double authentification désactivée" in page
+    assert "voir, intervenir, décider" in page and "Double authentification désactivée" in page
     assert "Inviter un collègue" not in page
 
 

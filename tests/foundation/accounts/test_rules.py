@@ -77,7 +77,7 @@ def test_each_right_reaches_exactly_its_places_and_themes(
     themes: Themes,
 ) -> None:
     user = holder(who, frozenset({Right.SEE, right}))
-    others = set(Right) - {Right.SEE, right}
+    others = set(Right) - {Right.SEE, Right.OPERATE, right}  # deciding and coordinating include operating
     theme_id = themes[slug].pk if slug else None
     place = {"territory_id": places[code].pk, "theme_id": theme_id}
     assert rules.can(user, right, **place) is expected

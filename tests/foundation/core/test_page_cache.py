@@ -22,6 +22,8 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import include, path
 from django.utils import translation
 
+from boucle.foundation.accounts.enums import Access
+from boucle.foundation.accounts.views.current_user import declare
 from boucle.foundation.core import clock, counters, page_cache
 from boucle.foundation.core.page_cache import cache_control, fast_path
 from boucle.foundation.territories import actions as territories_actions
@@ -59,11 +61,11 @@ def stream(request: HttpRequest) -> StreamingHttpResponse:
 
 
 urlpatterns = [
-    path("plain/<slug>", plain),
-    path("token/<slug>", with_token),
-    path("unmarked", unmarked),
-    path("refusal/<slug>", not_found_view),
-    path("stream", stream),
+    path("plain/<slug>", declare(Access.PUBLIC, plain)),
+    path("token/<slug>", declare(Access.PUBLIC, with_token)),
+    path("unmarked", declare(Access.PUBLIC, unmarked)),
+    path("refusal/<slug>", declare(Access.PUBLIC, not_found_view)),
+    path("stream", declare(Access.PUBLIC, stream)),
     path("", include("config.urls")),  # an error is a full page of the site
 ]
 

@@ -7,6 +7,8 @@ from django.http import HttpRequest, JsonResponse
 from django.test import Client
 from django.urls import path
 
+from boucle.foundation.accounts.enums import Access
+from boucle.foundation.accounts.views.current_user import declare
 from boucle.foundation.core import clock
 from boucle.foundation.guard import actions, rules, views
 from boucle.foundation.guard.forms import GuardedForm, HelpRequestForm
@@ -20,7 +22,7 @@ def ask(request: HttpRequest) -> JsonResponse:
     return JsonResponse({"valid": form.is_valid(), "review": form.needs_review, "user": request.user.pk})
 
 
-urlpatterns = [path("ask/", ask)]
+urlpatterns = [path("ask/", declare(Access.PUBLIC, ask))]
 
 
 @pytest.mark.parametrize("seconds", [0, 3 * 24 * 3600])

@@ -114,6 +114,6 @@ def list_unpublished_rejections(testimony: Testimony) -> list[Move]:
 
 def list_possible_owners(place: Territory) -> QuerySet[User]:
     scopes = Scope.objects.filter(
-        accounts_queries.match_covering(place.pk, None), accounts_queries.match_right(Right.SEE)
+        accounts_queries.match_covering(place.pk, None), accounts_queries.match_right(Right.OPERATE)
     )
     return User.objects.filter(pk__in=scopes.order_by().values("user"), is_active=True).order_by("name", "id")

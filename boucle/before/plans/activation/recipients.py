@@ -86,18 +86,18 @@ def find_own_plan(territory: Territory) -> Plan | None:
 
 
 def list_crisis_staff(plan: Plan | None, territory: Territory) -> list[User]:
-    """Return the users on a plan's crisis staff: its section owners and the members who see all themes.
+    """Return the users on a plan's crisis staff: its section owners and the members who operate on all themes.
 
     Members are those of the plan's territories, or of `territory` if there is no plan. Members of enclosing territories
     are excluded.
     """
     places = plan.place_ids if plan else [territory.pk]
-    scopes = Scope.objects.filter(accounts_queries.match_right(Right.SEE), territory__in=places, theme__isnull=True)
+    scopes = Scope.objects.filter(accounts_queries.match_right(Right.OPERATE), territory__in=places, theme__isnull=True)
     here = Q(pk__in=scopes.order_by().values("user"))
     if plan:
         owned_sections = plan.sections.exclude(contribution__state__in=REMOVED_STATES).exclude(keeper=None)
         here |= Q(pk__in=owned_sections.order_by().values("keeper"))
-    return list(User.objects.filter(here, is_active=True).order_by("pk"))
+    return list(User.objects.filter(here, is_active=True, is_observer=False).order_by("pk"))
 
 
 def list_people(plan: Plan) -> list[ListedPerson]:

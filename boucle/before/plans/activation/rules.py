@@ -12,18 +12,18 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks.models import Task
 
 
-def is_staff(activation: Activation, user: accounts_queries.AnyUser) -> bool:
+def is_staff(activation: Activation, user: accounts_queries.AnyUser, right: Right = Right.SEE) -> bool:
     """Return whether the user is on the plan's crisis staff.
 
     For an activation without a plan, the staff are those who may see every theme of the territory.
     """
     if activation.plan is not None:
-        return rules.is_staff(activation.plan, user)
-    return accounts_rules.can(user, Right.SEE, territory_id=activation.situation.territory_id, theme_id=None)
+        return rules.is_staff(activation.plan, user, right)
+    return accounts_rules.can(user, right, territory_id=activation.situation.territory_id, theme_id=None)
 
 
 def check_staff(activation: Activation, user: accounts_queries.AnyUser) -> None:
-    if not is_staff(activation, user):
+    if not is_staff(activation, user, Right.OPERATE):
         raise ForbiddenError(_("This board is for the crisis staff of the plan."))
 
 
@@ -80,4 +80,4 @@ def can_act_for_role(task: Task, user: accounts_queries.AnyUser) -> bool:
         return False
     activations = Activation.objects.select_related("scenario__plan", "situation")
     activation = activations.filter(situation=task.situation_id).first()
-    return activation is not None and is_staff(activation, user)
+    return activation is not None and is_staff(activation, user, Right.OPERATE)

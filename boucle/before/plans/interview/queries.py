@@ -56,7 +56,7 @@ def list_known_risks(territory: Territory) -> list[KnownRisk]:
 
 def list_members(territory: Territory) -> list[User]:
     """Return the territory's own members or, if it has none, the members of enclosing territories."""
-    members = User.objects.filter(is_active=True).order_by("name", "email")
+    members = User.objects.filter(is_active=True, is_observer=False).order_by("name", "email")
     own = members.filter(pk__in=Scope.objects.filter(territory=territory).values("user"))
     covering = Scope.objects.filter(accounts_queries.match_covering(territory.pk, None))
     return list(own) or list(members.filter(pk__in=covering.values("user")))

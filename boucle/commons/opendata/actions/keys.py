@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.opendata import rules
 from boucle.commons.opendata.models import ApiCall, ApiKey
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.territories.models import Territory
 
@@ -18,7 +19,7 @@ INCREMENT_CALLS_SQL = (
 )
 
 
-def create_key(*, name: str, territory: Territory | None = None, per_hour: int = 60) -> str:
+def create_key(*, name: str, territory: Territory | None = None, per_hour: int = 60, by: User | None = None) -> str:
     """Create a key and return its secret; only a hash is stored. Raises ImportRefusedError on a duplicate name."""
     secret = PREFIX + ids.generate_secret()
     name = text.clean_line(name)[:80]
@@ -31,6 +32,7 @@ def create_key(*, name: str, territory: Territory | None = None, per_hour: int =
                 secret_hash=ids.hash_secret(secret),
                 territory=territory,
                 per_hour=per_hour,
+                created_by=by,
                 created_at=clock.now(),
             )
     except IntegrityError:

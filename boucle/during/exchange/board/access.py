@@ -4,9 +4,8 @@ from django.http import HttpRequest
 
 from boucle.during.exchange.board import queries
 from boucle.during.exchange.board.callbacks import group_by_person
-from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
@@ -20,7 +19,7 @@ def get_board_territory(request: HttpRequest, slug: str) -> Territory:
     Raise Http404 if it does not exist, and PermissionDenied if the user may not see its needs.
     """
     territory = or_404(territories_queries.find_by_slug(slug))
-    accounts_rules.check_right(request.user, Right.SEE, territory_id=territory.pk, theme_id=None)
+    current_user.check_room_right(request, territory.pk)
     layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
     return territory
 

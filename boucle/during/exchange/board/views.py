@@ -119,7 +119,7 @@ def _get_need_and_user(request: HttpRequest, reference: str) -> tuple[Need, User
     )
     found = or_404(annotate_warnings(need).first())
     row = found.contribution
-    accounts_rules.check_right(request.user, Right.SEE, territory_id=row.territory_id, theme_id=row.theme_id)
+    current_user.check_room_right(request, row.territory_id, row.theme_id)
     layout.set_nearest_page_context(request, row.territory)
     return found, current_user.get_member(request)
 
@@ -129,7 +129,7 @@ def need_detail(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show a need with its matches, callbacks and candidate volunteers."""
     erased = Contribution.objects.filter(kind="need", reference=reference).exclude(erased_at=None).first()
     if erased:  # emails sent to staff before the erasure still link to this page
-        accounts_rules.check_right(request.user, Right.SEE, territory_id=erased.territory_id, theme_id=erased.theme_id)
+        current_user.check_room_right(request, erased.territory_id, erased.theme_id)
         messages.info(request, _("This request was deleted at its author’s request."))
         return redirect("exchange:board", erased.territory.slug)
     return render(

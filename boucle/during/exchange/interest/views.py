@@ -18,6 +18,7 @@ from boucle.during.exchange.models import InterestCall
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, page_cache
 from boucle.foundation.core.fields import (
@@ -146,7 +147,7 @@ def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
 def score_applications(request: MemberRequest, number: int) -> HttpResponseBase:
     """Score a call's applications on a grid, and decide the call."""
     call = _get_call_or_404(request, number)
-    accounts_rules.check_right(request.user, Right.SEE, territory_id=call.territory_id, theme_id=None)
+    current_user.check_room_right(request, call.territory_id)
     applications = list(call.applications.select_related("contact"))
     if request.method == "POST" and call.decided_at is None:
         submitted = request.POST

@@ -17,6 +17,8 @@ from boucle.during.watch.log.filters import LogFilter
 from boucle.during.watch.log.forms import EntryForm
 from boucle.during.watch.models import LogEntry
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import attachments as core_attachments
 from boucle.foundation.core import clock, csv_writer, downloads, ids
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -33,6 +35,8 @@ def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """List the latest log entries and add one. `format` selects CSV, JSON or the print view."""
     ctx = get_room_context(request, number)
     output_format = request.GET.get("format", "")
+    if output_format in EXPORTERS and getattr(request, "is_read_only", False):
+        accounts_rules.check_right(ctx.user, Right.EXPORT, territory_id=ctx.room.situation.territory_id, theme_id=None)
     if output_format in EXPORTERS and (log_filter := LogFilter(request.GET)).is_valid():
         return _stream_export(ctx, log_filter, output_format)
     if output_format == "print":

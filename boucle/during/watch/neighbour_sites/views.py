@@ -22,6 +22,7 @@ from boucle.during.watch.views import build_page_context, get_room_context, room
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -34,7 +35,7 @@ from boucle.foundation.territories.models import Territory
 def site_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Show a territory's neighbouring sites and its resource requests. A POST answers a request."""
     territory = get_object_or_404(Territory, slug=slug)
-    accounts_rules.check_right(request.user, Right.SEE, territory_id=territory.pk, theme_id=None)
+    current_user.check_room_right(request, territory.pk)
     layout.set_page_context(request, territory, None)
     if request.method == "POST":
         return _take_step(request, territory, None)

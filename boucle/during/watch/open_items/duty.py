@@ -36,9 +36,9 @@ class Duty:
 
 def load_duty(territory_id: int) -> Duty:
     """Absent members come last, with those who have handed over, unless they hold a role."""
-    sees_everything = accounts_queries.match_right(Right.SEE) & Q(theme=None)
-    members = [user for group in accounts_queries.list_responsible(territory_id, sees_everything) for user in group]
-    present = accounts_queries.list_responsible(territory_id, sees_everything, accounts_queries.match_present())
+    operates = accounts_queries.match_right(Right.OPERATE) & Q(theme=None)
+    members = [user for group in accounts_queries.list_responsible(territory_id, operates) for user in group]
+    present = accounts_queries.list_responsible(territory_id, operates, accounts_queries.match_present())
     seats = Seat.objects.filter(
         room__situation__territory__inward__inside=territory_id,
         room__situation__closed_at=None,

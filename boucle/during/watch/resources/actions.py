@@ -31,7 +31,7 @@ class CommitmentDraft:
 @transaction.atomic
 def add_resource(*, room: Room, user: User, name: str, quantity: int | None, is_team: bool, form_key: UUID) -> None:
     """Add a resource that no plan lists."""
-    rules.check_enter(room, user)
+    rules.check_operate(room, user)
     room, key = actions.lock_room(room), uuid5(form_key, f"{room.pk} {name} {quantity}")
     if Resource.objects.filter(form_key=key).exists():
         return
@@ -70,7 +70,7 @@ def commit(*, room: Room, user: User, stock: Stock, draft: CommitmentDraft) -> l
     - If the resource's quantity is known, return the commitments with the same task and place.
     - If the quantity is unknown, return all the current commitments.
     """
-    rules.check_enter(room, user)
+    rules.check_operate(room, user)
     room = actions.lock_room(room)
     stock = _lock_stock(room, stock)
     assert stock.resource is not None
@@ -98,7 +98,7 @@ def commit(*, room: Room, user: User, stock: Stock, draft: CommitmentDraft) -> l
 @transaction.atomic
 def repair(*, room: Room, user: User, stock: Stock) -> None:
     """Put back in service a resource whose name says that it is out of order."""
-    rules.check_enter(room, user)
+    rules.check_operate(room, user)
     room, now = actions.lock_room(room), clock.now()
     stock = _lock_stock(room, stock)
     assert stock.resource is not None
@@ -132,7 +132,7 @@ def release(*, room: Room, user: User, commitment: Commitment, is_broken: bool =
 
     If the commitment belongs to another crisis, the release is logged in both crises.
     """
-    rules.check_enter(room, user)
+    rules.check_operate(room, user)
     if not can_release(commitment, room, user):
         raise NotAllowedError(_("Another crisis has committed this resource: ask its crisis team."))
     rooms = [actions.lock_room(each) for each in sorted({room, commitment.room}, key=lambda each: each.pk)]

@@ -26,6 +26,7 @@ from boucle.during.watch.views import room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -40,7 +41,7 @@ def get_territory_and_user(request: HttpRequest, slug: str) -> tuple[Territory, 
     territory = territories_queries.find_by_slug(slug)
     if territory is None:
         raise Http404
-    accounts_rules.check_right(request.user, Right.SEE, territory_id=territory.pk, theme_id=None)
+    current_user.check_room_right(request, territory.pk)
     assert isinstance(request.user, User)
     layout.set_page_context(request, territory, None)
     return territory, request.user

@@ -8,7 +8,7 @@ from boucle.foundation.accounts.models import User
 
 def lock_signal(signal: Signal, user: User) -> Signal:
     """Check access, then lock the room and the signal until the transaction ends."""
-    rules.check_enter(signal.room, user)
+    rules.check_operate(signal.room, user)
     room = actions.lock_room(signal.room)
     locked = Signal.objects.select_for_update(of=("self",)).select_related("holder").get(pk=signal.pk)
     locked.room, locked.last_seen_message = room, signal.last_seen_message

@@ -52,7 +52,7 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
 
     If the form was already submitted, or the same zone is already in force, the existing zone is used.
     """
-    rules.check_enter(room, user)
+    rules.check_operate(room, user)
     if actions.lock_room(room).situation.is_closed:
         raise NotAllowedError(_("This situation is closed."))
     title = _("%(kind)s: %(where)s") % {"kind": capfirst(draft.kind.label), "where": draft.where}
@@ -114,7 +114,7 @@ def publish_zone(*, zone: Zone, user: User, role: str = "") -> None:
 @transaction.atomic
 def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
     """End the zone and its notice, even after the situation is closed. Ending it again does nothing."""
-    rules.check_enter(zone.room, user)
+    rules.check_operate(zone.room, user)
     actions.lock_room(zone.room)
     zone.refresh_from_db(fields=["ended_at", "notice"])
     if zone.ended_at is not None:

@@ -13,6 +13,7 @@ from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponseBase
 from django.utils.translation import gettext as _
 
+from boucle.foundation.accounts.enums import Access
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
@@ -34,7 +35,7 @@ def administrator_required(view: current_user.View) -> current_user.View:
         check_administrator(request)
         return view(request, *args, **kwargs) if _has_recent_sign_in(request) else _ask_to_sign_in(request)
 
-    return checked
+    return current_user.declare(Access.ADMINISTRATOR, checked)
 
 
 @member_view("GET", "POST")

@@ -30,6 +30,7 @@ def member_list(request: MemberRequest) -> HttpResponse:
         "place": place,
         "rows": Paginator(scopes, PAGE_SIZE).get_page(request.GET.get("page")),
         "invitations": queries.list_pending_invitations(user, place),
+        "outsiders": queries.list_outsiders(user, place),
         "today": clock.today(),
     }
     return render(request, "accounts/people.html", context)
@@ -49,7 +50,8 @@ def edit_scope(request: MemberRequest, number: int) -> HttpResponse:
     if form.is_valid() and _submit_rights(request, scope, form):
         messages.success(request, _("The rights have changed."))
         return redirect("accounts:people")
-    context = {"form": form, "scope": scope, "may_remove": rules.can_remove_scope(user, scope)}
+    has_others = queries.list_coordinated_scopes(user).filter(user=scope.user).count() > 1
+    context = {"form": form, "scope": scope, "may_remove": has_others and rules.can_remove_scope(user, scope)}
     return render(request, "accounts/scope.html", context, status=get_form_status(form))
 
 

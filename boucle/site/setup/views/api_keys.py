@@ -11,6 +11,7 @@ from django.views.decorators.http import require_http_methods
 from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.models import ApiKey
 from boucle.commons.opendata.rules import ImportRefusedError
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.administrator import administrator_required
 from boucle.foundation.core.fields import LineField, TextField
 from boucle.foundation.core.forms import ButtonForm
@@ -46,7 +47,7 @@ def key_list(request: HttpRequest) -> HttpResponse:
     form, secret = KeyForm(form_actions.get_post_data(request)), ""
     if form.is_valid():
         try:
-            form, secret = KeyForm(), keys.create_key(**form.cleaned_data)
+            form, secret = KeyForm(), keys.create_key(by=current_user.get_member(request), **form.cleaned_data)
         except ImportRefusedError as error:
             form.add_error("name", str(error))
     context = {"form": form, "secret": secret, "keys": ApiKey.objects.select_related("territory")}

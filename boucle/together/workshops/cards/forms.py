@@ -10,6 +10,7 @@ from uuid import uuid4
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import DateField, EmailField, ImageField, LineField, TextField, textarea
 from boucle.together.consultations.models import Quote
@@ -104,6 +105,8 @@ class ConfirmProjectForm(ProjectForm):
         user = User.objects.filter(email__iexact=email, is_active=True).first() if email else None
         if email and user is None:
             raise forms.ValidationError(_("No account has this address: invite the person first, or leave it empty."))
+        if user and user.is_observer:
+            raise forms.ValidationError(accounts_rules.READ_ONLY_OWNER)
         return user
 
 

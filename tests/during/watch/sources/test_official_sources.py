@@ -93,7 +93,7 @@ def test_only_a_member_who_decides_switches_a_source_on(bron: Territory, client:
         client.post(f"{SOURCES}add/", {"name": "x", "address": "https://a.example/", "variety": "ecowatt"}).status_code
         == 422
     )
-    client.force_login(accounts.referent(bron, rights=frozenset({Right.SEE})))
+    client.force_login(accounts.referent(bron, rights=frozenset({Right.SEE, Right.OPERATE})))
     assert client.post(f"{SOURCES}official/", {"preset": "vigicrues"}).status_code == 403
     assert client.post(GAUGES, {"search": "1"}).status_code == 403
     assert not Source.objects.exists()

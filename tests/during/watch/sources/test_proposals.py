@@ -186,7 +186,7 @@ def test_staff_read_triggers_and_only_coordinators_change_them(
     removal = {"do": "remove", "trigger": Trigger.objects.get().pk}
     assert "crues et inondations" in client.get(reverse("plans:scenario", args=[scenario.plan.slug, scenario.pk])).text
     other = Client()
-    other.force_login(accounts.referent(scenario.plan.territory, rights=frozenset({Right.SEE})))
+    other.force_login(accounts.referent(scenario.plan.territory, rights=frozenset({Right.SEE, Right.OPERATE})))
     assert "La décision revient" in other.get(get_url(scenario)).text
     assert decline(other, scenario) == other.post(get_url(scenario), removal).status_code == 403
     other.force_login(accounts.stranger())

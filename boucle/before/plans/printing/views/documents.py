@@ -122,7 +122,7 @@ def load_readable_plan(request: HttpRequest, plan: Plan, *, is_staff: bool) -> P
     Raises if a non-staff user asks for the staff version, and Http404 for the public version of an unpublished plan.
     """
     if is_staff:
-        rules.check_staff(plan, request.user)
+        rules.check_download(plan, request.user)
     elif not plan.is_public:
         raise Http404
     return content.load_plan_content(plan, is_staff=is_staff)

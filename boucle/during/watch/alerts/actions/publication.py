@@ -87,7 +87,7 @@ def create_alert(
     `follows` is an earlier alert that the draft updates or, with `is_end`, cancels. Raise NotAllowedError if that
     earlier alert has already been replaced.
     """
-    rules.check_enter(room, user)
+    rules.check_operate(room, user)
     locked = actions.lock_room(room)
     existing = PublicAlert.objects.filter(uid=draft.uid, room=locked).first()
     if existing is not None:
@@ -105,13 +105,13 @@ def update_alert(*, alert: PublicAlert, user: User, draft: AlertDraft, seen: dat
 
     `seen` is the draft's `written_at` when the form was opened. Raises StaleAlertError if the draft has changed since.
     """
-    rules.check_enter(alert.room, user)
+    rules.check_operate(alert.room, user)
     return _request_approval(_save_draft(_lock_draft(alert, seen), user, draft))
 
 
 @transaction.atomic
 def discard_alert(*, alert: PublicAlert, user: User) -> None:
-    rules.check_enter(alert.room, user)
+    rules.check_operate(alert.room, user)
     actions.lock_room(alert.room)
     if PublicAlert.objects.filter(pk=alert.pk, sent_at=None).delete()[0]:
         approvers.cancel_approval_emails(alert.uid)

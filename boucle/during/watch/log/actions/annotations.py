@@ -95,7 +95,7 @@ def attach_files(*, entry: LogEntry, user: User, attachments: Sequence[Attachmen
 
 
 def _lock_open_room(room: Room, user: User) -> Room:
-    rules.check_enter(room, user)
+    rules.check_operate(room, user)
     locked = actions.lock_room(room)
     if locked.situation.is_closed:
         raise NotAllowedError(_("This situation is closed: its log can no longer be edited."))

@@ -57,7 +57,7 @@ def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, rol
     reason. Once the situation is closed, accept a draft only if `draft.signal` or `draft.is_follow_up` is set.
     """
     if user is not None:
-        rules.check_enter(room, user)
+        rules.check_operate(room, user)
     locked = actions.lock_room(room)
     existing = LogEntry.objects.filter(uid=draft.uid).first()
     if existing is not None:

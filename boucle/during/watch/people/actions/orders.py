@@ -192,7 +192,7 @@ def start_round(
     *, room: Room, user: User, is_for_all: bool = False, hours: int | None = None, script: str = ""
 ) -> None:
     """Ask again for news of the register's people, or of everybody. `hours` sets how often rounds then repeat."""
-    rules.check_enter(room, user)
+    rules.check_operate(room, user)
     situation = _lock_open_room(room).situation
     Room.objects.filter(pk=room.pk).update(round_hours=hours or room.round_hours)
     parties = queries.select_parties(situation)
@@ -220,7 +220,7 @@ def start_round(
 @transaction.atomic
 def assign_streets(*, room: Room, user: User, name: str, streets: Sequence[str]) -> DoorTeam:
     """Give the streets to the team of that name, which is created if needed, and take them from other teams."""
-    rules.check_enter(room, user)
+    rules.check_operate(room, user)
     teams = list(_lock_open_room(room).situation.door_teams.all())
     team = next((each for each in teams if text.fold(each.name) == text.fold(name)), None)
     team = team or DoorTeam(situation=room.situation, name=name)

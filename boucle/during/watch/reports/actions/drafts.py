@@ -45,7 +45,7 @@ class ReportDraft:
 
 @transaction.atomic
 def get_or_create_draft(*, room: Room, user: User) -> SituationReport:
-    rules.check_enter(room, user)
+    rules.check_operate(room, user)
     locked = actions.lock_room(room)
     _check_situation_open(locked)
     current = queries.find_draft(locked)
@@ -158,7 +158,7 @@ def recount(report: SituationReport, user: User) -> None:
 
 def lock_draft(report: SituationReport, user: User) -> SituationReport:
     """Reload the draft under the room's lock. Raises NotAllowedError if it is signed."""
-    rules.check_enter(report.room, user)
+    rules.check_operate(report.room, user)
     room = actions.lock_room(report.room)
     _check_situation_open(room)
     locked = queries.select_reports(room).get(pk=report.pk)

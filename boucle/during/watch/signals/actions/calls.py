@@ -26,7 +26,7 @@ def record_call(
     *, room: Room, user: User, form_data: dict[str, Any], role: str = "", is_logged: bool = False
 ) -> Message:
     """Store a call as a message, from a `CallForm`'s cleaned data. Idempotent on the form's `key`."""
-    rules.check_enter(room, user)
+    rules.check_operate(room, user)
     key = str(form_data.get("key") or ids.uuid7())
     existing = room.messages.select_related("signal").filter(origin=form_data["origin"], external_id=key).first()
     if existing is not None:

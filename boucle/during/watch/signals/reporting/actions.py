@@ -140,7 +140,7 @@ def is_crisis_only_elsewhere(territory: Territory, home: Territory) -> bool:
     if situation is None or territories_queries.is_within(territory.pk, situation.territory_id):
         return False
     return Scope.objects.filter(
-        accounts_queries.match_covering(territory.pk, None), can_see=True, user__is_active=True
+        accounts_queries.match_covering(territory.pk, None), can_operate=True, user__is_active=True
     ).exists()
 
 

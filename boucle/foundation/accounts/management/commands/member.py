@@ -11,7 +11,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import actions, rules
-from boucle.foundation.accounts.enums import Post, Right
+from boucle.foundation.accounts.enums import OBSERVER, Post, Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
@@ -24,8 +24,8 @@ class Command(BaseCommand):
         parser.add_argument("email", help="the member's email address")
         parser.add_argument("--territory", required=True, metavar="CODE", help="code or slug of the territory")
         parser.add_argument("--theme", metavar="SLUG", help="a referent's theme; default: all themes")
-        parser.add_argument("--post", choices=Post.values, default=Post.COORDINATOR, help="post held")
-        parser.add_argument("--rights", default=",".join(Right.values), help="see,decide,edit,export or fewer")
+        parser.add_argument("--post", choices=[*Post.values, OBSERVER], default=Post.COORDINATOR, help="post held")
+        parser.add_argument("--rights", default=",".join(Right.values), help="see,operate,decide,edit,export or fewer")
         parser.add_argument("--name", default="", help="name that colleagues see")
         parser.add_argument("--admin", action="store_true", help="also allow site-wide settings and backup downloads")
         parser.add_argument(
@@ -49,11 +49,13 @@ class Command(BaseCommand):
 
 
 def _build_offer(options: dict[str, Any]) -> rules.ScopeOffer:
+    is_observer = options["post"] == OBSERVER
+    words = [Right.SEE] if is_observer else options["rights"].split(",")
     return rules.ScopeOffer(
         territory=_get_territory(options["territory"]),
         theme=_get_theme(options["theme"]) if options["theme"] else None,
-        post=Post(options["post"]),
-        rights=frozenset(_parse_right(word) for word in options["rights"].split(",")),
+        post=Post.REFERENT if is_observer else Post(options["post"]),
+        rights=frozenset(_parse_right(word) for word in words),
     )
 
 

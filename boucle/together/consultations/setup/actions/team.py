@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import actions as accounts_actions
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
@@ -32,6 +33,7 @@ def add_coder(*, consultation: Consultation, user: User, email: str, is_facilita
     member = User.objects.filter(email__iexact=address).first() or accounts_actions.create_member(email=address)
     if not member.is_active:
         raise NotAllowedError(_("This account is closed: give another address."))
+    accounts_rules.check_can_own(member)
     row, _created = Coder.objects.get_or_create(consultation=locked, user=member)
     if is_facilitator:
         row.is_facilitator = True

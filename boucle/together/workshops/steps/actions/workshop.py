@@ -176,6 +176,7 @@ def reopen_workshop(*, workshop: Workshop, user: User) -> Workshop:
 @transaction.atomic
 def hand_over(*, workshop: Workshop, user: User, to: User) -> Workshop:
     locked = base.lock_workshop(workshop, user)
+    accounts_rules.check_can_own(to)
     locked.facilitator = to
     locked.save(update_fields=["facilitator"])
     _email_dashboard_link(locked, to)
@@ -185,6 +186,7 @@ def hand_over(*, workshop: Workshop, user: User, to: User) -> Workshop:
 @transaction.atomic
 def add_cofacilitator(*, workshop: Workshop, user: User, other: User) -> None:
     rules.check_facilitate(workshop, user)
+    accounts_rules.check_can_own(other)
     if not workshop.cofacilitators.filter(pk=other.pk).exists():
         workshop.cofacilitators.add(other)
         _email_dashboard_link(workshop, other)

@@ -1,0 +1,1 @@
+"""Who may use each route, and what read-only members are shown."""

@@ -1,0 +1,176 @@
+"""Who may use each route. A route that is not declared is refused to everybody.
+
+`member_view`, `room_view` and `administrator_required` declare their views. This table holds everything that is open
+without an account, and the staff routes that differ from their decorator.
+"""
+
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from django.urls import URLResolver, get_resolver
+
+from boucle.foundation.accounts.enums import Access
+
+# Route names, by namespace.
+DECLARED = {
+    Access.PUBLIC: {
+        "opendata:api-1": "api-root fiche fiches find themes",
+        "consultations": (
+            "all_votes_csv answers_csv answers_json ballots_csv ballots_pb consent consultation join list "
+            "lost map_json project_image projects receipts receipts_json report report_json report_pdf "
+            "result results rule_json statement statements_csv type_code verbatims votes_csv"
+        ),
+        "demo": "components try",
+        "directory": "actor card clusters list meet picture present",
+        "dominos": (
+            "challenge contest inventory list measures_csv moment needs_csv outline ranking run "
+            "schedule_csv service services services_csv timeline_csv"
+        ),
+        "exchange": "ask circle_code interest offer_help open_circle slip start",
+        "guard": "challenge",
+        "initiatives": "card claim clusters fiche leaflet list message photo propose report similar",
+        "lessons": "errors format format_pdf formats lesson list loop review reviews testify testimony",
+        "library": (
+            "all_references cite document list notebook notebook_document notebook_leaflet notebooks "
+            "picture propose propose_for_notebook reuse sheet versions"
+        ),
+        "maps": "outline",
+        "messages": "asked mailbox mailbox_mail subscribe",
+        "moderation": "situation_archive situation_public",
+        "offline": "manifest saved token worker",
+        "open_data": (
+            "catalogue embed_alerts embed_list file inclusion ogc ogc_api ogc_collection ogc_collections "
+            "ogc_conformance ogc_item ogc_items page schema"
+        ),
+        "opendata": "api feed nothing openapi",
+        "plans": (
+            "annotate calendar card_pdf debrief entries law list map map_image means_geojson neighbours "
+            "note offline_worker papers plan plan_docx plan_odt plan_pdf propose role_pdf section "
+            "sheet_pdf stakes_geojson versions ways"
+        ),
+        "running": "health metrics ready",
+        "search": "everywhere follow",
+        "site": "about accessibility charter guide guides home language logo rights territory",
+        "standby": "procedure",
+        "territories": "address street_tile suggest",
+        "watch": (
+            "alerts_feed alerts_manifest cap declare notice notice_card notice_clusters notices "
+            "offline_worker public_alerts push_worker report_signal sign_up"
+        ),
+        "workshops": "ballots board csv json kit list photo report type_code votes workshop",
+    },
+    Access.LINK: {
+        "accounts": "invitation link",
+        "opendata:api-1": "follow propose revise verify withdraw",
+        "consultations": (
+            "answer ballot bring brought consent_part finish leave link own_map receipt rejoin send "
+            "take_part vote votes"
+        ),
+        "directory": (
+            "answer_meeting answer_tie ask_to_meet ask_to_tie end_tie erase find follow leave return "
+            "revise share verify"
+        ),
+        "dominos": "follow_challenge",
+        "exchange": (
+            "answer_need answer_offer circle circle_member erase_need erase_offer leave_circle need offer "
+            "poster rest restore_need restore_offer revise_need revise_offer settle withdraw_need "
+            "withdraw_offer write_in_circle"
+        ),
+        "initiatives": "confirm erase follow restore revise verify withdraw",
+        "lessons": "became erase follow restore revise withdraw",
+        "library": "erase follow restore revise verify withdraw",
+        "live": "follow",
+        "messages": "confirm leave",
+        "moderation": "still_true",
+        "plans": "call_out erase_note follow restore_note revise_note withdraw_note",
+        "sms": "test_link webhook",
+        "standby": "api laptop laptop_sms sign_in",
+        "tasks": "entrusted",
+        "watch": (
+            "confirm_subscription door doors erase_report follow join leave_reports neighbour_inbox "
+            "read_report read_report_file restore_report revise_report shelter_link subscription "
+            "withdraw_report"
+        ),
+        "workshops": (
+            "answer calendar choose dates dots draft leave place rapporteur screen table_command take_part write"
+        ),
+    },
+    Access.ACCOUNT: {
+        "accounts": "absence delete name space",
+        "plans": "rehearse",  # lists only the plans that the user manages
+        "tasks": "mine",
+    },
+    Access.READ: {
+        "dominos": (
+            "measures_csv_whole moment_whole needs_csv_whole ranking_whole run_whole schedule_csv_whole "
+            "service_whole services_csv_whole services_whole timeline_csv_whole"
+        ),
+        "moderation": "contacts",
+    },
+    Access.MEMBER: {
+        "exchange": "volunteer",
+        "plans": "attachments",
+        "watch": "triggers",
+    },
+    Access.MANAGE: {
+        "accounts": "people",
+        "exchange": "register_log rules",
+        "moderation": "dashboard situation_close situation_reopen situations",
+        "plans": "conduct kept notes out",
+        "watch": (
+            "choose_gauge debrief_publish neighbour_site new_neighbour_site people_accesses readers start "
+            "subscribers write_notice write_order"
+        ),
+    },
+    Access.ROOM: {
+        "exchange": ("board callbacks campaign campaigns dispatch interest_calls interest_grid register volunteers"),
+        "watch": "reader send_lines",
+    },
+    Access.OPERATE: {
+        "exchange": "add_registered_person call end_campaign next_call one_call press registered_person",
+        "watch": (
+            "add_party alert_calls bring_file bring_lines call change_alert confirm_signal deny_signal "
+            "door_streets field_staff round shelter_settings team_sheet write_alert write_report"
+        ),
+    },
+    Access.EXPORT: {
+        "moderation": "export",
+        "plans": "directory_csv means_csv staff_means_geojson staff_stakes_geojson",
+    },
+    Access.DOCUMENT: {
+        "plans": (
+            "directory_pdf offline offline_copy offline_lasting staff_card_pdf staff_plan_docx "
+            "staff_plan_odt staff_plan_pdf staff_role_pdf staff_sheet_pdf"
+        ),
+    },
+    Access.ADMINISTRATOR: {
+        "site": "datasets setup",
+    },
+}
+BY_NAME = {
+    f"{namespace}:{name}": access
+    for access, namespaces in DECLARED.items()
+    for namespace, names in namespaces.items()
+    for name in names.split()
+}
+
+
+class Route(NamedTuple):
+    path: str
+    name: str
+    view: Any
+
+    @property
+    def access(self) -> Access | None:
+        if self.path.startswith("account/") and ":" not in self.name:
+            return Access.PUBLIC  # signing in and credentials, which django-allauth guards
+        return BY_NAME.get(self.name) or getattr(self.view, "access", None)
+
+
+def iter_routes(resolver: URLResolver | None = None, prefix: str = "", namespace: str = "") -> Iterator[Route]:
+    for each in (resolver or get_resolver()).url_patterns:
+        path = prefix + str(each.pattern)
+        if isinstance(each, URLResolver):
+            yield from iter_routes(each, path, f"{namespace}{each.namespace}:" if each.namespace else namespace)
+        else:
+            yield Route(path, namespace + (each.name or ""), each.callback)

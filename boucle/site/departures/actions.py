@@ -1,0 +1,75 @@
+"""End a person's access. Owning something gives rights, so nothing stays theirs where they no longer work."""
+
+from typing import Any
+
+from django.db import transaction
+
+from boucle.before.plans.entries.actions import editing
+from boucle.before.plans.models import Recipient
+from boucle.foundation.accounts import actions as accounts_actions
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.core import clock, ids
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.territories.models import Territory
+from boucle.site.departures import queries, rules
+
+
+@transaction.atomic
+def end_access(
+    *, by: User, user: User, successor: User | None = None, leaves_directory: bool = True, renews_links: bool = False
+) -> None:
+    """End the user's access in every territory that `by` coordinates. Their work goes to `successor`, or to `by`."""
+    # Two coordinators who remove each other at once must not leave the town without any.
+    list(User.objects.select_for_update().filter(pk__in=[by.pk, user.pk]))
+    rules.check_end_access(by, user)
+    places = accounts_queries.list_coordinated_territories(by)
+    _hand_over(user, places, by, successor or by)
+    for entry in queries.select_directory_entries(user, places) if leaves_directory else ():
+        Recipient.objects.filter(contact__in=[entry.contact_id], activation__ended_at=None).delete()
+        editing.remove_entry(entry=entry, user=by)
+    for row, column in queries.list_shared_links(places) if renews_links else ():
+        setattr(row, column, ids.generate_secret())
+        row.save(update_fields=[column])
+    if by.is_staff:
+        accounts_actions.set_administrator(user=user, is_administrator=False)
+    _revoke(user, places, by)
+
+
+def release_scope(*, scope: Scope, by: User, **kwargs: Any) -> None:
+    """Give `by` the work that a removed or read-only scope covered, unless another scope still does."""
+    user, inside = scope.user, Territory.objects.filter(outward__outside=scope.territory_id)
+    _hand_over(user, inside.exclude(pk__in=queries.select_workplaces(user)), by, by)
+    uncoordinated = inside.exclude(pk__in=accounts_queries.list_coordinated_territories(user))
+    for invitation in queries.select_invitations(user, uncoordinated).filter(invited_by=user):
+        accounts_actions.withdraw_invitation(by=by, invitation=invitation)
+    if not user.scopes.exists():
+        places = accounts_queries.list_coordinated_territories(by)
+        _hand_over(user, places, by, by)
+        _revoke(user, places, by)
+
+
+def _hand_over(user: User, places: queries.Places, by: User, successor: User) -> None:
+    for task in queries.TASKS.select(user, places):
+        tasks_actions.assign_task(task=task, by=by, to=successor)
+    for each in (*queries.OWNED, *queries.FOLLOWED):
+        each.select(user, places).update(**{each.column: successor})
+    for each in queries.PAST_WORK:
+        each.select(user, places).update(**{each.column: None})
+    for each, until in queries.CLAIMS:
+        each.select(user, places).update(**{each.column: None, until: None})
+    for each in (*queries.TEAMS, queries.CALL_OUTS):
+        each.select(user, places).delete()
+    queries.SEATS.select(user, places).update(until=clock.now())
+
+
+def _revoke(user: User, places: queries.Places, by: User) -> None:
+    for invitation in queries.select_invitations(user, places):
+        accounts_actions.withdraw_invitation(by=by, invitation=invitation)
+    queries.select_keys(user, by, places).update(revoked_at=clock.now())
+    Contact.objects.filter(pk__in=queries.select_report_readers(user, places).values("contact")).delete()
+    accounts_actions.revoke_access(user=user, places=places)
+    if not queries.has_access(user):  # a queued email does not record its territory
+        OutgoingEmail.objects.filter(user=user, next_at__isnull=False).delete()

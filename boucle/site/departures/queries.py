@@ -1,0 +1,148 @@
+"""What a person holds in a set of territories."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django.db.models import Q, QuerySet
+from django.utils.translation import gettext_lazy as _
+
+from boucle.before.plans.activation import recipients
+from boucle.before.plans.models import Person, Plan, Recipient, Section
+from boucle.commons.opendata.models import ApiKey
+from boucle.during.exchange.models import Callee, Need
+from boucle.during.watch.models import DoorTeam, Party, Reader, Room, Seat, Shelter, Signal
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.models import Invitation, Scope, User
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.models import Territory
+from boucle.together.consultations.models import Coder, Consultation
+from boucle.together.workshops.models import Workshop
+
+Places = QuerySet[Territory]
+PERSONAL_KINDS = ("actor", "testimony", "offer")  # their author wrote them as a person, and keeps them
+
+
+@dataclass(frozen=True)
+class Holding:
+    """A column that names a user. `territory` and `title` are lookup paths."""
+
+    rows: QuerySet[Any]
+    column: str
+    territory: str = "contribution__territory"
+    label: Any = ""  # lazy translation
+    title: str = "contribution__title"
+
+    def select_in(self, places: Places) -> QuerySet[Any]:
+        return self.rows.filter(**{f"{self.territory}__in": places})
+
+    def select(self, user: User, places: Places) -> QuerySet[Any]:
+        return self.select_in(places).filter(**{self.column: user})
+
+
+TASKS = Holding(Task.objects.open(), "owner", "territory", _("Tasks"), "title")
+OWNED = (
+    Holding(Section.objects.all(), "keeper", label=_("Plan sections")),
+    Holding(Workshop.objects.all(), "facilitator", label=_("Workshops")),
+    Holding(Consultation.objects.all(), "facilitator", label=_("Consultations")),
+)
+FOLLOWED = (
+    Holding(Need.objects.all(), "owner", label=_("Requests for help"), title="contribution__reference"),
+    Holding(Callee.objects.all(), "owner", "campaign__territory", _("Welfare calls"), "campaign__territory__name"),
+)
+TEAMS = (
+    Holding(
+        Workshop.cofacilitators.through.objects.all(),
+        "user",
+        "workshop__contribution__territory",
+        _("Workshop teams"),
+        "workshop__contribution__title",
+    ),
+    Holding(
+        Coder.objects.all(),
+        "user",
+        "consultation__contribution__territory",
+        _("Consultation teams"),
+        "consultation__contribution__title",
+    ),
+)
+SEATS = Holding(Seat.objects.filter(until=None), "user", "room__situation__territory", _("Crisis roles"), "role")
+CALL_OUTS = Holding(Recipient.objects.filter(activation__ended_at=None), "user", "activation__situation__territory")
+# Past work also opens pages. The history keeps who did it.
+PAST_WORK = (
+    Holding(Task.objects.exclude(ended_at=None), "owner", "territory"),
+    Holding(Contribution.objects.exclude(kind__in=PERSONAL_KINDS), "author", "territory"),
+)
+# Each with the column that holds the end of the claim.
+CLAIMS = (
+    (Holding(Contribution.objects.all(), "held_by", "territory"), "held_until"),
+    (Holding(Signal.objects.all(), "holder", "room__situation__territory"), "held_until"),
+    (Holding(Party.objects.all(), "taken_by", "situation__territory"), "taken_until"),
+    (Holding(Callee.objects.all(), "taken_by", "campaign__territory"), "taken_until"),
+)
+
+
+def select_outsiders(places: Places) -> QuerySet[User]:
+    """Select the people who hold work in these places without being members of them, or of a place above."""
+    holds = Q()
+    for each in (TASKS, *OWNED, *TEAMS):
+        holds |= Q(pk__in=each.select_in(places).values(each.column))
+    members = Scope.objects.filter(territory__inward__inside__in=places)
+    return User.objects.filter(holds, is_active=True).exclude(pk__in=members.values("user"))
+
+
+def has_access(user: User) -> bool:
+    return user.is_staff or user.scopes.exists() or select_outsiders(Territory.objects.all()).contains(user)
+
+
+def select_workplaces(user: User) -> Places:
+    """Select the territories in which a scope lets the user change something."""
+    writing = [scope.pk for scope in Scope.objects.filter(user=user) if not scope.is_read_only]
+    return accounts_queries.list_covered_territories(Scope.objects.filter(pk__in=writing))
+
+
+def select_successors(user: User, by: User, places: Places) -> QuerySet[User]:
+    """Select the coordinator `by`, and their members who operate everywhere that the user has work."""
+    members = User.objects.filter(is_active=True, scopes__territory__in=places).exclude(pk=user.pk)
+    held = (each.select(user, places).values_list(each.territory, flat=True) for each in (TASKS, *OWNED, *FOLLOWED))
+    for place in {place for found in held for place in found}:
+        scopes = Scope.objects.filter(accounts_queries.match_covering(place, None), can_operate=True)
+        members = members.filter(pk__in=scopes.values("user"))
+    return User.objects.filter(Q(pk__in=members) | Q(pk=by.pk)).order_by("name", "pk")
+
+
+def select_invitations(user: User, places: Places) -> QuerySet[Invitation]:
+    """Select pending invitations to or from the user: a sender can read the link, and could come back through it."""
+    return Invitation.objects.filter(Q(email=user.email) | Q(invited_by=user), accepted_at=None, territory__in=places)
+
+
+def select_keys(user: User, by: User, places: Places) -> QuerySet[ApiKey]:
+    keys = ApiKey.objects.filter(created_by=user, revoked_at=None)
+    return keys if by.is_staff else keys.filter(territory__in=places)
+
+
+def select_report_readers(user: User, places: Places) -> QuerySet[Reader]:
+    return Reader.objects.filter(territory__in=places, contact__email__iexact=user.email)
+
+
+def select_directory_entries(user: User, places: Places) -> QuerySet[Person]:
+    """Select the user's lines in the plans' directories, through which an activation would still call them."""
+    found: set[int] = set()
+    for plan in Plan.objects.filter(territory__in=places).select_related("territory"):
+        people = recipients.list_people(plan)
+        accounts = list(dict.fromkeys([*recipients.list_crisis_staff(plan, plan.territory), user]))
+        for index, account in recipients.match_accounts(people, accounts, plan.territory.country).items():
+            if account == user:
+                found |= people[index].entry_ids
+    return Person.objects.filter(pk__in=found).select_related("section__plan")
+
+
+def list_shared_links(places: Places) -> list[tuple[Any, str]]:
+    """List the rows and columns that hold the links which field teams share in running crises."""
+    rooms = Room.objects.filter(situation__territory__in=places, situation__closed_at=None)
+    teams = DoorTeam.objects.filter(situation__in=rooms.values("situation"))
+    return [
+        *((room, "join_key") for room in rooms.exclude(join_key="")),
+        *((shelter, "link_key") for shelter in Shelter.objects.filter(room__in=rooms).exclude(link_key="")),
+        *((team, "link_key") for team in teams.exclude(link_key="")),
+    ]

@@ -1,0 +1,287 @@
+"""Every route declares who may use it; observers only read; access ends."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from importlib import import_module
+from typing import Any
+
+import pytest
+from django.apps import apps
+from django.core.exceptions import ImproperlyConfigured
+from django.db import connection
+from django.http import HttpResponse
+from django.test import Client
+from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
+
+from boucle.before.plans.activation import recipients
+from boucle.before.plans.activation.actions.call_out import ANSWER_SIGNER
+from boucle.before.plans.enums import Content
+from boucle.before.plans.models import Recipient, Section
+from boucle.commons.opendata.actions import keys
+from boucle.commons.opendata.models import ApiKey
+from boucle.during.watch import actions as watch_actions
+from boucle.during.watch.models import Room
+from boucle.during.watch.open_items.duty import load_duty
+from boucle.during.watch.workspace.actions import field_staff
+from boucle.foundation.accounts import actions, rules
+from boucle.foundation.accounts.enums import Access, Right
+from boucle.foundation.accounts.models import Invitation, User
+from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.models import Territory
+from boucle.site.access import engine, routes
+from boucle.site.departures.actions import end_access
+from boucle.together.consultations.models import Consultation
+from boucle.together.consultations.setup.actions import team
+from boucle.together.workshops.models import Workshop
+from tests import scenes
+from tests.factories import (
+    accounts,
+    consultations,
+    contributions,
+    dominos,
+    exchange,
+    lessons,
+    plan_active,
+    plan_entries,
+    plans,
+    tasks,
+    watch,
+    workshops,
+)
+
+OPEN = (Access.PUBLIC, Access.LINK, Access.ACCOUNT)
+WRITE = re.compile(r'(?:INSERT (?:OR \w+ )?INTO|UPDATE|DELETE FROM) "?(\w+)')
+READING_TRACES = re.compile("session|cache|reading|access")
+
+
+@dataclass
+class Town:
+    place: Territory
+    mayor: User
+    leaver: User
+    outsider: User
+    observer: User
+    section: Section
+    task: Task
+    room: Room
+    values: dict[str, Any]  # of URL parameters, by "first segment/name" or by name
+
+
+@scenes.scene
+def town() -> Town:
+    place = exchange.place()
+    mayor, observer = accounts.coordinator(place), accounts.observer(place)
+    workshop, leaver = workshops.workshop(place=place)
+    plan = plans.plan(place, user=mayor)
+    section = plan_entries.section(Content.DIRECTORY, plan, keeper=leaver)
+    plan_entries.entry(section, ContactDetails(name=leaver.name, email=leaver.email, phone="0639980001"))
+    consultation = consultations.consultation(territory=place, user=leaver)
+    coder = team.add_coder(consultation=consultation, user=leaver, email="out@example.org", is_facilitator=True)
+    activation = plan_active.activation(plan_active.scenario(plan), nature=Nature.REAL)
+    room = watch_actions.get_or_create_room(activation.situation)
+    watch_actions.take_seat(room=room, user=leaver, role="Standard")
+    field_staff.open_link(room=room, user=mayor, phone="0639980002")
+    room.refresh_from_db()
+    task = tasks.task(place, by=mayor, owner=leaver, role="")
+    need, _secret = exchange.need(place)
+    owners = {"s": section, "c": consultation, "workshops": workshop, "l": lessons.lesson(territory=place)}
+    values = {f"{start}/reference": row.contribution.reference for start, row in owners.items()} | {
+        "reference": need.contribution.reference,
+        "slug": place.slug,
+        "plans/slug": plan.slug,
+        "dominos/slug": dominos.town(place).slug,
+        "name": room.situation.slug,
+        "uid": task.uid,
+        "room/number": room.pk,
+        "plans/number": activation.scenario_id,
+        "activations/number": activation.pk,
+        "signal": watch.signal(room, "Un arbre barre la route").pk,
+    }
+    return Town(place, mayor, leaver, coder.user, observer, section, task, room, values)
+
+
+def exhaustive(value: object) -> Any:
+    return pytest.param(value, marks=pytest.mark.exhaustive)
+
+
+def signed_in(user: User) -> Client:
+    client = Client()
+    client.force_login(User.objects.get(pk=user.pk))
+    return client
+
+
+def iter_staff_urls(town: Town) -> Iterator[tuple[Access | None, str]]:
+    for route in routes.iter_routes():
+        if route.access not in OPEN:
+            url, start = f"/{route.path}", route.path.partition("/")[0]
+            for parameter, name in re.findall(r"(<\w+:(\w+)>)", url):
+                url = url.replace(parameter, str(town.values.get(f"{start}/{name}", town.values.get(name, 1))))
+            yield route.access, url
+
+
+def is_refused(response: Any) -> bool:
+    return response.status_code in (401, 403, 404, 405) or "/account/login/" in response.get("Location", "")
+
+
+@pytest.fixture
+def plain_refusals(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Rendering thousands of error pages would take most of a walk's time."""
+    monkeypatch.setattr(
+        "django.core.handlers.exception.get_exception_response",
+        lambda request, resolver, status, error: HttpResponse(status=status),
+    )
+
+
+def test_every_route_is_declared_and_every_declaration_has_a_route() -> None:
+    found = list(routes.iter_routes())
+    assert [route.path for route in found if route.access is None] == []
+    assert set(routes.BY_NAME) <= {route.name for route in found}
+
+
+def test_an_undeclared_route_is_served_to_nobody(db: None, client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delitem(routes.BY_NAME, "site:about")
+    with pytest.raises(ImproperlyConfigured, match="site:about"):
+        client.get("/about/")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("role", ["anonymous", "leaver", exhaustive("outsider"), exhaustive("neighbour")])
+def test_no_staff_route_opens_without_a_right(town: Town, role: str, plain_refusals: None) -> None:
+    client, urls = Client(), [url for _access, url in iter_staff_urls(town)]
+    if role == "neighbour":
+        client = signed_in(accounts.coordinator(contributions.commune("Oullins")))
+        own_pages = {f"/{route.path}" for route in routes.iter_routes()}  # these name no place
+        urls = [url for url in urls if url not in own_pages]
+    elif role != "anonymous":
+        end_access(by=town.mayor, user=getattr(town, role))
+        client = signed_in(getattr(town, role))
+    assert [url for url in urls if not (is_refused(client.get(url)) and is_refused(client.post(url)))] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("works_elsewhere", [False, exhaustive(True)])
+def test_an_observer_reads_and_writes_nowhere(town: Town, works_elsewhere: bool, plain_refusals: None) -> None:
+    if works_elsewhere:
+        actions.grant_scope(user=town.observer, offer=rules.ScopeOffer(contributions.commune("Oullins")))
+    client, urls = signed_in(town.observer), list(iter_staff_urls(town))
+    with CaptureQueriesContext(connection) as statements:
+        accepted = {url for access, url in urls if access != Access.READ and not is_refused(client.post(url))}
+    written = {found[1] for each in statements if (found := WRITE.match(each["sql"]))}
+    assert {table for table in written if not READING_TRACES.search(table)} == set()
+    validate_first = {"bulk", "move", "attachments", "decide"}  # their actions check the territory
+    assert {url.split("/")[-2] for url in accepted} == (validate_first if works_elsewhere else set())
+    private = (Access.EXPORT, Access.DOCUMENT, Access.OPERATE)
+    assert [url for access, url in urls if access in private and not is_refused(client.get(url))] == []
+
+
+@pytest.mark.slow
+def test_an_observer_is_offered_nothing_that_is_refused(town: Town, plain_refusals: None) -> None:
+    client, statuses, links, forms = signed_in(town.observer), {}, set(), set()
+    for _access, url in iter_staff_urls(town):
+        response = client.get(url)
+        statuses[url] = response.status_code
+        if response.status_code == 200 and "html" in response["Content-Type"]:
+            page = response.content.decode()
+            assert town.room.join_key not in page, url
+            links |= set(re.findall(r'<a [^>]*href="([^"?#]+)', page))
+            forms |= {(url, tag) for tag in re.findall(r'<form[^>]*method="post"[^>]*>', page)}
+    assert {statuses[f"/room/{town.room.pk}/{page}"] for page in ("", "log/", "map/", "signals/", "people/")} == {200}
+    assert {link for link in links if statuses.get(link) == 403} == set()
+    assert {form for form in forms if not re.search("logout|contacts", str(form))} == set()
+
+
+def test_an_invited_observer_is_never_on_duty(town: Town) -> None:
+    data = {"email": "prefecture@example.org", "post": "observer", "territory": town.place.slug}
+    client = signed_in(town.mayor)
+    assert client.post("/account/invite/", data | {"rights": ["decide"]}).status_code == 422
+    client.post("/account/invite/", data)
+    user = actions.sign_up_with_invitation(invitation_id=Invitation.objects.get().pk, name="SIDPC", password=None)
+    assert user.is_observer
+    assert not any(user in group for group in load_duty(town.place.pk).list_groups())
+    assert user not in recipients.list_crisis_staff(town.section.plan, town.place)
+
+
+def test_an_observer_downloads_only_with_the_right_to_export(town: Town) -> None:
+    client = signed_in(town.observer)
+    urls = [reverse("plans:directory_pdf", args=[town.section.plan.slug]), f"/room/{town.room.pk}/log/?format=csv"]
+    assert [client.get(url).status_code for url in urls] == [403, 403]
+    rights = frozenset({Right.SEE, Right.EXPORT})
+    actions.update_scope(by=town.mayor, scope=town.observer.scopes.get(), rights=rights, is_deputy=False)
+    assert [client.get(url).status_code for url in urls] == [200, 200]
+
+
+def test_refused_controls_are_removed_and_the_rows_around_them_stay() -> None:
+    page = (
+        '<details><summary>More</summary><div><form method="post"><button>End</button></form></div></details>'
+        '<a class="button" href="/new">New</a><a href="/new">Anne</a><a href="/log">Log</a><div id="map"></div>'
+        '<form method="post"><table><td><input name="row">Row</td></table><button>Save</button></form>'
+    )
+    kept = engine.remove_controls(page, lambda url, is_write: is_write or url == "/new")
+    assert kept == 'Anne<a href="/log">Log</a><div id="map"></div><table><td>Row</td></table>'
+
+
+def list_owners(town: Town) -> set[User | None]:
+    facilitators = {Workshop.objects.get().facilitator, Consultation.objects.get().facilitator}
+    return {Section.objects.get(pk=town.section.pk).keeper, Task.objects.get(pk=town.task.pk).owner, *facilitators}
+
+
+def test_one_page_ends_access_and_hands_over_the_work(town: Town) -> None:
+    leaver, successor, session = town.leaver, accounts.referent(town.place), signed_in(town.leaver)
+    link = rules.build_sign_in_secret(User.objects.get(pk=leaver.pk))
+    call_out = reverse("plans:call_out", args=[ANSWER_SIGNER.sign(Recipient.objects.get(user=leaver).pk)])
+    actions.invite(by=leaver, email="home@example.org", offer=rules.ScopeOffer(town.place))
+    keys.create_key(name="Portail", territory=town.place, by=leaver)
+    client, url = signed_in(town.mayor), reverse("site:end_access", args=[leaver.pk])
+    page = client.get(url).content.decode()
+    assert all(name in page for name in (town.task.title, "Standard", "Portail", "home@example.org"))
+    assert client.post(url, {"successor": town.observer.pk}).status_code == 422
+    client.post(url, {"successor": successor.pk, "leaves_directory": "on", "renews_links": "on"})
+    assert list_owners(town) == {successor}
+    assert is_refused(session.get("/account/")) and is_refused(Client().get(call_out))
+    assert rules.find_link_user(link) is None
+    assert ApiKey.objects.get().revoked_at and not Invitation.objects.exists()
+    assert not town.room.seats.filter(user=leaver, until=None).exists()
+    assert not OutgoingEmail.objects.filter(user=leaver, next_at__isnull=False).exists()
+    assert recipients.list_people(town.section.plan) == []
+    assert Room.objects.get(pk=town.room.pk).join_key not in ("", town.room.join_key)
+    assert town.task.title not in signed_in(leaver).get("/tasks/").content.decode()
+
+
+def test_access_ends_only_in_the_coordinators_territory(town: Town) -> None:
+    elsewhere = contributions.commune("Oullins")
+    neighbour, url = signed_in(accounts.coordinator(elsewhere)), reverse("site:end_access", args=[town.leaver.pk])
+    assert [each.post(url).status_code for each in (neighbour, signed_in(town.leaver))] == [403, 403]
+    actions.grant_scope(user=town.leaver, offer=rules.ScopeOffer(elsewhere))
+    assert neighbour.post(url).status_code == 302
+    assert (town.leaver.scopes.get().territory, list_owners(town)) == (town.place, {town.leaver})
+
+
+def test_an_outside_facilitator_is_listed_until_their_access_ends(town: Town) -> None:
+    client, url = signed_in(town.mayor), reverse("site:end_access", args=[town.outsider.pk])
+    assert url in client.get("/account/people/").content.decode()
+    assert url not in client.post(url, follow=True).content.decode()
+    assert not Consultation.objects.get().coders.exists()
+
+
+def test_work_is_handed_over_with_the_last_scope_that_writes(town: Town) -> None:
+    first = town.leaver.scopes.get()
+    second = actions.grant_scope(user=town.leaver, offer=rules.ScopeOffer(town.place))
+    actions.remove_scope(by=town.mayor, scope=first)
+    assert list_owners(town) == {town.leaver}
+    actions.update_scope(by=town.mayor, scope=second, rights=frozenset({Right.SEE}), is_deputy=False)
+    assert list_owners(town) == {town.mayor}
+
+
+def test_the_upgrade_releases_only_the_work_of_members_removed_earlier(town: Town) -> None:
+    migrate = import_module("boucle.foundation.accounts.migrations.0008_former_members").release_former_members
+    migrate(apps, None)
+    assert list_owners(town) == {town.leaver}
+    town.leaver.scopes.all().delete()
+    migrate(apps, None)
+    assert list_owners(town) == {None}
+    assert Consultation.objects.get().coders.get().user == town.outsider
