@@ -27,6 +27,12 @@ def docx(*body: str, **parts: str) -> bytes:
     return archive({f"word/{name}.xml": f"<w:{name} {NAMESPACES}>{xml}</w:{name}>" for name, xml in parts.items()})
 
 
+def odt(body: str) -> bytes:
+    names = (f'xmlns:{each}="urn:oasis:names:tc:opendocument:xmlns:{each}:1.0"' for each in ("office", "text", "table"))
+    content = f"<office:text {' '.join(names)}>{body}</office:text>"
+    return archive({"mimetype": "application/vnd.oasis.opendocument.text", "content.xml": content})
+
+
 def archive(parts: Mapping[str, str]) -> bytes:
     buffer = io.BytesIO()
     with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as opened:

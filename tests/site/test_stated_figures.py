@@ -72,8 +72,7 @@ STATED: dict[str, tuple[Any, Any]] = {
         (FIRST_INJECT_MINUTE, INJECT_INTERVAL_MINUTES),
     ),
     "Choose twelve lessons at most: an exercise lasts four hours, not a day.": (12, MAX_LESSONS),
-    "This image is larger than 10 MB: choose a smaller one.": (10 * MEGABYTE, images.MAX_BYTES),
-    "This image has too many pixels (50 million at most): choose a smaller one.": (50_000_000, images.MAX_PIXELS),
+    "This image is larger than 30 MB: choose a smaller one.": (30 * MEGABYTE, images.MAX_BYTES),
     "The file is larger than 50 MB: split it.": (50 * MEGABYTE, opendata_forms.MAX_UPLOAD_BYTES),
     "These files are larger than 20 MB: split them.": (20 * MEGABYTE, files_forms.MAX_UPLOAD_BYTES),
     "This file is larger than 2 MB: split it.": (

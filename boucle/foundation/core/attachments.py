@@ -10,7 +10,6 @@ from django.http import HttpResponse
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import downloads, images, text
-from boucle.foundation.core.fields import format_image_error
 
 MAX_FILE_BYTES = 10 * 1024 * 1024
 MAX_FILES = 5  # per upload
@@ -39,15 +38,14 @@ def clean_uploads(uploads: Sequence[Any]) -> list[Attachment]:
 def _clean_upload(upload: Any) -> Attachment:
     name = text.clean_line(PurePath(upload.name or "").name)
     stem, extension = PurePath(name).stem[:100] or _("file"), PurePath(name).suffix.lower()
-    if upload.size > MAX_FILE_BYTES:
-        raise ValidationError(_("“%(name)s” is larger than 10 MB.") % {"name": name})
-    content = upload.read()
     if extension in IMAGE_EXTENSIONS or str(upload.content_type).startswith("image/"):
         try:
-            return Attachment(f"{stem}.webp", IMAGE_CONTENT_TYPE, images.reencode(content).image)
+            return Attachment(f"{stem}.webp", IMAGE_CONTENT_TYPE, images.reencode(upload).image)
         except images.ImageError as error:
-            raise ValidationError(f"{name}: {format_image_error(error.code)}") from error
-    return Attachment(f"{stem}{extension[:20]}", DOWNLOAD_CONTENT_TYPE, content)
+            raise ValidationError(f"{name}: {_(error.message)}") from error
+    if upload.size > MAX_FILE_BYTES:
+        raise ValidationError(_("“%(name)s” is larger than 10 MB.") % {"name": name})
+    return Attachment(f"{stem}{extension[:20]}", DOWNLOAD_CONTENT_TYPE, upload.read())
 
 
 def build_file_response(file: Attachment) -> HttpResponse:

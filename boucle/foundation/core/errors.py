@@ -15,6 +15,14 @@ class TranslatableError(ValueError):
         self.message = sentence
         self.values = values
 
+    def __reduce__(self) -> tuple[object, ...]:
+        # By default, unpickling calls the constructor with the formatted message.
+        return _restore_error, (type(self), *self.args), vars(self)
+
+
+def _restore_error(kind: type[TranslatableError], *args: object) -> TranslatableError:
+    return kind.__new__(kind, *args)
+
 
 def gettext_noop(message: str) -> str:
     return message

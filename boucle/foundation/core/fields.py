@@ -148,16 +148,6 @@ class ImageField(forms.FileField):
         if not file:
             return None
         try:
-            if (file.size or 0) > images.MAX_BYTES:
-                raise images.ImageError("heavy")
-            return images.reencode(file.read(), self.max_side)
+            return images.reencode(file, self.max_side)
         except images.ImageError as error:
-            raise forms.ValidationError(format_image_error(error.code)) from error
-
-
-def format_image_error(code: str) -> str:
-    return {
-        "heavy": _("This image is larger than 10 MB: choose a smaller one."),
-        "large": _("This image has too many pixels (50 million at most): choose a smaller one."),
-        "unreadable": _("This file is not a supported image: choose a JPEG, PNG or WebP file."),
-    }[code]
+            raise forms.ValidationError(_(error.message)) from error

@@ -14,7 +14,7 @@ from django.http import HttpRequest, HttpResponse, HttpResponseBadRequest, HttpR
 from django.urls import reverse
 from django.utils.cache import add_never_cache_headers
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import attachments, clock, images
 from boucle.foundation.offline import actions, queries
 
 GetResponse = Callable[[HttpRequest], HttpResponseBase]
@@ -48,6 +48,8 @@ def _handle_submission(request: HttpRequest, get_response: GetResponse) -> HttpR
     if is_late and not author:
         request.user = AnonymousUser()  # the form was filled in anonymously, before this user signed in
     request.POST.dict()  # read the whole body now, so that a slow upload does not hold the database lock
+    uploads = [file for name in request.FILES for file in request.FILES.getlist(name)]
+    images.prepare(uploads, attachments.MAX_FILES if request.user.is_authenticated else 1)
     request.META.pop("HTTP_ACCEPT_ENCODING", None)  # the page goes into JSON, so its view must not gzip it
     responses: list[HttpResponseBase] = []
 

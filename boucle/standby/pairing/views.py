@@ -78,7 +78,7 @@ def _settle_posted_conflict(request: HttpRequest, user: User) -> str:
 
 def _receive_upload(request: HttpRequest) -> str:
     file = request.FILES.get("file")
-    return receive.format_outcome(*receive.receive_file(file=file.read() if file else b""))
+    return receive.format_outcome(*receive.receive_file(file=file or b""))
 
 
 @administrator_required

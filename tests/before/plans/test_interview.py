@@ -13,7 +13,6 @@ from boucle.before.plans.attachments.actions import add_attachment
 from boucle.before.plans.cards import engine as cards_engine
 from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.importing.actions import import_plan
-from boucle.before.plans.importing.engine.blocks import Table
 from boucle.before.plans.importing.engine.outline import Chapter
 from boucle.before.plans.importing.preview import Preview
 from boucle.before.plans.interview import actions, model_text
@@ -25,6 +24,7 @@ from boucle.before.plans.sections import summary
 from boucle.during.watch.workspace import engine as workspace_engine
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core import clock, sms
+from boucle.foundation.files.engine.documents.blocks import Table
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import KnownRisk, Territory

@@ -8,7 +8,6 @@ from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.attachments.actions import add_attachment
 from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.importing.actions import import_plan
-from boucle.before.plans.importing.engine.blocks import Paragraph, Run, Table
 from boucle.before.plans.importing.engine.outline import Chapter
 from boucle.before.plans.importing.preview import Preview
 from boucle.before.plans.interview.draft import Draft
@@ -18,6 +17,7 @@ from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core import clock, identity
+from boucle.foundation.files.engine.documents.blocks import Paragraph, Run, Table
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import Nature

@@ -2,8 +2,6 @@
 
 import io
 import os
-import subprocess
-import sys
 
 import pytest
 import xlsxwriter
@@ -12,7 +10,8 @@ from boucle.commons.moderation.actions import decide
 from boucle.commons.opendata.actions import batches, runs
 from boucle.commons.opendata.queries import imports
 from boucle.during.initiatives.enums import decode_audiences
-from boucle.foundation.files.engine import lambert, workbooks
+from boucle.foundation.core import isolation
+from boucle.foundation.files.engine import lambert
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.territories import actions as territories_actions
@@ -132,11 +131,10 @@ def test_headings_give_the_theme_and_idem_the_cell_above(load):
 
 
 @needs_cases
-def test_a_stray_cell_costs_no_memory(load):
+def test_a_stray_cell_costs_no_memory(load, monkeypatch):
+    monkeypatch.setattr(isolation.FILES, "memory_mib", 350)
     name = "12-one-cell-on-the-last-row.xlsx"
     assert "1048576" in load(name).report and len(stored("title")) == 3
-    limited = ["sh", "-c", 'ulimit -v 200000; exec "$@"', "sh", sys.executable, "-P", workbooks.READER, '["", []]']
-    assert subprocess.run(limited, input=(CASES / name).read_bytes(), capture_output=True, check=False).returncode == 0
 
 
 def test_lambert_coordinates_are_converted(load):

@@ -8,6 +8,7 @@ from PIL import Image
 
 from boucle.foundation.core import images
 from tests.factories import initiatives as initiatives_factories
+from tests.factories import uploads
 
 
 def get_error_code(data: bytes) -> str:
@@ -65,7 +66,7 @@ def test_a_photo_cut_short_is_refused() -> None:
     assert get_error_code(initiatives_factories.build_image()[:2000]) == "unreadable"
 
 
-def test_a_photo_of_more_than_ten_megabytes_is_refused() -> None:
+def test_a_photo_of_more_than_thirty_megabytes_is_refused() -> None:
     assert get_error_code(b"\xff\xd8" + b"\x00" * images.MAX_BYTES) == "heavy"
 
 
@@ -84,3 +85,9 @@ def test_transparency_and_palettes_are_converted() -> None:
     drawn = io.BytesIO()
     Image.new("RGBA", (50, 50), (0, 0, 0, 0)).save(drawn, "PNG")
     assert images.reencode(drawn.getvalue()).width == 50
+
+
+@pytest.mark.parametrize(("mode", "form"), [("RGB", "JPEG"), ("1", "PNG")])
+def test_a_photo_of_fifty_megapixels_is_accepted(mode: str, form: str) -> None:
+    stored = images.reencode(uploads.image(mode, (8192, 6144), form))
+    assert (stored.width, stored.height) == (1600, 1200)

@@ -180,7 +180,7 @@ def test_a_photo_is_reencoded_and_described(lyon: Territory, client: Client) -> 
     [
         ("photo.jpg", b"MZ\x90\x00 a program", "Ce fichier n’est pas une image que nous savons lire"),
         ("photo.svg", b"<svg onload='alert(1)'/>", "Ce fichier n’est pas une image que nous savons lire"),
-        ("photo.jpg", b"\xff\xd8" + b"\x00" * images.MAX_BYTES, "Cette image pèse plus de 10 Mo"),
+        pytest.param("photo.jpg", bytes(images.MAX_BYTES + 1), "Cette image pèse plus de 30 Mo", id="heavy"),
     ],
 )
 def test_an_oversized_or_disguised_photo_is_rejected_with_a_message(

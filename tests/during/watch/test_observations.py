@@ -2,11 +2,13 @@
 
 import io
 import re
+import uuid
 from datetime import timedelta
 from typing import Any
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.db import connection
 from django.test import Client
 from django.urls import reverse
 from PIL import Image
@@ -19,8 +21,9 @@ from boucle.during.watch.signals.forms import CallForm
 from boucle.during.watch.signals.reporting import actions
 from boucle.during.watch.signals.reporting.actions import purge_photos
 from boucle.during.watch.verification import actions as verification_actions
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, isolation
 from boucle.foundation.lifecycle import jobs
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations import actions as situations_actions
@@ -70,6 +73,34 @@ def test_a_report_becomes_a_signal_that_the_room_alone_reads(crew: Crew) -> None
     client = Client()
     assert BRIDGE not in client.get(f"/t/{crew.room.situation.territory.slug}/").content.decode()
     assert client.get(reverse("watch:signal", args=[crew.room.pk, signal.pk])).status_code == 302
+
+
+@pytest.mark.parametrize("content", [b"", b"not a picture"])
+def test_a_bad_photo_is_left_out_and_the_author_is_told(crew: Crew, content: bytes) -> None:
+    receipt = send(crew, in_danger="no", photo=SimpleUploadedFile("a.jpg", content))
+    assert "enregistré sans elle" in receipt and not Observation.objects.get().photo
+    assert "enregistré sans elle" not in send(crew, in_danger="no", text="Un arbre est tombé")
+    seen = lifecycle_queries.get_version(Contribution.objects.get(text__startswith=BRIDGE))
+    url = reverse("watch:revise_report", args=[find_link(receipt).split("/")[2]])
+    assert "enregistré sans elle" in read(url, text="Pont fermé", seen=seen, photo=SimpleUploadedFile("a.jpg", content))
+
+
+def test_a_report_is_recorded_when_no_process_is_free_for_its_photo(crew: Crew, monkeypatch) -> None:
+    monkeypatch.setattr(isolation, "PHOTOS", isolation.Pool(size=0, memory_mib=1, seconds=1, wait_seconds=0))
+    photo = SimpleUploadedFile("a.jpg", initiatives.build_image(40, 30))
+    assert "enregistré sans elle" in send(crew, in_danger="no", photo=photo)
+    assert BRIDGE in crew.room.messages.get().text
+
+
+def test_a_photo_from_the_outbox_is_decoded_once_and_outside_the_transaction(crew: Crew, monkeypatch) -> None:
+    depths, run = [], isolation.PHOTOS.run
+    monkeypatch.setattr(
+        isolation.PHOTOS, "run", lambda *args: depths.append(len(connection.atomic_blocks)) or run(*args)
+    )
+    url = reverse("watch:report_signal", args=[crew.room.situation.territory.slug])
+    photo = SimpleUploadedFile("a.jpg", initiatives.build_image(40, 30))
+    Client().post(url, {"text": BRIDGE, "photo": photo}, headers={"Outbox-Key": str(uuid.uuid4())})
+    assert Observation.objects.get().photo and depths == [len(connection.atomic_blocks)]
 
 
 def test_an_emergency_is_accepted_at_once_and_shows_whom_to_call(crew: Crew) -> None:

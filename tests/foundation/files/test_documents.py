@@ -7,7 +7,8 @@ import pytest
 from odfdo import Document, Header, Link, List, ListItem, Paragraph
 
 from boucle.foundation.core import errors
-from boucle.foundation.files.engine import documents
+from boucle.foundation.files.engine.documents import plain_text
+from tests.factories.documents import archive, odt
 
 WORD = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
 RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
@@ -44,7 +45,7 @@ def test_a_word_document_keeps_headings_lists_stars_and_links() -> None:
         + paragraph(f'<w:hyperlink r:id="r1">{run("Boire", "<w:i/>")}</w:hyperlink>', properties=listed)
         + "<w:p/>"
     )
-    assert documents.read_text(file).splitlines() == [
+    assert plain_text.read_text(file).splitlines() == [
         "# Une journée",
         "SESSION 1 – L’eau",
         "- **Maëlle Dartois** (fontainière)",
@@ -63,7 +64,7 @@ def test_a_libreoffice_document_gives_the_same_text() -> None:
     document.body.append(linked)
     file = io.BytesIO()
     document.save(file)
-    assert documents.read_text(file).splitlines() == [
+    assert plain_text.read_text(file).splitlines() == [
         "# Une journée",
         "- Maëlle Dartois (fontainière)",
         "Voir le manuel : https://manuels.example.org/",
@@ -73,15 +74,17 @@ def test_a_libreoffice_document_gives_the_same_text() -> None:
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
 def test_a_plain_text_is_read_in_any_encoding(encoding: str) -> None:
     file = io.BytesIO("Prévenir les élèves\r\nœuvre\r\n".encode(encoding))
-    assert documents.read_text(file) == "Prévenir les élèves\nœuvre\n"
+    assert plain_text.read_text(file) == "Prévenir les élèves\nœuvre\n"
 
 
 @pytest.mark.parametrize(
-    "data", [b"%PDF-1.7 x", b"{\\rtf1 x}", b"\xd0\xcf\x11\xe0", b"PK\x03\x04cut short", b"\x00\x01\x02\x00\xff\x00"]
+    "data",
+    [b"%PDF-1.7 x", b"{\\rtf1 x}", b"\xd0\xcf\x11\xe0", archive({"a.txt": "a"}), b"\x00\x01\x02\x00\xff\x00"],
+    ids=range(5),
 )
 def test_a_file_without_text_is_rejected_with_one_message(data: bytes) -> None:
     with pytest.raises(errors.TranslatableError, match="This file holds no text that can be read"):
-        documents.read_text(io.BytesIO(data))
+        plain_text.read_text(io.BytesIO(data))
 
 
 def test_an_archive_with_declared_entities_is_refused() -> None:
@@ -89,8 +92,13 @@ def test_an_archive_with_declared_entities_is_refused() -> None:
     with zipfile.ZipFile(file, "w") as archive:
         archive.writestr("word/document.xml", '<!DOCTYPE x [<!ENTITY a "b">]><x>&a;</x>')
     with pytest.raises(errors.TranslatableError):
-        documents.read_text(file)
+        plain_text.read_text(file)
 
 
 def test_a_stray_invisible_character_does_not_reject_a_text() -> None:
-    assert documents.read_text(io.BytesIO(("Un long texte. " * 20 + "\x00").encode())).startswith("Un long texte.")
+    assert plain_text.read_text(io.BytesIO(("Un long texte. " * 20 + "\x00").encode())).startswith("Un long texte.")
+
+
+def test_a_comment_stays_out_of_a_text_to_publish() -> None:
+    file = odt("<text:p>Eau<office:annotation><text:p>À taire</text:p></office:annotation> potable</text:p>")
+    assert plain_text.read_text(io.BytesIO(file)) == "Eau potable\n"

@@ -88,7 +88,7 @@ def parse_pieces(variety: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
             last.lines.append(line.strip())
         else:
             pieces.append((_format_sub_theme(part), PendingPiece(number, [line.strip()], False)))
-    return [_build_piece(variety, name, open_piece) for name, open_piece in pieces]
+    return [_build_piece(variety, name, open_piece) for name, open_piece in pieces if any(open_piece.lines)]
 
 
 def _list_next_non_blank_lines(body: Sequence[tuple[int, str]]) -> list[str]:
@@ -132,7 +132,7 @@ def _build_piece(variety: str, part: str, pending: PendingPiece) -> Piece:
     result.completed = [link.url for link in found_links if not link.had_scheme]
     if variety == "reference":
         result.item = _parse_reference(full_text, urls)
-        result.title = _truncate_title(str(result.item["title"]))
+        result.title = _truncate_title(str(result.item.get("title", result.title)))
     return result
 
 

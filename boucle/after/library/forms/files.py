@@ -7,7 +7,7 @@ from django import forms
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import errors
-from boucle.foundation.files.engine import documents
+from boucle.foundation.files.engine.documents import plain_text
 
 
 class TextFileForm(forms.Form):
@@ -33,6 +33,6 @@ class TextFileForm(forms.Form):
 
     def extract_text(self, file: Any) -> None:
         try:
-            self.cleaned_data["text"] = documents.read_text(file.file)
+            self.cleaned_data["text"] = plain_text.read_text(file.file)
         except errors.TranslatableError as error:
             self.add_error("file", _(error.message) % error.values)

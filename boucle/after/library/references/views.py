@@ -20,7 +20,7 @@ from boucle.commons.search.lists import pagination, parser
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import downloads, page_cache
+from boucle.foundation.core import downloads, isolation, page_cache
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
@@ -47,6 +47,15 @@ class ReferencesForm(TextFileForm):
         max_length=MAX_FILE_BYTES,
         widget=forms.Textarea(attrs={"rows": 10, "spellcheck": "false"}),
     )
+
+    def clean(self) -> dict[str, Any]:
+        data = super().clean()
+        if not self.errors:
+            try:
+                data["references"] = isolation.FILES.run(formats.parse_references, data["text"])
+            except isolation.IsolationError as error:
+                self.add_error("file" if data["file"] else "text", _(error.message))
+        return data
 
 
 MAX_EXPORTED_REFERENCES = 1000
@@ -96,12 +105,13 @@ def import_references(request: MemberRequest, slug: str) -> HttpResponseBase:
             request, "library/imports/references.html", context, status=form_actions.get_form_status(form)
         )
     assert isinstance(request.user, User)
-    report = _run_import(place, request.user, form.cleaned_data["text"])
+    report = _run_import(place, request.user, *form.cleaned_data["references"])
     return layout.render_page(request, "library/imports/references_result.html", {"place": place, **report})
 
 
-def _run_import(place: Territory, user: User, text: str) -> dict[str, Any]:
-    file_format, parsed = formats.parse_references(text)
+def _run_import(
+    place: Territory, user: User, file_format: formats.BibliographyFormat, parsed: items.ParseResult
+) -> dict[str, Any]:
     imported = [
         (entry, actions.import_reference(territory=place, user=user, item=entry.item)) for entry in parsed.entries
     ]

@@ -86,7 +86,7 @@ def iter_blocks(
     """
     used = {*names.values(), *needed}
     aliases = {**{column: column for column in used}, **names}
-    table = files.read_table(file, known=[normalize_header(name) for name in aliases])
+    table, is_fast = _open_table(file, [normalize_header(name) for name in aliases])
     header = _resolve_header(table.columns, {_simplify_header(name): column for name, column in aliases.items()})
     if fallback in header and needed[0] not in header:
         header[header.index(fallback)] = needed[0]
@@ -95,7 +95,6 @@ def iter_blocks(
             raise errors.TranslatableError(MISSING_COLUMN, column=name)
     written = dict(zip(header, table.columns, strict=True))
     filled: set[str] = set()
-    is_fast = _can_use_fast_path(file, table)
     blocks = _iter_csv_blocks(file, table, header, problems) if is_fast else _iter_table_blocks(table, header, problems)
     for block in blocks:
         filled |= {name for name in written.keys() - used if any(block.columns[name])}
@@ -230,17 +229,21 @@ def reject_rows(
     ]
 
 
+def _open_table(file: BinaryIO, known: list[str]) -> tuple[files.Table, bool]:
+    """Return the table, and whether its rows are left to the fast path."""
+    if file.seek(0, os.SEEK_END) >= FAST_PATH_MIN_BYTES:
+        table = files.read_table(file, known=known, max_rows=0)
+        if _can_use_fast_path(file, table):
+            return table, True
+    return files.read_table(file, known=known, max_bytes=None), False
+
+
 def _can_use_fast_path(file: BinaryIO, table: files.Table) -> bool:
-    """Return whether the file is a large CSV that starts with its header and has no quoted cells."""
-    position = file.tell()  # restored afterwards, so that the caller can continue reading
-    is_large = file.seek(0, os.SEEK_END) >= FAST_PATH_MIN_BYTES
-    if is_large and table.delimiter and not table.notes:
-        first = next(csv.reader(encodings.decode_lines(file, table.encoding), delimiter=table.delimiter))
-        is_large = first == table.columns and not any(_contains(file, sign) for sign in ESCAPE_SEQUENCES)
-    else:
-        is_large = False
-    file.seek(position)
-    return is_large
+    """Return whether the file is a CSV that starts with its header and has no quoted cells."""
+    if not table.delimiter or table.notes:
+        return False
+    first = next(csv.reader(encodings.decode_lines(file, table.encoding), delimiter=table.delimiter))
+    return first == table.columns and not any(_contains(file, sign) for sign in ESCAPE_SEQUENCES)
 
 
 def _contains(file: BinaryIO, sign: bytes) -> bool:
@@ -266,7 +269,7 @@ def _iter_csv_blocks(file: BinaryIO, table: files.Table, header: list[str], prob
     reader = csv.reader(encodings.decode_lines(file, table.encoding), delimiter=table.delimiter)
     next(reader)
     last_line = 1
-    while rows := list(islice(reader, BLOCK_ROWS)):
+    while rows := _read_block(reader):
         lines = np.arange(last_line + 1, last_line + len(rows) + 1)
         last_line += len(rows)
         padded = [_pad_row(row, len(header), int(line), problems) for row, line in zip(rows, lines, strict=True)]
@@ -274,6 +277,13 @@ def _iter_csv_blocks(file: BinaryIO, table: files.Table, header: list[str], prob
         columns = list(zip(*(row for row in padded if row is not None), strict=True)) or [()] * len(header)
         stripped = [list(map(str.strip, column)) for column in columns]
         yield Block(dict(zip(header, stripped, strict=True)), lines[is_present])
+
+
+def _read_block(reader: Iterator[list[str]]) -> list[list[str]]:
+    try:
+        return list(islice(reader, BLOCK_ROWS))
+    except csv.Error as error:  # an enormous cell
+        raise files.UnreadableFileError("long") from error
 
 
 def _pad_row(row: list[str], width: int, line: int, problems: list[Problem]) -> list[str] | None:

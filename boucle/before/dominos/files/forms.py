@@ -6,6 +6,8 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from boucle.before.dominos.files.parser import SERVICE_ALIASES
+from boucle.foundation.files import UnreadableFileError, normalize_header, read_table
 from boucle.foundation.files.forms import SPREADSHEET_EXTENSIONS
 
 MAX_UPLOAD_BYTES = 20 * 1024 * 1024
@@ -35,4 +37,16 @@ class UploadForm(forms.Form):
             raise forms.ValidationError(_("Choose at least one file."))
         if sum(item.size for item in files) > MAX_UPLOAD_BYTES:
             raise forms.ValidationError(_("These files are larger than 20 MB: split them."))
+        for file in files:
+            _check_rows_fit(file)
         return cleaned
+
+
+def _check_rows_fit(file: Any) -> None:
+    """The engine reads lists of any length, but the preview holds every row in memory. It reports the other errors."""
+    try:
+        read_table(file, known=["id", "name", *map(normalize_header, SERVICE_ALIASES)])
+    except UnreadableFileError as error:
+        if error.is_about_limits:
+            raise forms.ValidationError(f"{file.name}: {_(error.message)}") from error
+    file.seek(0)

@@ -22,6 +22,7 @@ from boucle.foundation.files.engine.headers import normalize_header
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
+MAX_TABLE_BYTES = 256 << 20  # enough for the national file; only a small part of each row is kept
 GASPAR_CODES: dict[str, Any] = json.loads(
     (Path(__file__).parents[1] / "data" / "gaspar.json").read_text(encoding="utf-8")
 )
@@ -53,7 +54,8 @@ class RiskRow:
 
 def parse_gaspar_file(file: BinaryIO) -> list[RiskRow]:
     try:
-        table = files.read_table(file, known=[name for names in GASPAR_HEADERS.values() for name in names])
+        known = [name for names in GASPAR_HEADERS.values() for name in names]
+        table = files.read_table(file, known=known, max_bytes=MAX_TABLE_BYTES)
         columns = _map_gaspar_columns(table.columns)
         if {"commune", "code"} <= set(columns):
             return [_parse_gaspar_row(row, columns) for row in table.rows]

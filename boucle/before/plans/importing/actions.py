@@ -12,8 +12,7 @@ from boucle.before.plans import actions
 from boucle.before.plans.entries import importer
 from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.enums import Content
-from boucle.before.plans.importing.engine import blocks, outline, personal_data, tables
-from boucle.before.plans.importing.engine.blocks import Table
+from boucle.before.plans.importing.engine import markdown, outline, personal_data, tables
 from boucle.before.plans.importing.engine.outline import MAX_TITLE_LENGTH, Chapter
 from boucle.before.plans.importing.preview import Preview
 from boucle.before.plans.models import Attachment, Card, Plan, Section
@@ -21,6 +20,8 @@ from boucle.before.plans.sections import actions as sections_actions
 from boucle.commons.opendata.enums import Outcome
 from boucle.foundation.accounts.models import User
 from boucle.foundation.documents.engine import escape_markdown
+from boucle.foundation.files.engine.documents import blocks
+from boucle.foundation.files.engine.documents.blocks import Table
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
@@ -83,7 +84,9 @@ class _PlanBuilder:
             if isinstance(block, Table) and (content := next(self.contents)):
                 lists.append((block, content))
             else:
-                pieces.append(block.markdown.replace(blocks.IMAGE, f"*({_('image: see the original document')})*"))
+                pieces.append(
+                    markdown.format_block(block).replace(blocks.IMAGE, f"*({_('image: see the original document')})*")
+                )
         if len(lists) == 1 and not pieces and not holds_card:
             return self.add_list(title, *lists[0], parent)
         has_table = any(piece.startswith("| ") for piece in pieces)  # a cell may hold a bare surname
@@ -126,7 +129,7 @@ class _PlanBuilder:
             plan=self.result.plan, user=self.user, title=title, parent=parent, content=content
         )
         if not self.import_rows(section, table):
-            first, *others = outline.split_text([table.markdown], MAX_TEXT_LENGTH)
+            first, *others = outline.split_text([markdown.format_block(table)], MAX_TEXT_LENGTH)
             sections_actions.save_staff_text(section=section, user=self.user, text=first)
             self.add_continuations(section, others, is_public=False)
             self.result.incomplete.append(title)

@@ -9,17 +9,17 @@ from typing import Any
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.before.plans.importing.engine import blocks, outline, readers, tables
-from boucle.before.plans.importing.engine.blocks import Paragraph, Run, Table
+from boucle.before.plans.importing.engine import outline, readers, tables
 from boucle.before.plans.importing.engine.cards import CardDraft, find_cards
 from boucle.before.plans.importing.engine.outline import Chapter
 from boucle.before.plans.interview import model_text
 from boucle.foundation.core.errors import TranslatableError
+from boucle.foundation.files.engine.documents import blocks
+from boucle.foundation.files.engine.documents.blocks import Paragraph, Run, Table
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_CHAPTERS = 1000
 MAX_TABLES = 900  # each is a field of the preview, and Django accepts 1,000 fields
-MAX_CHARACTERS = 3_000_000
 PLAN_TITLE = re.compile(r"(?i)(plan|pcs|pics|pgui|ppui|dicrim)\b.{5,110}")
 
 
@@ -63,9 +63,6 @@ def build_preview(data: bytes) -> Preview:
         document = readers.read_document(data)
     except TranslatableError as error:
         raise NotAllowedError(_(error.message) % error.values) from error
-    too_long = NotAllowedError(_("This document has too much text, or too many headings or tables. Split it."))
-    if sum(map(len, blocks.list_texts(document.blocks))) > MAX_CHARACTERS:
-        raise too_long
     chapters = outline.split_chapters(document.blocks)
     notes = list(_list_notes(document, has_headings=any(chapter.title for chapter in chapters)))
     chapters[0].title = chapters[0].title or _("Start of the document")
@@ -73,7 +70,7 @@ def build_preview(data: bytes) -> Preview:
         chapters.append(Chapter(_("Page headers, footers and comments"), blocks=[*margins]))
     preview = Preview(chapters, notes)
     if len(chapters) > MAX_CHAPTERS or len(preview.tables) > MAX_TABLES:
-        raise too_long
+        raise NotAllowedError(_(readers.TOO_LONG))
     return preview
 
 

@@ -51,7 +51,6 @@ class ImportChoices:
     publishes_personal_data: bool = False
 
 
-@transaction.atomic
 def create_run(
     *,
     file: BinaryIO,
@@ -69,31 +68,34 @@ def create_run(
     """
     rules.check_situation(situation)
     table = _parse_table(file, name, sheet)
-    run = ImportRun.objects.create(
-        territory=territory,
-        situation=situation,
-        kind=kind,
-        user=user,
-        file_name=text.clean_line(PurePath(name).name)[:200],
-        encoding=table.encoding,
-        delimiter=table.delimiter,
-        columns=table.columns,
-        source=text.clean_line(PurePath(name).stem)[:200],
-        licence=_guess_licence(table.licence),
-        created_at=clock.now(),
-    )
-    run.total = _save_rows(run, table.rows)
-    _flag_confidential_rows(run, table)
-    # Put the notes on hidden columns first, so that MAX_NOTES does not drop them. `_drop_hidden_columns` reads them.
-    notes = sorted(table.notes, key=lambda note: "hidden_column" not in note.values)
-    run.notes = [[note.message, dict(note.values)] for note in notes[:MAX_NOTES]]
-    save_choices(run=run, choices=choices or ImportChoices())
+    with transaction.atomic():  # only now, so that other writers do not wait for the parser
+        run = ImportRun.objects.create(
+            territory=territory,
+            situation=situation,
+            kind=kind,
+            user=user,
+            file_name=text.clean_line(PurePath(name).name)[:200],
+            encoding=table.encoding,
+            delimiter=table.delimiter,
+            columns=table.columns,
+            source=text.clean_line(PurePath(name).stem)[:200],
+            licence=_guess_licence(table.licence),
+            created_at=clock.now(),
+        )
+        run.total = _save_rows(run, table.rows)
+        _flag_confidential_rows(run, table)
+        # Notes on hidden columns go first, so that MAX_NOTES does not drop them. `_drop_hidden_columns` reads them.
+        notes = sorted(table.notes, key=lambda note: "hidden_column" not in note.values)
+        run.notes = [[note.message, dict(note.values)] for note in notes[:MAX_NOTES]]
+        save_choices(run=run, choices=choices or ImportChoices())
     return run
 
 
 def _parse_table(file: BinaryIO, name: str, sheet: str) -> files.Table:
     try:
-        return files.read_table(file, name=name, sheet=sheet, known=mapping.KnownHeaders())
+        return files.read_table(
+            file, name=name, sheet=sheet, known=mapping.KnownHeaders(), max_rows=MAX_ROWS + 1, max_bytes=None
+        )
     except files.UnreadableFileError as error:
         raise rules.ImportRefusedError(_(error.message) % error.values) from error
 

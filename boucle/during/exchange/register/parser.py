@@ -14,6 +14,7 @@ from boucle.during.exchange.register import columns, labels, names
 from boucle.foundation import files
 from boucle.foundation.core import clock, phones, text
 from boucle.foundation.files.cells import dates, refusals, scalars
+from boucle.foundation.files.engine.readers import MAX_TABLE_BYTES
 from boucle.foundation.files.queries import describe_sections
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
@@ -96,10 +97,16 @@ def parse_register(
         raise NotAllowedError(_("This workbook has more than %(limit)d sheets: split it.") % {"limit": MAX_WORKSHEETS})
     if len(first.worksheets) < 2:
         _parse_table(first, "", country, parsed)
+    bytes_left = MAX_TABLE_BYTES
     for sheet in first.worksheets if len(first.worksheets) > 1 else ():
         try:
-            _parse_table(read(file, sheet=sheet), sheet, country, parsed)
-        except files.UnreadableFileError:
+            table = read(file, sheet=sheet, max_bytes=bytes_left)
+            rows = list(table.rows)
+            bytes_left -= sum(row.size for row in rows)
+            _parse_table(replace(table, rows=iter(rows)), sheet, country, parsed)
+        except files.UnreadableFileError as error:
+            if error.is_about_limits:  # the sheet may well list people
+                raise NotAllowedError(_(error.message)) from error
             parsed.warnings.append(_format_skipped_worksheet(sheet))
     if parsed.skipped and not parsed.people:
         title = _("Not imported: on a sheet or under a heading of refusals or former entries")

@@ -4,10 +4,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import BinaryIO
 
-from boucle.foundation.core import csv_writer
+from boucle.foundation.core import csv_writer, isolation
 from boucle.foundation.files.engine import encodings
-from boucle.foundation.files.engine.readers import OLE_MAGIC, ZIP_MAGIC, read_table
-from boucle.foundation.files.engine.table import Note, Row, Table
+from boucle.foundation.files.engine.readers import OLE_MAGIC, ZIP_MAGIC, parse_table
+from boucle.foundation.files.engine.table import Note, Row, Table, convert_isolation_errors
 
 ORIGIN_COLUMN, WITHDRAWN = "workbook_row", "withdrawn"
 
@@ -23,12 +23,18 @@ def read_as_csv(file: BinaryIO, notes: list[Note] | None = None, *, with_origin:
     """
     file.seek(0)
     if not file.read(8).startswith((ZIP_MAGIC, OLE_MAGIC)):
-        return "".join(encodings.decode_lines(file, encodings.detect(file).name))
-    table = read_table(file)
-    text = csv_writer.format_rows(_iter_with_origin(table) if with_origin else _iter_aligned(table), escape=False)
+        return encodings.decode(file)
+    with convert_isolation_errors():
+        text, found = isolation.FILES.run(_convert, file, with_origin)
     if notes is not None:
-        notes += table.notes
+        notes += found
     return text
+
+
+def _convert(file: BinaryIO, with_origin: bool) -> tuple[str, list[Note]]:
+    table = parse_table(file)
+    rows = _iter_with_origin(table) if with_origin else _iter_aligned(table)
+    return csv_writer.format_rows(rows, escape=False), table.notes
 
 
 def restore_origin(row: Row, columns: Sequence[str]) -> Row:

@@ -15,7 +15,7 @@ from typing import BinaryIO
 
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.engine import encodings
-from boucle.foundation.files.engine.table import Line, Note
+from boucle.foundation.files.engine.table import Line, Note, UnreadableFileError
 
 DELIMITERS = (";", ",", "\t", "|")
 MAX_QUOTED_LINES = 300  # a longer field is treated as unclosed
@@ -173,4 +173,7 @@ def _find_closing_quote(text: str, index: int) -> int:
 def _split_record(text: str, delimiter: str) -> list[str]:
     if '"' not in text:
         return text.rstrip("\r\n").split(delimiter)
-    return next(csv.reader([*text.rstrip("\r\n").splitlines(keepends=True)], delimiter=delimiter), [])
+    try:
+        return next(csv.reader([*text.rstrip("\r\n").splitlines(keepends=True)], delimiter=delimiter), [])
+    except csv.Error as error:  # a cell of more than 131,072 characters
+        raise UnreadableFileError("long") from error

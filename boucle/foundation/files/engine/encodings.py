@@ -9,6 +9,7 @@ import io
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+from itertools import islice
 from typing import BinaryIO
 
 BOMS = (
@@ -99,6 +100,12 @@ def _detect_legacy(sample: bytes) -> str:
     if share(WINDOWS, PLAUSIBLE_CHARACTERS) >= MIN_WINDOWS_SHARE:
         return WINDOWS
     return max((WINDOWS, *LEGACY_ENCODINGS), key=lambda encoding: share(encoding, COMMON_CHARACTERS))
+
+
+def decode(file: BinaryIO) -> str:
+    """Return the whole text. Lines are joined in batches, because a short line takes many times its length."""
+    lines = decode_lines(file, detect(file).name)
+    return "".join(iter(lambda: "".join(islice(lines, 10_000)), ""))
 
 
 def decode_lines(file: BinaryIO, encoding: str) -> Iterator[str]:

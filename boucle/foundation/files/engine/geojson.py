@@ -1,13 +1,83 @@
-"""Convert GeoJSON features to rows: their properties, plus latitude and longitude columns."""
+"""Read GeoJSON (RFC 7946), and convert features to rows: their properties, plus latitude and longitude columns."""
 
+import gzip
+import io
+import json
+import re
+import zlib
 from collections.abc import Iterable, Iterator
-from typing import Any
+from pathlib import Path
+from typing import Any, BinaryIO
 
 from shapely.geometry import shape
 
+from boucle.foundation.core import isolation
+from boucle.foundation.core.errors import TranslatableError
+from boucle.foundation.core.errors import gettext_noop as _
+from boucle.foundation.files.engine import encodings
 from boucle.foundation.files.engine.table import Row
 
 LAT, LON = "lat", "lon"
+GZIP_MAGIC = b"\x1f\x8b"
+SURROGATE = re.compile(r"\\u[dD][89a-fA-F]")
+NOT_GEOJSON = _("This is not valid GeoJSON. Convert a Shapefile or KML file to GeoJSON first, for example with QGIS.")
+
+
+def read_features(path: Path) -> Iterator[dict[str, Any]]:
+    """Return the features of a large file of borders or streets. Raise TranslatableError or OSError."""
+    with path.open("rb") as file:
+        return isolation.MAP_DATA.stream(iter_features, file)
+
+
+def iter_features(file: BinaryIO) -> Iterator[dict[str, Any]]:
+    """Yield the features of a collection, a single feature or a bare geometry. Call it under `isolation`."""
+    try:
+        yield from _walk_features(load_json(file))
+    except (ValueError, RecursionError, OSError, EOFError, zlib.error) as error:
+        raise TranslatableError(NOT_GEOJSON) from error
+
+
+def _walk_features(node: Any) -> Iterator[dict[str, Any]]:
+    if not isinstance(node, dict):
+        raise TranslatableError(NOT_GEOJSON)
+    if isinstance(node.get("features"), list):
+        for each in node["features"]:
+            yield from _walk_features({"type": "Feature", **each}) if isinstance(each, dict) else ()
+    elif "coordinates" in node or "geometries" in node:
+        yield {"type": "Feature", "geometry": node, "properties": {}}
+    elif node.get("type") == "Feature" or "geometry" in node:
+        properties = node.get("properties")
+        yield {"geometry": None, **node, "properties": properties if isinstance(properties, dict) else {}}
+    else:
+        raise TranslatableError(NOT_GEOJSON)
+
+
+def load_json(file: BinaryIO) -> Any:
+    """Parse a JSON file in any encoding, gzipped or not."""
+    if file.read(2) == GZIP_MAGIC:
+        file = io.BytesIO(gzip.decompress(GZIP_MAGIC + file.read()))
+    return parse_json(encodings.decode(file))
+
+
+def parse_json(text: str) -> Any:
+    """Raise ValueError for invalid JSON. orjson would reserve many times the text's size, past the memory limit."""
+    try:
+        content = json.loads(text, parse_constant=lambda _name: None)
+    except RecursionError as error:
+        raise ValueError("nested too deeply") from error
+    if SURROGATE.search(text):
+        json.dumps(content, ensure_ascii=False).encode()  # raises for half a character, which no database can store
+    return content
+
+
+def parse_shape(geometry: Any) -> Any:
+    """Return a shapely geometry, or None if it is invalid."""
+    try:
+        return shape(geometry)
+    except MemoryError:
+        raise
+    except Exception:  # shapely raises many exception types for invalid geometry
+        return None
 
 
 def parse_feature(feature: dict[str, Any]) -> dict[str, str]:
@@ -34,7 +104,7 @@ def format_value(value: Any) -> str:
 
 def find_point(geometry: Any) -> tuple[str, str]:
     try:
-        place = shape(geometry).representative_point()
+        place = parse_shape(geometry).representative_point()
         return repr(place.y), repr(place.x)
     except Exception:  # shapely raises many exception types for invalid geometry
         return "", ""

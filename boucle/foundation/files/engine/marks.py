@@ -8,8 +8,8 @@ from itertools import groupby
 
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells import statuses
-from boucle.foundation.files.engine.marks_process import PARTLY_STRUCK
 from boucle.foundation.files.engine.table import Line, Note, Row
+from boucle.foundation.files.engine.workbook_marks import PARTLY_STRUCK
 
 MAX_ROW_NOTES = 15  # per kind of mark; further rows share one note
 MAX_RANGES = 200

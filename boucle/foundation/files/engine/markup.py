@@ -31,7 +31,7 @@ def parse_kml(content: bytes) -> list[dict[str, str]]:
         raise UnreadableFileError("xml")
     try:
         root = ElementTree.fromstring(content)
-    except ElementTree.ParseError as error:
+    except (ElementTree.ParseError, LookupError, ValueError) as error:  # the last two for its declared encoding
         raise UnreadableFileError("xml") from error
     return [_parse_placemark(placemark, folder) for placemark, folder in _iter_placemarks(root, "")]
 
@@ -86,6 +86,7 @@ class TableParser(HTMLParser):
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         if tag == "tr":
             self.rows.append([])
+            self.is_in_cell = False  # closing tags are optional
         elif tag in ("td", "th") and self.rows:
             self.rows[-1].append("")
             self.is_in_cell = True
@@ -103,7 +104,10 @@ class TableParser(HTMLParser):
 
 def parse_html_table(text: str) -> Iterator[Line]:
     reader = TableParser()
-    reader.feed(text)
+    try:
+        reader.feed(text)
+    except AssertionError as error:  # how html.parser reports a malformed `<![`
+        raise UnreadableFileError("binary") from error
     for number, row in enumerate(reader.rows, start=1):
         cells = [cell.strip() for cell in row]
         if any(cells):

@@ -3,12 +3,12 @@
 import io
 import os
 import zipfile
-from collections.abc import Container
+from collections.abc import Container, Iterator
 from dataclasses import replace
-from typing import BinaryIO
+from itertools import islice
+from typing import Any, BinaryIO
 
-import orjson
-
+from boucle.foundation.core import isolation
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells import refusals
 from boucle.foundation.files.engine import (
@@ -23,11 +23,15 @@ from boucle.foundation.files.engine import (
     markup,
     workbooks,
 )
-from boucle.foundation.files.engine.table import Note, Row, Table, UnreadableFileError
+from boucle.foundation.files.engine.documents.archives import ARCHIVE_ERRORS
+from boucle.foundation.files.engine.table import Note, Row, Table, UnreadableFileError, convert_isolation_errors
 
 MAX_FILE_BYTES = 256 * 1024 * 1024
 # JSON, XML and archives are parsed in memory, where they take many times their size on disk.
 MAX_IN_MEMORY_BYTES, MAX_NODES = 96 * 1024 * 1024, 4_000_000
+MAX_TABLE_BYTES = 40 << 20  # of rows in memory, for a caller that keeps them all
+BATCH_ROWS, MAX_BATCH_BYTES = 500, 12 << 20  # and for one that does not
+MAX_COLUMNS, MAX_HEADER_CHARACTERS = 2000, 500_000
 ZIP_MAGIC, OLE_MAGIC = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
 STRAY_BYTE_NOTE = _(
     "%(count)s letter of another encoding, the first on line %(line)s: read as in “%(word)s”. Check it."
@@ -56,14 +60,60 @@ def read_table(
     known: Container[str] = (),
     has_headings: bool = True,
     lists_people: bool = False,
+    max_rows: int | None = None,
+    max_bytes: int | None = MAX_TABLE_BYTES,
 ) -> Table:
-    """Return a file's table, or raise UnreadableFileError. The file must stay open while rows are read.
+    """Return a file's table, or raise UnreadableFileError.
 
     `sheet` defaults to the worksheet that looks most like a list. `known` holds likely column names, normalized by
     `normalize_header`, and helps to find the header. If `has_headings` is false, a row with a single cell is never
     taken for a section heading. `lists_people` also finds the headings of a list of people, and leaves it to the caller
     to exclude sections of refusals; if `has_headings` is false, these headings stay among the rows.
+
+    Reading stops after `max_rows`. The file is refused if its rows would take more than `max_bytes` of memory together.
     """
+    if file.seek(0, os.SEEK_END) > MAX_FILE_BYTES:
+        raise UnreadableFileError("heavy", most=MAX_FILE_BYTES // 1024 // 1024)
+    options = (name, sheet, known, has_headings, lists_people)
+    with convert_isolation_errors():
+        parts = isolation.FILES.stream(_split_table, file, options, max_rows, max_bytes)
+    table: Table = next(parts)
+    return replace(table, rows=_join_batches(parts, table.notes))
+
+
+def _split_table(file: BinaryIO, options: Any, max_rows: int | None, max_bytes: int | None) -> Iterator[Any]:
+    """Yield the table without its rows, then batches of rows down to an empty one, then the complete notes."""
+    table = parse_table(file, *options)
+    if len(table.columns) > MAX_COLUMNS or sum(map(len, table.columns)) > MAX_HEADER_CHARACTERS:
+        raise UnreadableFileError("memory")
+    yield replace(table, rows=iter(()))
+    rows, total = islice(table.rows, max_rows), 0
+    while batch := list(islice(rows, BATCH_ROWS)):
+        size = sum(row.size for row in batch)
+        total += size
+        names = sum(sum(map(len, row.cells)) for row in batch)  # shared in memory, but repeated in stored rows
+        if size + names > MAX_BATCH_BYTES or (max_bytes is not None and total > max_bytes):
+            raise UnreadableFileError("long")
+        yield batch
+    yield []
+    yield table.notes
+
+
+def _join_batches(parts: Iterator[Any], notes: list[Note]) -> Iterator[Row]:
+    while batch := next(parts):
+        yield from batch
+    notes[:] = next(parts)
+
+
+def parse_table(
+    file: BinaryIO,
+    name: str = "",
+    sheet: str = "",
+    known: Container[str] = (),
+    has_headings: bool = True,
+    lists_people: bool = False,
+) -> Table:
+    """Do the work of `read_table`, for a caller that already runs under `isolation`."""
     table = _read_any_format(file, name, sheet, known)
     rows, is_wide = table.rows, len(table.columns) > 2
     if lists_people:
@@ -76,14 +126,19 @@ def read_table(
 
 
 def _read_any_format(file: BinaryIO, name: str, sheet: str, known: Container[str]) -> Table:
-    if file.seek(0, os.SEEK_END) > MAX_FILE_BYTES:
-        raise UnreadableFileError("heavy", most=MAX_FILE_BYTES // 1024 // 1024)
     file.seek(0)
     head = file.read(2048)
-    if head.startswith(ZIP_MAGIC) and not isinstance(file, ExtractedFile) and (extracted := _extract_single_file(file)):
-        return _read_any_format(extracted, extracted.name, sheet, known)
     if head.startswith((ZIP_MAGIC, OLE_MAGIC)):
-        return _read_workbook(file, sheet, known)
+        try:
+            may_unpack = head.startswith(ZIP_MAGIC) and not isinstance(file, ExtractedFile)
+            extracted = _extract_single_file(file) if may_unpack else None
+            if extracted is None:
+                return _read_workbook(file, sheet, known)
+        except UnreadableFileError:
+            raise
+        except ARCHIVE_ERRORS as error:
+            raise UnreadableFileError("damaged") from error
+        return _read_any_format(extracted, extracted.name, sheet, known)
     start = head.removeprefix(b"\xef\xbb\xbf").replace(b"\x00", b"").removeprefix(b"\xff\xfe").lstrip()
     is_lines = name.lower().endswith((".jsonl", ".ndjson"))
     if is_lines and not start.startswith(b"["):
@@ -149,7 +204,7 @@ def _read_csv(file: BinaryIO, known: Container[str]) -> Table:
 def _read_json(file: BinaryIO) -> Table:
     text = _decode_file(file).strip()
     try:
-        content = orjson.loads(text)
+        content = geojson.parse_json(text)
     except ValueError:
         return _build_json_lines_table(text)
     records = json_records.find_records(content)
@@ -184,7 +239,7 @@ def _parse_json_lines(text: str) -> tuple[list[Row], int]:
         if not line.strip():
             continue
         try:
-            record = orjson.loads(line)
+            record = geojson.parse_json(line)
         except ValueError:
             record = None
         if isinstance(record, dict) and not json_records.is_published(record):
@@ -244,7 +299,7 @@ class ExtractedFile(io.BytesIO):
 def _decode_file(file: BinaryIO) -> str:
     if file.seek(0, os.SEEK_END) > MAX_IN_MEMORY_BYTES:
         raise UnreadableFileError("heavy", most=MAX_IN_MEMORY_BYTES // 1024 // 1024)
-    text = "".join(encodings.decode_lines(file, encodings.detect(file).name)).removeprefix("\ufeff")
+    text = encodings.decode(file).removeprefix("\ufeff")
     if sum(map(text.count, "{[<,")) > MAX_NODES:
         raise UnreadableFileError("memory")
     return text

@@ -1,13 +1,16 @@
 """Parsed tables, with their rows, notes and errors."""
 
+import sys
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import Any
 
-from boucle.foundation.core import errors
+from boucle.foundation.core import errors, isolation
 from boucle.foundation.core.errors import gettext_noop as _
 
 ERROR_MESSAGES = {
+    **isolation.ERROR_MESSAGES,
     "empty": _("The file is empty: it needs a first line with the names of the columns, then a line for each thing."),
     "columns": _("Only one column can be seen in this file. In your spreadsheet, choose “Save as”, then CSV or xlsx."),
     "side_by_side": _("This sheet has two tables side by side. Put one under the other, or each in its own file."),
@@ -21,6 +24,7 @@ ERROR_MESSAGES = {
     "memory": _(
         "This file is too large or too complex to read. Copy its table alone into a new file, or save it as CSV."
     ),
+    "long": _("This list has too many rows or too much text: split it."),
     "sheet": _("The workbook has no sheet “%(sheet)s”. Its sheets: %(sheets)s."),
 }
 OTHER_TABLE_ERROR = _("This row belongs to a second table, with other columns. Import that table from its own file.")
@@ -32,6 +36,15 @@ class UnreadableFileError(errors.TranslatableError):
     def __init__(self, code: str, **values: object) -> None:
         super().__init__(ERROR_MESSAGES[code], **values)
         self.code = code
+        self.is_about_limits = code in ("busy", "memory", "long")
+
+
+@contextmanager
+def convert_isolation_errors() -> Iterator[None]:
+    try:
+        yield
+    except isolation.IsolationError as error:
+        raise UnreadableFileError("memory" if error.code == "limit" else error.code) from error
 
 
 @dataclass(frozen=True)
@@ -72,6 +85,11 @@ class Row:
     heading: str = ""
     is_withdrawn: bool = False
     merged: tuple[str, ...] = ()
+
+    @property
+    def size(self) -> int:
+        """The bytes that the row takes in memory, roughly."""
+        return 300 + 30 * len(self.cells) + sum(map(sys.getsizeof, (self.heading, *self.cells.values())))
 
 
 @dataclass(frozen=True)

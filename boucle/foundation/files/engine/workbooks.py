@@ -1,22 +1,14 @@
 """Choose a worksheet of an Excel or LibreOffice workbook and read its cells as text."""
 
-import io
 import re
-import subprocess
-import sys
 import zipfile
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from pathlib import Path
 from typing import BinaryIO
 
-import orjson
-
+from boucle.foundation.files.engine import workbook_cells, workbook_marks
 from boucle.foundation.files.engine.table import Line, UnreadableFileError
 
-READER = Path(__file__).with_name("workbook_process.py")
-MARKS_READER = Path(__file__).with_name("marks_process.py")
-TIMEOUT_SECONDS = 120
 ENCRYPTION_MARKER = "EncryptedPackage".encode("utf-16-le")  # MS-OFFCRYPTO, 2.3.4
 UNCOMPUTED_FORMULA = re.compile(rb"</f>(?:<v\s*/>|<v></v>)?</c>")
 FORMULA_SCAN_BYTES = 1 << 20  # per worksheet
@@ -37,12 +29,7 @@ class Worksheet:
 def read_worksheet(file: BinaryIO, wanted: str = "", avoided: Sequence[str] = ()) -> Worksheet:
     """Return the requested worksheet, or else the best list that is not in `avoided`. Raise UnreadableFileError."""
     file.seek(0)
-    command = [sys.executable, "-P", str(READER), orjson.dumps([wanted, avoided]).decode()]
-    try:
-        output = subprocess.run(command, input=file.read(), capture_output=True, timeout=TIMEOUT_SECONDS, check=True)
-    except subprocess.SubprocessError as error:
-        raise UnreadableFileError("memory") from error
-    records = map(orjson.loads, io.BytesIO(output.stdout))
+    records = workbook_cells.read_workbook(file.read(), wanted, avoided)
     header = next(records)
     if code := header.get("error"):
         is_encrypted = code == "damaged" and _is_encrypted(file)
@@ -61,14 +48,12 @@ def read_marks(file: BinaryIO, sheet: str) -> dict[int, dict[str, str]] | None:
     file.seek(0)
     if not zipfile.is_zipfile(file):
         return {}
-    file.seek(0)
-    command = [sys.executable, "-I", "-S", str(MARKS_READER), orjson.dumps(sheet).decode()]
     try:
-        output = subprocess.run(command, input=file.read(), capture_output=True, timeout=TIMEOUT_SECONDS, check=True)
-    except subprocess.SubprocessError:
+        found = list(workbook_marks.iter_marks(zipfile.ZipFile(file), sheet))
+    except Exception:  # whatever the cause, the cells are still worth importing, with a warning
         return None
     marks: dict[int, dict[str, str]] = {}
-    for line, kind, text in map(orjson.loads, io.BytesIO(output.stdout)):
+    for line, kind, text in found:
         row = marks.setdefault(line, {})
         row[kind] = f"{row[kind]} / {text}"[:MAX_COMMENT_LENGTH] if row.get(kind) else text
     return marks

@@ -215,6 +215,8 @@ class ContributionPages(ABC):
         form = self.build_form(request, own)
         if form_actions.run_form_action(form, lambda: self.save_form(own, form, by)):
             messages.success(request, self.get_revised_message(contribution))
+            if warning := self.get_revision_warning(form):
+                messages.warning(request, warning)
             return redirect(self.build_private_path(secret))
         status = form_actions.get_form_status(form)
         if status == form_actions.STATUS_CONFLICT:
@@ -222,6 +224,10 @@ class ContributionPages(ABC):
         return self.render_with_row(
             request, "revise", own, secret, {"form": form, **self.get_extra_context(own)}, status=status
         )
+
+    def get_revision_warning(self, form: Any) -> str:
+        """Say what part of an accepted form was not saved, if any."""
+        return ""
 
     def get_revised_message(self, contribution: Contribution) -> str:
         if Contribution.objects.filter(pk=contribution.pk, state=State.PUBLISHED, has_waiting_revision=False).exists():

@@ -1,8 +1,8 @@
 """Read streets from GeoJSON, gzipped or not, with OpenStreetMap tags or only names."""
 
 import gzip
-import json
 import re
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -10,6 +10,8 @@ import numpy as np
 import shapely
 
 from boucle.foundation.core import tiles
+from boucle.foundation.core.errors import TranslatableError
+from boucle.foundation.files.engine import geojson
 from boucle.foundation.territories.basemap import extract, kinds
 from boucle.foundation.territories.basemap.kinds import Kind
 from boucle.foundation.territories.basemap.traces import NO_NAME, TraceCollector, Traces
@@ -18,14 +20,12 @@ NAME_KEYS = ("name", "nom", "nom_voie", "NOM_VOIE", "nom_rue")
 NAME_LIST = re.compile(r"""\[['"](.+?)['"],""")  # several names as a list: use the first
 # Fallback when there are no tags.
 MAIN_ROAD_NAME = re.compile(r"(avenue|boulevard|chaussée|cours|pont|quai|route)\b", re.IGNORECASE)
-GZIP_MAGIC = b"\x1f\x8b"
-MAX_BYTES = 200_000_000  # the file is read whole
 
 
 def is_geojson(path: Path) -> bool:
     with path.open("rb") as file:
         head = file.read(2)
-    with gzip.open(path) if head == GZIP_MAGIC else path.open("rb") as file:
+    with gzip.open(path) if head == geojson.GZIP_MAGIC else path.open("rb") as file:
         try:
             return file.read(200).removeprefix(b"\xef\xbb\xbf").lstrip().startswith(b"{")
         except (OSError, EOFError):
@@ -35,8 +35,9 @@ def is_geojson(path: Path) -> bool:
 def read_streets(path: Path, area: tiles.Box | None) -> Traces:
     collector = TraceCollector(area)
     for feature in _read_features(path):
-        tags, shape = _parse_tags(feature.get("properties")), _parse_shape(feature.get("geometry"))
-        if shape is None or not _is_in_degrees(shape):
+        tags = {key: str(value) for key, value in feature["properties"].items() if value}
+        shape = geojson.parse_shape(feature["geometry"])
+        if shape is None or shape.is_empty or not _is_in_degrees(shape):
             continue
         parts = shapely.get_parts(shapely.force_2d(shape))
         if shape.geom_type.endswith("LineString"):
@@ -54,30 +55,11 @@ def read_streets(path: Path, area: tiles.Box | None) -> Traces:
     return collector.build()
 
 
-def _read_features(path: Path) -> list[dict[str, Any]]:
-    if path.stat().st_size > MAX_BYTES:
-        raise extract.InvalidExtractError(path.name)
+def _read_features(path: Path) -> Iterator[dict[str, Any]]:
     try:
-        content = path.read_bytes()
-        content = gzip.decompress(content) if content.startswith(GZIP_MAGIC) else content
-        features = json.loads(content.decode("utf-8-sig"))["features"]
-    except (OSError, EOFError, ValueError, KeyError, TypeError, RecursionError) as error:
+        return geojson.read_features(path)
+    except (OSError, TranslatableError) as error:
         raise extract.InvalidExtractError(path.name) from error
-    return [feature for feature in features if isinstance(feature, dict)] if isinstance(features, list) else []
-
-
-def _parse_tags(properties: object) -> dict[str, str]:
-    if not isinstance(properties, dict):
-        return {}
-    return {str(key): str(value) for key, value in properties.items() if value}
-
-
-def _parse_shape(geometry: object) -> Any:
-    try:
-        shape = shapely.geometry.shape(geometry)
-    except Exception:  # shapely raises many exception types for invalid geometry
-        return None
-    return None if shape.is_empty else shape
 
 
 def _is_in_degrees(shape: Any) -> bool:

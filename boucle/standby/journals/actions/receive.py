@@ -4,9 +4,10 @@ The merge is one transaction. Journals that were already merged are skipped.
 """
 
 import hashlib
+import io
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from typing import Any
+from typing import IO, Any
 
 import orjson
 from django.conf import settings
@@ -25,12 +26,12 @@ from boucle.standby.journals.changes import Change, Key
 from boucle.standby.models import Conflict, Laptop, Receipt, StandbyError
 
 
-def receive_file(*, file: bytes) -> tuple[int, int]:
+def receive_file(*, file: bytes | IO[bytes]) -> tuple[int, int]:
     """Merge the signed file of journals that the laptop hands back.
 
     Return (changes received, conflicts left to settle).
     """
-    lines, count, takeover = envelope.unseal(file), 0, ""
+    lines, count, takeover = envelope.unseal(io.BytesIO(file) if isinstance(file, bytes) else file), 0, ""
     with _atomic_with_disk_errors():
         laptops = list(Laptop.objects.select_for_update())  # so that two hand-backs run one after the other
         # A journal identifies its site by the secret key and by the laptop's key. One match is enough, because the

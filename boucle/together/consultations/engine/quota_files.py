@@ -15,6 +15,7 @@ COLUMN_ALIASES: Mapping[str, str] = {
     "categorie": "category", "critere": "category", "valeur": "value", "modalite": "value", "minimum": "min",
     "au moins": "min", "maximum": "max", "au plus": "max", "identifiant": "id", "numero": "id", "n": "id", "code": "id",
 }  # fmt: skip
+MAX_TABLE_BYTES = 96 << 20  # a pool of 100,000 people
 MISSING_COLUMN = _("“%(name)s”: the column “%(column)s” is missing from the first line.")
 MALFORMED_ROW = _("“%(name)s”, line %(line)s: a quotation mark is never closed, or there are too many cells.")
 WITHDRAWN_ROW = _("“%(name)s”, line %(line)s: the row is hidden or struck through. Delete it, or show it normally.")
@@ -29,7 +30,7 @@ def read_rows(file: BinaryIO, required: Sequence[str], name: str) -> Rows:
     `name` identifies the file in errors. Raise TranslatableError.
     """
     by_folded_name = {normalize_header(column): column for column in required}
-    table = files.read_table(file, known=[*by_folded_name, *COLUMN_ALIASES])
+    table = files.read_table(file, known=[*by_folded_name, *COLUMN_ALIASES], max_bytes=MAX_TABLE_BYTES)
     columns = {column: _resolve_column(column, by_folded_name) for column in table.columns}
     for column in required:
         if column not in columns.values():

@@ -12,14 +12,13 @@ from boucle.after.library.engine import report_articles, report_parser
 from boucle.after.library.models import Draft
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, isolation, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
 RETENTION = timedelta(days=90)  # drafts hold personal names, so they are kept only long enough to review
 
 
-@transaction.atomic
 def create_draft(*, territory: Territory, user: User, words: str, form_key: UUID) -> Draft:
     """Parse a report's text (`words`) and store it as a draft, publishing nothing.
 
@@ -30,23 +29,27 @@ def create_draft(*, territory: Territory, user: User, words: str, form_key: UUID
     draft = Draft.objects.filter(form_key=form_key).first()
     if draft is not None:
         return draft
-    report = report_parser.parse_report(words)
+    try:
+        report = isolation.FILES.run(report_parser.parse_report, words)
+    except isolation.IsolationError as error:
+        raise NotAllowedError(_(error.message)) from error
     if not report.sessions:
         raise NotAllowedError(
             _("No session was found: each begins with a line such as “SESSION 1 – Its theme”. Nothing was saved.")
         )
     report_data = report_articles.assign_keys(report.as_json())
-    return Draft.objects.create(
-        territory=territory,
-        user=user,
-        title=report.title or report.sessions[0].title[:200],
-        text=text.clean(words),
-        found=report_data,
-        total=report_articles.count_articles(report_data),
-        form_key=form_key,
-        created_at=clock.now(),
-        keep_until=clock.today() + RETENTION,
-    )
+    with transaction.atomic():  # only now, so that other writers do not wait for the parser
+        return Draft.objects.filter(form_key=form_key).first() or Draft.objects.create(
+            territory=territory,
+            user=user,
+            title=report.title or report.sessions[0].title[:200],
+            text=text.clean(words),
+            found=report_data,
+            total=report_articles.count_articles(report_data),
+            form_key=form_key,
+            created_at=clock.now(),
+            keep_until=clock.today() + RETENTION,
+        )
 
 
 @transaction.atomic

@@ -4,11 +4,11 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from boucle.before.plans.importing.engine import blocks
-from boucle.before.plans.importing.engine.blocks import Block, Paragraph
 from boucle.before.plans.importing.engine.outline import Chapter
 from boucle.foundation.core import honorifics
 from boucle.foundation.core.text import tokenize
+from boucle.foundation.files.engine.documents import blocks
+from boucle.foundation.files.engine.documents.blocks import Block, Paragraph
 
 MAX_STEPS = 30
 MAX_STEP_LENGTH = 300

@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
-from boucle.before.plans.importing.engine.blocks import Block, Paragraph
+from boucle.foundation.files.engine.documents.blocks import Block, Paragraph
 from boucle.foundation.privacy import detector
 
 MAX_TITLE_LENGTH = 120

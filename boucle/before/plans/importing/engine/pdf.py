@@ -3,7 +3,6 @@
 import io
 import math
 import re
-import time
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import accumulate
@@ -11,13 +10,12 @@ from typing import Any
 
 import pypdf
 
-from boucle.before.plans.importing.engine.blocks import IMAGE, Block, Document, Paragraph, Run, Table
 from boucle.before.plans.importing.engine.outline import CONTENTS_LINE
 from boucle.foundation.core.errors import TranslatableError
 from boucle.foundation.core.errors import gettext_noop as _
+from boucle.foundation.files.engine.documents.blocks import IMAGE, Block, Document, Paragraph, Run, Table
 
 MAX_PAGES = 600
-MAX_CPU_SECONDS = 40
 MIN_PAGE_CHARACTERS = 20
 MIN_LAYOUT_SHARE = 0.98
 MIN_WRAPPED_LENGTH = 55  # a shorter line ends its paragraph
@@ -37,8 +35,7 @@ def read_pdf(data: bytes) -> Document:
     reader = pypdf.PdfReader(io.BytesIO(data))
     if len(reader.pages) > MAX_PAGES:
         raise TranslatableError(TOO_LONG)
-    deadline = time.thread_time() + MAX_CPU_SECONDS
-    pages = [_read_page(page, deadline) for page in reader.pages]
+    pages = [_read_page(page) for page in reader.pages]
     if sum(len(line.text.strip()) for page in pages for line in page) < MIN_PAGE_CHARACTERS * len(pages):
         raise TranslatableError(SCANNED)
     repeated = _find_headers_and_footers(pages)
@@ -54,7 +51,7 @@ def read_pdf(data: bytes) -> Document:
     return document
 
 
-def _read_page(page: pypdf.PageObject, deadline: float) -> list[Run]:
+def _read_page(page: pypdf.PageObject) -> list[Run]:
     """Return the page's lines, spaced as they are printed, each with its font."""
     fragments: defaultdict[int, list[Run]] = defaultdict(list)
 
@@ -64,11 +61,7 @@ def _read_page(page: pypdf.PageObject, deadline: float) -> list[Run]:
             is_bold = "bold" in str((font or {}).get("/BaseFont", "")).lower()
             fragments[round(matrix[5])].append(Run(text, is_bold, round(size * math.hypot(matrix[2], matrix[3]))))
 
-    def check_time(*_operation: Any) -> None:
-        if time.thread_time() > deadline:
-            raise TranslatableError(TOO_LONG)
-
-    plain = page.extract_text(visitor_text=collect, visitor_operand_before=check_time)
+    plain = page.extract_text(visitor_text=collect)
     if not plain.strip():
         return []
     spaced = page.extract_text(extraction_mode="layout", layout_mode_strip_rotated=False)

@@ -5,8 +5,8 @@ import io
 import re
 
 from boucle.before.plans.entries import engine as entries_engine
-from boucle.before.plans.importing.engine.blocks import Table
 from boucle.foundation.core.text import tokenize
+from boucle.foundation.files.engine.documents.blocks import Table
 from boucle.foundation.files.engine.headers import normalize_header
 
 KEY_FIELDS = {"directory": "function", "means": "name", "refuges": "name", "stakes": "name"}

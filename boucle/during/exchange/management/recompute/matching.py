@@ -111,7 +111,7 @@ def _load_rows(path: str, defaults: dict[str, int], notes: list[str]) -> list[di
     wanted = {"id", "lat", "lon", "theme", *defaults}
     try:
         with Path(path).open("rb") as file:
-            table = files.read_table(file, known=[*wanted, *COLUMN_ALIASES])
+            table = files.read_table(file, known=[*wanted, *COLUMN_ALIASES], max_bytes=None)
             names = _name_columns(table.columns)
             rows = [(row.line, _rename_cells(path, row, names)) for row in table.rows]
     except OSError as error:

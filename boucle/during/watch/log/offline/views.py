@@ -1,6 +1,6 @@
 """Import log entries from a file, and serve the session status that log pages cached by older releases request."""
 
-import io
+from typing import BinaryIO, cast
 
 from django.http import HttpRequest, HttpResponseBase, JsonResponse
 from django.middleware.csrf import get_token
@@ -59,7 +59,7 @@ def _import_upload(request: HttpRequest, ctx: RoomContext, notes: list[str]) -> 
     upload = request.FILES.get("file")
     if upload is None:
         raise NotAllowedError(_("Choose a file first."))
-    content = io.BytesIO(upload.read())
+    content = cast(BinaryIO, upload.file)
     return importer.import_entries(
         room=ctx.room, file=content, name=upload.name or "", user=ctx.user, role=ctx.role, notes=notes
     )

@@ -28,8 +28,10 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
     """Form for a resident's report.
 
     Invalid input is rejected only if the user answered that nobody is in danger. Without that answer, the report is
-    accepted despite its errors, because the user may leave without reading them.
+    accepted despite its errors, because the user may leave without reading them. A bad photo never stops it.
     """
+
+    is_photo_dropped = False
 
     text = TextField(
         label=gettext_lazy("What do you see?"),
@@ -64,7 +66,9 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
 
     def full_clean(self) -> None:
         super().full_clean()
-        if self.errors and (self.may_be_in_danger or (self._get_input("text") and self.data.get("in_danger") != "no")):
+        if set(self.errors) - {NON_FIELD_ERRORS} == {"photo"} or (
+            self.errors and (self.may_be_in_danger or (self._get_input("text") and self.data.get("in_danger") != "no"))
+        ):
             self._accept_despite_errors()
 
     @cached_property
@@ -81,6 +85,7 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
             del self.errors[name]
             value = core_text.clean_line(self._get_input(name))
             if name == "photo":
+                self.is_photo_dropped = True
                 remarks.append(_("A photo was attached but could not be read."))
             elif name in ("commune", "email", "phone") and value:
                 remarks.append(f"{self.fields[name].label}: {value[:200]}")

@@ -37,6 +37,8 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
+PHOTO_DROPPED = gettext_lazy("Your photo could not be read. Your report was recorded without it.")
+
 
 class ReportPages(ContributionPages):
     room = "watch"
@@ -108,6 +110,9 @@ class ReportPages(ContributionPages):
     def render_receipt(self, request: HttpRequest, result: ProposalResult, context: dict[str, Any]) -> HttpResponseBase:
         return self.render_shared_receipt(request, result, {**context, "phone": ""})
 
+    def get_revision_warning(self, form: CorrectReportForm) -> str:
+        return str(PHOTO_DROPPED) if form.is_photo_dropped else ""
+
     def get_revised_message(self, contribution: Contribution) -> str:
         return _("Change saved.")
 
@@ -140,6 +145,7 @@ def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
 
     def write() -> ProposalResult | HttpResponse:
+        context["warning"] = str(PHOTO_DROPPED) if form.is_photo_dropped else ""
         if actions.is_crisis_only_elsewhere(form.place, place):
             return _submit_as_help_request(request, form, context)
         return actions.submit_observation(

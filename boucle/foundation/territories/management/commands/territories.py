@@ -1,6 +1,5 @@
 """`boucle territories`: load lists and borders, create basins, open and search territories."""
 
-import json
 from argparse import ArgumentParser
 from collections.abc import Sequence
 from pathlib import Path
@@ -9,6 +8,8 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core.errors import TranslatableError
+from boucle.foundation.files.engine import geojson
 from boucle.foundation.territories import actions, data, queries
 from boucle.foundation.territories.models import Territory
 
@@ -94,19 +95,13 @@ class Command(BaseCommand):
 
 def _read_features(path: Path) -> list[dict[str, Any]]:
     try:
-        content = json.loads(path.read_text(encoding="utf-8-sig"))
+        return list(geojson.read_features(path))
     except OSError as error:
         raise CommandError(
             _("The file %(path)s cannot be read: %(why)s.") % {"path": path, "why": error.strerror}
         ) from None
-    except (ValueError, RecursionError):
-        raise CommandError(_("The file %(path)s is not JSON.") % {"path": path}) from None
-    found = content.get("features") if isinstance(content, dict) else None
-    if isinstance(content, dict) and content.get("type") == "Feature":
-        found = [content]
-    if not isinstance(found, list) or not all(isinstance(item, dict) for item in found):
-        raise CommandError(_("The file %(path)s is not a GeoJSON collection of features.") % {"path": path})
-    return found
+    except TranslatableError as error:
+        raise CommandError(f"{path}: {_(error.message)}") from None
 
 
 def _get_territory(code: str) -> Territory:

@@ -3,7 +3,6 @@
 Only the communes that this site serves are imported. A failed import changes nothing.
 """
 
-import json
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import Any
@@ -12,6 +11,8 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import risk_import
+from boucle.foundation.core import isolation
+from boucle.foundation.files.engine import geojson
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.addresses import actions as addresses_actions
@@ -33,6 +34,8 @@ def load(*, dataset: Dataset, paths: Sequence[Path], on_progress: Progress) -> s
         return LOADERS[dataset](paths, on_progress)
     except (addresses_actions.NoKnownCommuneError, loader.OutsideTerritoryError) as error:
         raise _build_no_commune_error() from error
+    except isolation.IsolationError as error:
+        raise NotAllowedError(_(error.message)) from error
     except (AddressFileError, extract.InvalidExtractError, ValueError, KeyError, TypeError, RecursionError) as error:
         message = _("The file is incomplete or in another format. Expected: %(formats)s.")
         raise NotAllowedError(message % {"formats": UPLOAD_FORMATS[dataset]}) from error
@@ -42,14 +45,13 @@ def _build_no_commune_error() -> NotAllowedError:
     return NotAllowedError(_("The file has nothing about the communes of this site."))
 
 
-def _read_json(path: Path) -> Any:
+def _check_json_size(path: Path) -> None:
     if path.stat().st_size > MAX_JSON_BYTES:
         raise NotAllowedError(_("The file is larger than %(size)d MB.") % {"size": MAX_JSON_BYTES // 10**6})
-    return json.loads(path.read_bytes())
 
 
 def _load_borders(paths: Sequence[Path], on_progress: Progress) -> str:
-    features = [feature for path in paths for feature in _list_features(_read_json(path))]
+    features = [feature for path in paths for feature in _list_features(path)]
     ids = set(select_communes().values_list("pk", flat=True))
     report = territories_actions.import_outlines(features=features, only_ids=ids)
     if not report.drawn:
@@ -57,10 +59,11 @@ def _load_borders(paths: Sequence[Path], on_progress: Progress) -> str:
     return _format_coverage(len(report.drawn))
 
 
-def _list_features(content: Any) -> list[dict[str, Any]]:
-    features = [dict(each) for each in ([content] if content["type"] == "Feature" else content["features"])]
+def _list_features(path: Path) -> list[dict[str, Any]]:
+    _check_json_size(path)
+    features = list(geojson.read_features(path))
     for feature in features:
-        properties = feature["properties"] = dict(feature.get("properties") or {})
+        properties = feature["properties"]
         if code := properties.get("mun_code"):  # Opendatasoft's NIS code, sometimes in a list
             properties["code_nis"] = code[0] if isinstance(code, list) else code
     return features
@@ -89,7 +92,9 @@ def _iter_risks(path: Path) -> Iterator[tuple[str, str, str, str]]:
         if not file.peek(1).startswith(b"{"):
             yield from ((row.commune, row.code, row.label, row.hazard) for row in risk_import.parse_gaspar_file(file))
             return
-    for commune in _read_json(path)["data"]:
+        _check_json_size(path)
+        content = isolation.MAP_DATA.run(geojson.load_json, file)
+    for commune in content["data"]:
         for risk in commune["risques_detail"]:
             code = str(risk["num_risque"])
             yield commune["code_insee"], code, *risk_import.resolve_risk_code(code, risk["libelle_risque_long"])

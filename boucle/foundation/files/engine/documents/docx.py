@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 
-from boucle.before.plans.importing.engine import blocks
-from boucle.before.plans.importing.engine.archives import Archive
-from boucle.before.plans.importing.engine.blocks import Block, Document, Paragraph, Run
+from boucle.foundation.files.engine.documents import blocks
+from boucle.foundation.files.engine.documents.archives import Archive
+from boucle.foundation.files.engine.documents.blocks import Block, Document, Paragraph, Run
 
 HEADING_STYLE = re.compile(r"(?:heading|titre) ?(\d)")
 MARGIN_PART = re.compile(r"word/(header\d*|footer\d*|comments)\.xml")
@@ -14,11 +14,12 @@ BODY_OUTLINE_LEVEL = 9
 CHARACTERS = {"tab": " ", "ptab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 # Skip formatting properties, tracked deletions, and the copies of text boxes that Word keeps for old versions.
 SKIPPED = {"pPr", "rPr", "sdtPr", "del", "moveFrom", "Fallback"}
+OFF = (None, "0", "false", "off")
 IMAGES = {"blip", "imagedata", "chart", "relIds"}
 
 
-def read_docx(archive: Archive) -> Document:
-    reader = _Reader(archive)
+def read_docx(archive: Archive, is_flat: bool) -> Document:
+    reader = _Reader(archive, is_flat)
     margins = [archive.parse(name) for name in sorted(archive.names) if MARGIN_PART.fullmatch(name)]
     return Document(
         list(reader.read_blocks(archive.parse("word/document.xml"))),
@@ -27,7 +28,8 @@ def read_docx(archive: Archive) -> Document:
 
 
 class _Reader:
-    def __init__(self, archive: Archive) -> None:
+    def __init__(self, archive: Archive, is_flat: bool) -> None:
+        self.is_flat = is_flat
         styles = archive.parse("word/styles.xml").iterfind("{*}style")
         self.styles = {_get_attribute(style, "styleId"): style for style in styles}
         self.links = {each.get("Id"): each.get("Target", "") for each in archive.parse("word/_rels/document.xml.rels")}
@@ -35,6 +37,7 @@ class _Reader:
             (f"{kind}Reference", _get_attribute(note, "id")): note
             for kind in ("footnote", "endnote")
             for note in archive.parse(f"word/{kind}s.xml")
+            if not is_flat
         }
         self.note_count = 0
         numbering = archive.parse("word/numbering.xml")
@@ -53,7 +56,7 @@ class _Reader:
             name = _get_name(element)
             if name == "p":
                 yield from self.read_paragraph(element)
-            elif name == "tbl":
+            elif name == "tbl" and not self.is_flat:
                 yield from self.read_table(element)
             elif name == "altChunk":
                 yield Paragraph([Run(blocks.IMAGE)])
@@ -89,8 +92,9 @@ class _Reader:
             list_depth=0 if list_id == "0" else 1 + int(_get_value(element, "pPr/numPr/ilvl") or 0),
             is_numbered=list_id in self.numbered_lists,
             is_aside=name.startswith(("toc", "caption")),
+            style=name,
         )
-        if paragraph.text:
+        if paragraph.text or self.is_flat:
             yield paragraph
         yield from asides
 
@@ -100,9 +104,10 @@ class _Reader:
             name = _get_name(element)
             if name == "t" or name in CHARACTERS:
                 sources = [parent, *self.list_styles(_get_value(parent, "rPr/rStyle") or ""), *styles]
-                is_bold = _get_inherited_value(sources, "rPr/b") not in (None, "0", "false", "off")
+                is_bold, is_italic = (_get_inherited_value(sources, path) not in OFF for path in ("rPr/b", "rPr/i"))
                 size = _get_inherited_value(sources, "rPr/sz") or ""
-                yield Run(CHARACTERS.get(name) or element.text or "", is_bold, int(size) / 2 if size.isdecimal() else 0)
+                points = int(size) / 2 if size.isdecimal() else 0
+                yield Run(CHARACTERS.get(name) or element.text or "", is_bold, points, is_italic)
             elif name in IMAGES:
                 asides.append(Paragraph([Run(blocks.IMAGE)]))
             elif name == "txbxContent":
@@ -117,7 +122,7 @@ class _Reader:
                 runs = list(self.read_runs(element, styles, asides))
                 url = self.links.get(_get_attribute(element, "id"), "") if name == "hyperlink" else ""
                 is_shown = url.removeprefix("mailto:") in "".join(run.text for run in runs)
-                yield from runs if is_shown else [*runs, Run(f" ({url})")]
+                yield from runs if is_shown else [*runs, Run(f" ({url})", url=url)]
 
     def list_styles(self, style_id: str) -> list[Element]:
         found: list[Element] = []

@@ -1,6 +1,7 @@
 """Read the XML parts of a docx or odt archive, within limits of size."""
 
 import zipfile
+import zlib
 from xml.etree import ElementTree
 
 from boucle.foundation.core.errors import TranslatableError
@@ -9,6 +10,8 @@ from boucle.foundation.core.errors import gettext_noop as _
 # A 200-page plan has about 5 MB of XML and 300,000 tags.
 MAX_XML_BYTES = 50_000_000
 MAX_TAGS = 3_000_000
+# What zipfile and the XML parser raise for a damaged file.
+ARCHIVE_ERRORS = (zipfile.BadZipFile, zlib.error, SyntaxError, EOFError, ValueError, LookupError, RuntimeError, OSError)
 TOO_LARGE = _("Once decompressed, this document is too large to import. Split it into several documents.")
 
 

@@ -3,26 +3,31 @@
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element
 
-from boucle.before.plans.importing.engine import blocks
-from boucle.before.plans.importing.engine.archives import Archive
-from boucle.before.plans.importing.engine.blocks import Block, Document, Paragraph, Run
-from boucle.foundation.files.engine.documents import FORMAT_NS, HREF, OFFICE_NS, STYLE_NS, TEXT_NS
+from boucle.foundation.files.engine.documents import blocks
+from boucle.foundation.files.engine.documents.archives import Archive
+from boucle.foundation.files.engine.documents.blocks import Block, Document, Paragraph, Run
 
+TEXT_NS = "{urn:oasis:names:tc:opendocument:xmlns:text:1.0}"
+STYLE_NS = "{urn:oasis:names:tc:opendocument:xmlns:style:1.0}"
+FORMAT_NS = "{urn:oasis:names:tc:opendocument:xmlns:xsl-fo-compatible:1.0}"
+OFFICE_NS = "{urn:oasis:names:tc:opendocument:xmlns:office:1.0}"
+HREF = "{http://www.w3.org/1999/xlink}href"
 TABLE_NS = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
 DRAW_NS = "{urn:oasis:names:tc:opendocument:xmlns:drawing:1.0}"
 CHARACTERS = {f"{TEXT_NS}s": " ", f"{TEXT_NS}tab": " ", f"{TEXT_NS}line-break": "\n"}
 CELLS = (f"{TABLE_NS}table-cell", f"{TABLE_NS}covered-table-cell")
 
 
-def read_odt(archive: Archive) -> Document:
+def read_odt(archive: Archive, is_flat: bool) -> Document:
     content, styles = archive.parse("content.xml"), archive.parse("styles.xml")
-    reader = _Reader([styles, content])
+    reader = _Reader([styles, content], is_flat)
     margins = [block for page in styles.iter(f"{STYLE_NS}master-page") for block in reader.read_blocks(page)]
     return Document(list(reader.read_blocks(content)), list(blocks.list_texts(margins)))
 
 
 class _Reader:
-    def __init__(self, roots: list[Element]) -> None:
+    def __init__(self, roots: list[Element], is_flat: bool) -> None:
+        self.is_flat = is_flat
         self.styles = {each.get(f"{STYLE_NS}name"): each for root in roots for each in root.iter(f"{STYLE_NS}style")}
         self.numbered_lists = {
             each.get(f"{STYLE_NS}name")
@@ -39,11 +44,11 @@ class _Reader:
                 runs = list(self.read_runs(element, Run(""), asides))
                 level = int(element.get(f"{TEXT_NS}outline-level", "1")) if element.tag == f"{TEXT_NS}h" else 0
                 paragraph = Paragraph(runs, level, depth, is_numbered, parent.tag == f"{TEXT_NS}index-body")
-                yield from [paragraph, *asides] if paragraph.text else asides
+                yield from [paragraph, *asides] if paragraph.text or self.is_flat else asides
             elif element.tag == f"{TEXT_NS}list":
                 has_numbers = is_numbered or element.get(f"{TEXT_NS}style-name") in self.numbered_lists
                 yield from self.read_blocks(element, depth + 1, has_numbers)
-            elif element.tag == f"{TABLE_NS}table":
+            elif element.tag == f"{TABLE_NS}table" and not self.is_flat:
                 yield from self.read_table(element)
             elif element.tag in (f"{DRAW_NS}image", f"{DRAW_NS}object"):
                 yield Paragraph([Run(blocks.IMAGE)])
@@ -72,11 +77,7 @@ class _Reader:
             if element.tag in CHARACTERS:
                 yield style._replace(text=CHARACTERS[element.tag])
             elif element.tag in (f"{TEXT_NS}note", f"{OFFICE_NS}annotation"):
-                self.note_count += 1
-                mark = f"[{self.note_count}]"
-                text = " ".join([mark, *blocks.list_texts(self.read_blocks(element))])
-                asides.append(Paragraph([Run(text)], is_aside=True))
-                yield Run(f" {mark}")
+                yield from () if self.is_flat else [self.read_note(element, asides)]
             elif element.tag.startswith(DRAW_NS):
                 asides += self.read_blocks(element)
             else:
@@ -85,8 +86,15 @@ class _Reader:
                 if url.startswith(("http", "mailto:")) and url.removeprefix("mailto:") not in "".join(
                     element.itertext()
                 ):
-                    yield Run(f" ({url})")
+                    yield Run(f" ({url})", url=url)
             yield style._replace(text=(element.tail or "").replace("\n", " "))
+
+    def read_note(self, note: Element, asides: list[Block]) -> Run:
+        self.note_count += 1
+        mark = f"[{self.note_count}]"
+        text = " ".join([mark, *blocks.list_texts(self.read_blocks(note))])
+        asides.append(Paragraph([Run(text)], is_aside=True))
+        return Run(f" {mark}")
 
     def apply_style(self, name: str | None, run: Run) -> Run:
         styles: list[Element] = []
@@ -96,6 +104,8 @@ class _Reader:
         for properties in (each for style in styles for each in style.findall(f"{STYLE_NS}text-properties")):
             if weight := properties.get(f"{FORMAT_NS}font-weight"):
                 run = run._replace(is_bold=weight in ("bold", "600", "700", "800", "900"))
+            if slant := properties.get(f"{FORMAT_NS}font-style"):
+                run = run._replace(is_italic=slant == "italic")
             if (size := properties.get(f"{FORMAT_NS}font-size", "")).endswith("pt"):
                 run = run._replace(size=float(size[:-2]))
         return run

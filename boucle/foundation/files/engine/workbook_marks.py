@@ -1,23 +1,12 @@
-"""Script that lists the hidden, struck-through, commented and coloured rows of an xlsx or ods worksheet.
+"""List the hidden, struck-through, commented and coloured rows of an xlsx or ods worksheet."""
 
-It reads the file on standard input, and prints JSON lines: `[line, "hidden" or "struck" or "comment" or "colour",
-text]`. For a hidden column, `line` is the negated column number. For a cell that is only partly struck through, it
-prints `[line, "partly struck:" + its whole text without whitespace, remaining text]`. Like `workbook_process`, it runs
-in its own process under a memory limit, and imports nothing from Boucle.
-"""
-
-import contextlib
-import io
-import json
 import posixpath
 import re
-import resource
-import sys
 from collections.abc import Iterator
 from xml.etree.ElementTree import Element, iterparse
 from zipfile import ZipFile
 
-MAX_MEMORY_BYTES, MAX_MARKS, MAX_COMMENT_LENGTH = 768 << 20, 250_000, 200
+MAX_MARKS, MAX_COMMENT_LENGTH = 250_000, 200
 MAX_COLUMNS = 1024
 FALSE = ("0", "false")
 MAX_OUTPUT_CHARACTERS = 64 << 20
@@ -29,17 +18,20 @@ Run = tuple[str, bool | None]  # a piece of text, and whether it is struck throu
 OdsStyles = dict[str, tuple[bool | None, str]]  # name → whether it is struck through, if it says so, and its colours
 
 
-def main() -> None:
-    with contextlib.suppress(ValueError, OSError):  # a lower limit is already in force, or the system has none
-        resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
-    archive = ZipFile(io.BytesIO(sys.stdin.buffer.read()))
+def iter_marks(archive: ZipFile, sheet: str) -> Iterator[Mark]:
+    """Yield `(line, "hidden" or "struck" or "comment" or "colour", text)`.
+
+    For a hidden column, `line` is the negated column number. A cell that is only partly struck through gives
+    `(line, "partly struck:" + its whole text without whitespace, remaining text)`.
+    """
     scan = _scan_ods if "content.xml" in archive.namelist() else _scan_xlsx
     written = 0
-    for count, (line, kind, text) in enumerate(scan(archive, json.loads(sys.argv[1]))):
+    for count, (line, kind, text) in enumerate(scan(archive, sheet)):
         if count > MAX_MARKS or written > MAX_OUTPUT_CHARACTERS:
             raise MemoryError
         shown = text if kind.startswith(PARTLY_STRUCK) else " ".join(text.split())[:MAX_COMMENT_LENGTH]
-        written += sys.stdout.write(json.dumps([line, kind, shown]) + "\n")
+        written += len(kind) + len(shown)
+        yield line, kind, shown
 
 
 def _iter_elements(archive: ZipFile, path: str, *names: str) -> Iterator[Element]:
@@ -230,7 +222,3 @@ def _scan_ods_row(row: Element, styles: OdsStyles, column_styles: list[str]) -> 
         yield "colour", " ".join(sorted(colours))
     for comment in row.iterfind("*/{*}annotation"):
         yield "comment", " ".join("".join(each.itertext()) for each in comment.iterfind("{*}p"))
-
-
-if __name__ == "__main__":
-    main()

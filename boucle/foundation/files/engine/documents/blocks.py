@@ -2,12 +2,10 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
-from itertools import groupby
 from typing import NamedTuple
 
-from boucle.foundation.documents.engine import escape_markdown
-
 IMAGE = "\ufffc"  # Unicode's object replacement character marks where an image stood
+MAX_CHARACTERS = 3_000_000
 MAX_COLUMNS = 64  # Word's own limit is 63
 
 
@@ -15,6 +13,8 @@ class Run(NamedTuple):
     text: str
     is_bold: bool = False
     size: float = 0  # in points; 0 if unknown
+    is_italic: bool = False
+    url: str = ""  # set on the run that spells out a link's target, after its label
 
 
 @dataclass(frozen=True)
@@ -24,6 +24,7 @@ class Paragraph:
     list_depth: int = 0  # 0 outside lists
     is_numbered: bool = False  # numbered automatically, so the number is not in the text
     is_aside: bool = False  # True for a note, a page header or a contents line, which cannot be a heading
+    style: str = ""  # the name of its Word style, in lower case
 
     @property
     def text(self) -> str:
@@ -37,25 +38,10 @@ class Paragraph:
     def size(self) -> float:
         return min((run.size for run in self.runs if run.text.strip()), default=0)
 
-    @property
-    def markdown(self) -> str:
-        groups = groupby(self.runs, lambda run: run.is_bold)
-        text = "".join(_emphasize("".join(run.text for run in runs), is_bold) for is_bold, runs in groups)
-        lines = [" ".join(line.split()) for line in text.splitlines() if line.strip()]
-        marker = "1. " if self.is_numbered else "- "
-        return ("    " * (self.list_depth > 1) + marker if self.list_depth else "") + "\n".join(lines)
-
 
 @dataclass(frozen=True)
 class Table:
     rows: Sequence[Sequence[str]]
-
-    @property
-    def markdown(self) -> str:
-        width = max(map(len, self.rows))
-        rows = [[escape_markdown(" ; ".join(cell.splitlines())) for cell in row] for row in self.rows]
-        lines = ["| " + " | ".join([*row, *[""] * (width - len(row))]) + " |" for row in rows]
-        return "\n".join([lines[0], "|" + " --- |" * width, *lines[1:]])
 
 
 Block = Paragraph | Table
@@ -87,9 +73,3 @@ def list_texts(blocks: Iterable[Block]) -> Iterator[str]:
             yield from (cell for row in block.rows for cell in row if cell)
         else:
             yield block.text
-
-
-def _emphasize(text: str, is_bold: bool) -> str:
-    escaped = escape_markdown(text)
-    bare = escaped.strip()
-    return escaped.replace(bare, f"**{bare}**") if is_bold and bare and "\n" not in bare else escaped

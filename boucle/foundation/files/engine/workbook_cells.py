@@ -1,17 +1,13 @@
-"""Script that reads a workbook on standard input, and prints one worksheet as JSON lines.
+"""Read the cells of one worksheet.
 
-It runs in its own process under a memory limit, because the calamine library allocates every cell between the first and
-the last, and aborts when memory runs out. It imports nothing from Boucle, so that it starts quickly.
+Call it only under `isolation`: the calamine library allocates every cell between the first and the last, and aborts
+when memory runs out.
 """
 
-import contextlib
 import datetime
 import html
 import io
-import json
 import re
-import resource
-import sys
 import zipfile
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -22,7 +18,6 @@ from xml.etree import ElementTree
 
 import python_calamine as calamine
 
-MAX_MEMORY_BYTES, MAX_OUTPUT_CHARACTERS = 768 << 20, 128 << 20
 MAX_AREA = 2_000_000  # above this many cells, an xlsx worksheet's empty rows and columns are removed first
 SAMPLE_ROWS = 200
 WORKSHEET = re.compile(r"xl/worksheets/[^/]+\.xml")
@@ -48,17 +43,6 @@ ODS_ROW_SPAN = re.compile(rb"""number-rows-spanned=["'](?!1["'])""")
 ODS_DURATION = re.compile(r"PT(\d+)H(\d\d)M[\d.]+S")  # calamine leaves a duration of a day or more as text
 MAX_COLUMNS = 1024
 SHOWN_AMOUNT = re.compile(r"[-−]?(\d[\d\s.,]*+)(\D+[23]?)")
-
-
-def main() -> None:
-    with contextlib.suppress(ValueError, OSError):  # a lower limit is already in force, or the system has none
-        resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-    written = 0
-    for record in read_workbook(sys.stdin.buffer.read(), *json.loads(sys.argv[1])):
-        written += sys.stdout.write(json.dumps(record) + "\n")
-        if written > MAX_OUTPUT_CHARACTERS:
-            raise MemoryError
 
 
 def read_workbook(content: bytes, wanted: str, avoided: Sequence[str]) -> Iterator[Any]:
@@ -320,7 +304,3 @@ def _format_cell(value: Any) -> str:
         minutes = round(value.total_seconds() / 60)
         return f"{minutes // 60:02}:{minutes % 60:02}"
     return "" if value is None else str(value)
-
-
-if __name__ == "__main__":
-    main()

@@ -1,0 +1,29 @@
+"""Write an imported paragraph or table as Markdown."""
+
+from itertools import groupby
+
+from boucle.foundation.documents.engine import escape_markdown
+from boucle.foundation.files.engine.documents.blocks import Block, Table
+
+
+def format_block(block: Block) -> str:
+    if isinstance(block, Table):
+        return _format_table(block)
+    groups = groupby(block.runs, lambda run: run.is_bold)
+    text = "".join(_emphasize("".join(run.text for run in runs), is_bold) for is_bold, runs in groups)
+    lines = [" ".join(line.split()) for line in text.splitlines() if line.strip()]
+    marker = "1. " if block.is_numbered else "- "
+    return ("    " * (block.list_depth > 1) + marker if block.list_depth else "") + "\n".join(lines)
+
+
+def _format_table(table: Table) -> str:
+    width = max(map(len, table.rows))
+    rows = [[escape_markdown(" ; ".join(cell.splitlines())) for cell in row] for row in table.rows]
+    lines = ["| " + " | ".join([*row, *[""] * (width - len(row))]) + " |" for row in rows]
+    return "\n".join([lines[0], "|" + " --- |" * width, *lines[1:]])
+
+
+def _emphasize(text: str, is_bold: bool) -> str:
+    escaped = escape_markdown(text)
+    bare = escaped.strip()
+    return escaped.replace(bare, f"**{bare}**") if is_bold and bare and "\n" not in bare else escaped

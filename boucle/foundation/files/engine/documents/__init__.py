@@ -1,0 +1,1 @@
+"""Read text documents: docx, odt and plain text."""
