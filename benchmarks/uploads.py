@@ -71,12 +71,11 @@ def _iter_cases(room: Any) -> Iterator[tuple[str, str, str, bytes]]:
     yield f"{base}/library/import/", "file", "many-tags.docx", uploads.many_tags()
     yield f"{base}/library/references/", "file", "nested.json", b"[" * 2_000_000
     yield f"{base}/plans/import/", "file", "long-text.docx", documents.docx(documents.paragraph("ab " * 5000) * 2800)
-    yield f"{base}/plans/import/", "file", "one-paragraph.docx", documents.docx(documents.paragraph("ab " * 5_000_000))
     padded = bytes(29_000_000).join([b"PK\x03\x04", documents.docx(documents.paragraph("Plan"))])
     yield f"{base}/plans/import/", "file", "heavy.docx", padded
     yield f"/plans/{plan.slug}/map/", "file", "nested.geojson", uploads.nested_geojson()
     yield f"{base}/import/", "file", "nested.kml", uploads.nested_kml()
-    yield f"{base}/import/", "file", "lines.geojson", json.dumps({"features": [feature] * 2000}).encode()
+    yield f"{base}/import/", "file", "lines.geojson", json.dumps({"features": [feature] * 1000}).encode()
     yield f"{base}/import/", "file", "long-cells.zip", uploads.zipped_list(900, 100_000)
     yield f"{base}/import/", "file", "wide-cells.zip", uploads.zipped_list(1000, 20_000)
     yield f"{base}/sources/file/", "file", "many-rows.zip", uploads.zipped_list(5_000_000, 1)

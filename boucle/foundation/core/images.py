@@ -104,6 +104,8 @@ def _load_reduced(file: IO[bytes], max_side: int) -> Image.Image:
         raise ImageError("large")
     mode = "RGBA" if image.has_transparency_data else "L" if image.mode in ("1", "L") else "RGB"
     if image.mode != mode:  # a palette would be resized without smoothing
+        if scale < 1 / 3:  # converting all of a large image is slow; two pixels for one are enough to smooth it
+            image.thumbnail((2 * max_side, 2 * max_side), Image.Resampling.NEAREST, reducing_gap=None)
         image = image.convert(mode)
     image.thumbnail((max_side, max_side))
     return image

@@ -8,7 +8,7 @@ from odfdo import Document, Header, Link, List, ListItem, Paragraph
 
 from boucle.foundation.core import errors
 from boucle.foundation.files.engine.documents import plain_text
-from tests.factories.documents import archive, odt
+from tests.factories.documents import odt
 
 WORD = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
 RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
@@ -79,8 +79,7 @@ def test_a_plain_text_is_read_in_any_encoding(encoding: str) -> None:
 
 @pytest.mark.parametrize(
     "data",
-    [b"%PDF-1.7 x", b"{\\rtf1 x}", b"\xd0\xcf\x11\xe0", archive({"a.txt": "a"}), b"\x00\x01\x02\x00\xff\x00"],
-    ids=range(5),
+    [b"%PDF-1.7 x", b"{\\rtf1 x}", b"\xd0\xcf\x11\xe0", b"PK\x03\x04cut short", b"\x00\x01\x02\x00\xff\x00"],
 )
 def test_a_file_without_text_is_rejected_with_one_message(data: bytes) -> None:
     with pytest.raises(errors.TranslatableError, match="This file holds no text that can be read"):

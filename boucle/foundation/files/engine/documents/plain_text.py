@@ -1,6 +1,7 @@
 """Extract Markdown-like text from a file, one line per paragraph, with emphasis, lists, headings and link URLs."""
 
 import re
+import zipfile
 from typing import BinaryIO
 
 from boucle.foundation.core import errors, isolation
@@ -39,7 +40,7 @@ def extract_text(file: BinaryIO) -> str:
 
 
 def _read_archive(file: BinaryIO) -> str:
-    document = office.parse_archive(file, is_flat=True)
+    document = office.parse_archive(file, is_flat=True) if zipfile.is_zipfile(file) else None
     if document is None:
         raise errors.TranslatableError(NO_TEXT_MESSAGE)
     paragraphs = (each for each in document.blocks if isinstance(each, blocks.Paragraph) and each.text != blocks.IMAGE)
