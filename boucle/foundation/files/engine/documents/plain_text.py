@@ -1,7 +1,6 @@
 """Extract Markdown-like text from a file, one line per paragraph, with emphasis, lists, headings and link URLs."""
 
 import re
-import zipfile
 from typing import BinaryIO
 
 from boucle.foundation.core import errors, isolation
@@ -40,7 +39,12 @@ def extract_text(file: BinaryIO) -> str:
 
 
 def _read_archive(file: BinaryIO) -> str:
-    document = office.parse_archive(file, is_flat=True) if zipfile.is_zipfile(file) else None
+    try:
+        document = office.parse_archive(file, is_flat=True)
+    except errors.TranslatableError as error:
+        if error.message != office.DAMAGED:
+            raise
+        document = None  # the advice below also offers plain text
     if document is None:
         raise errors.TranslatableError(NO_TEXT_MESSAGE)
     paragraphs = (each for each in document.blocks if isinstance(each, blocks.Paragraph) and each.text != blocks.IMAGE)
