@@ -8,6 +8,7 @@ from boucle.after.library.engine import report_parser
 from boucle.before.plans.zones import engine as zones_engine
 from boucle.foundation import files
 from boucle.foundation.core.errors import TranslatableError
+from boucle.foundation.files.cells import numbers
 from boucle.foundation.files.engine import readers
 from boucle.foundation.files.engine.documents import plain_text
 from tests.factories import documents, uploads
@@ -69,3 +70,7 @@ def test_a_deeply_nested_zone_is_refused():
 def test_an_arrow_without_text_does_not_stop_a_report():
     [session] = report_parser.parse_report("SESSION 1 – Eau\nRessources :\n→ \n→ Manuel de l’eau\n").sessions
     assert [piece.title for piece in session.pieces] == ["Manuel de l’eau"]
+
+
+def test_a_number_with_two_decimal_points_is_unclear():
+    assert numbers.parse_number("4.83,45.76").is_unclear

@@ -96,9 +96,9 @@ def parse_number(
         or (next((char for char in number if char in ".,"), "") if not is_whole else "")
     )
     plain = "".join("." if each == separator else "" if each in ".," else each for each in number)
-    value = float(plain) if factor == 1 else round(float(plain) * factor, 6 if factor > 1 else 12)
-    if factor != 1 and not is_certain:  # “1,500 M€”
+    if plain.count(".") > 1 or (factor != 1 and not is_certain):  # “4.83,45.76”; “1,500 M€”
         return ParsedCell(is_unclear=True)
+    value = float(plain) if factor == 1 else round(float(plain) * factor, 6 if factor > 1 else 12)
     if not math.isfinite(value) or (is_whole and not value.is_integer()):  # rounding "2,5 t" would misstate it
         return ParsedCell(is_unclear=True)
     if not is_certain:
