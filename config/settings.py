@@ -48,6 +48,7 @@ INSTALLED_APPS = [
     "boucle.foundation.danger",
     "boucle.foundation.territories",
     "boucle.foundation.situations",
+    "boucle.foundation.personal_data",
     "boucle.foundation.lifecycle",
     "boucle.foundation.live",
     "boucle.foundation.offline",

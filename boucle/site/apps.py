@@ -8,9 +8,14 @@ class SiteConfig(AppConfig):
     def ready(self) -> None:
         from boucle.foundation.accounts import events, registry
         from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+        from boucle.foundation.personal_data.actions import erasure
+        from boucle.foundation.personal_data.registry import PURGES
         from boucle.site.departures import actions, queries
         from boucle.site.setup.datasets.actions import queue
 
         register_periodic(PeriodicTask("map data", 3, queue.run_next_load, threads=1))
         events.scope_reduced.connect(actions.release_scope)
         registry.OUTSIDER_PROVIDERS.append(queries.select_outsiders)
+        register_periodic(PeriodicTask("pending erasures", 60, erasure.finish_pending))
+        for purge in PURGES.values():
+            register_periodic(PeriodicTask(purge.name, purge.seconds, purge.run, is_irreversible=True))

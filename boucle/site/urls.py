@@ -2,6 +2,7 @@
 
 from django.urls import path
 
+from boucle.site.data_rights import views as data_rights_views
 from boucle.site.departures.views import end_access
 from boucle.site.setup.datasets.views import dataset_list
 from boucle.site.setup.views import administration, api_keys, checklist, settings, themes
@@ -12,6 +13,8 @@ app_name = "site"
 urlpatterns = [
     path("", home.site_home, name="home"),
     path("t/<slug:slug>/", home.territory_home, name="territory"),
+    path("t/<slug:slug>/personal-data/", data_rights_views.person_data, name="person_data"),
+    path("t/<slug:slug>/personal-data/record/", data_rights_views.processing_record, name="processing_record"),
     path("language/<str:code>/", languages.set_language, name="language"),
     path("about/", pages.about, name="about"),
     path("rights/", legal.privacy_notice, name="rights"),

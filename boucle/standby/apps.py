@@ -6,14 +6,9 @@ class StandbyConfig(AppConfig):
 
     def ready(self) -> None:
         from boucle.during.watch.open_items import queries as open_items_queries
-        from boucle.foundation.lifecycle import registry
         from boucle.standby.journals import queries
-        from boucle.standby.journals.actions import conflicts
         from boucle.standby.laptop import jobs, state
 
         open_items_queries.SOURCE_PROVIDERS.append(queries.list_item_sources)
-        registry.register_periodic(
-            registry.PeriodicTask("settled conflicts", 24 * 60 * 60, conflicts.purge_settled, is_irreversible=True)
-        )
         if state.is_laptop():
             jobs.configure_process()

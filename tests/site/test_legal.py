@@ -14,7 +14,7 @@ from boucle.foundation.lifecycle.enums import Purpose, State
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Frequency
-from boucle.site.views import legal
+from boucle.foundation.personal_data import registry
 from tests.factories import contributions
 
 pytestmark = pytest.mark.django_db
@@ -43,21 +43,20 @@ def subscribe(row: Contribution) -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "give"),
+    ("days", "give"),
     [
-        ("without_situation", save(Purpose.DIRECTORY)),
-        ("without_situation", invite),
-        ("sender", lambda row: visitors.save_sender(row, "awa@prive.example")),
-        ("unconfirmed", subscribe),
+        (400, save(Purpose.DIRECTORY)),
+        (400, invite),
+        (7, lambda row: visitors.save_sender(row, "awa@prive.example")),
+        (7, subscribe),
     ],
 )
 def test_personal_data_is_purged_on_the_day_that_the_page_states(
-    client: Client, name: str, give: Callable[[Contribution], object]
+    client: Client, days: int, give: Callable[[Contribution], object]
 ) -> None:
     row = contributions.contribution(State.PUBLISHED)
     Contact.objects.all().delete()
     give(row)
-    days = legal.get_retention_days()[name]
     assert f"{days} jours" in read(client, "/rights/")
     left = []
     for later in (days, days + 1):
@@ -72,15 +71,17 @@ def test_personal_data_is_purged_on_the_day_that_the_page_states(
 def test_the_page_states_each_retention_period_of_the_code(
     client: Client, monkeypatch: pytest.MonkeyPatch, language: str
 ) -> None:
-    known = {name: str(7001 + place) for place, name in enumerate(legal.get_retention_days())}
-    monkeypatch.setattr(legal, "get_retention_days", lambda: known)
+    periods = [(each.periods, name) for each in registry.ACTIVITIES for name in each.periods]
+    for days, (declared, name) in enumerate(periods, 7001):
+        monkeypatch.setitem(declared, name, timedelta(days=days))
     page = read(client, "/rights/", language)
-    assert [name for name, days in known.items() if f"{days} " not in page] == []
+    assert [name for days, (_declared, name) in enumerate(periods, 7001) if f"{days} " not in page] == []
+    assert all(words in page for words in ("SMS", "12 mo", "saved_at"))
 
 
 def test_the_author_of_what_is_public_can_be_reached(client: Client) -> None:
     row = contributions.contribution(State.PUBLISHED, contact=SOMEBODY)
-    with clock.freeze(clock.now() + timedelta(days=2 * legal.get_retention_days()["without_situation"])):
+    with clock.freeze(clock.now() + timedelta(days=800)):
         lifecycle_actions.purge_contacts()
     assert row.contacts.count() == 1
     assert "tant que la fiche est publiée" in read(client, "/rights/")
@@ -90,14 +91,14 @@ def test_the_page_names_third_party_services_and_the_data_protection_officer(
     client: Client, settings: Settings
 ) -> None:
     page = read(client, "/rights/")
-    assert "Il n’appelle aucun service extérieur." in page
+    assert "cartes interactives" not in page
     assert "pas encore indiqué" in page and "BOUCLE_" not in page
     tiles = "https://tuiles.example/{z}/{x}/{y}.png"
     settings.BOUCLE = {**settings.BOUCLE, "TILES_URL": tiles, "OFFICER": "dpo@lac.example"}
     settings.EMAIL_BACKEND, settings.EMAIL_HOST = settings.SMTP, "smtp.lac.example"
     page = read(client, "/rights/")
-    assert "demande son fond à tuiles.example" in page
-    assert "que porte smtp.lac.example" in page
+    assert "(tuiles.example)" in page
+    assert "(smtp.lac.example)" in page
     assert 'href="mailto:dpo@lac.example"' in page
     assert "tuiles.example" in read(client, "/about/")
 

@@ -50,13 +50,9 @@ class LibraryConfig(AppConfig):
 
 def _register_periodic_tasks() -> None:
     from boucle.after.library import jobs
-    from boucle.after.library.reports.actions import drafts
     from boucle.foundation.lifecycle import registry
 
     registry.register_periodic(registry.PeriodicTask("library reports", 1, jobs.publish_next_queued_session))
-    registry.register_periodic(
-        registry.PeriodicTask("library drafts", PURGE_INTERVAL_SECONDS, drafts.purge_drafts, is_irreversible=True)
-    )
     registry.register_periodic(
         registry.PeriodicTask("library links", LINK_CHECK_INTERVAL_SECONDS, jobs.check_links, threads=1)
     )

@@ -9,7 +9,6 @@ if TYPE_CHECKING:
 
 NOTE_REVIEW_DAYS = 365  # notes are part of the plan's history
 REMINDER_INTERVAL_SECONDS = 60 * 60
-PURGE_INTERVAL_SECONDS = 24 * 3600
 INJECT_INTERVAL_SECONDS = 15
 
 
@@ -19,8 +18,6 @@ class PlansConfig(AppConfig):
 
     def ready(self) -> None:
         from boucle.before.plans.activation.actions import injects
-        from boucle.before.plans.attachments.actions import purge_unconfirmed_uploads
-        from boucle.before.plans.interview import actions as interview_actions
         from boucle.before.plans.law.actions import reminders
         from boucle.foundation.lifecycle import registry
 
@@ -31,10 +28,6 @@ class PlansConfig(AppConfig):
             registry.PeriodicTask("plan reminders", REMINDER_INTERVAL_SECONDS, reminders.send_reminders)
         )
         registry.register_periodic(registry.PeriodicTask("injects", INJECT_INTERVAL_SECONDS, injects.play_due_injects))
-        registry.register_periodic(registry.PeriodicTask("unconfirmed plan imports", 3600, purge_unconfirmed_uploads))
-        registry.register_periodic(
-            registry.PeriodicTask("plan interviews", PURGE_INTERVAL_SECONDS, interview_actions.purge_abandoned)
-        )
 
 
 def _register_kinds() -> None:

@@ -9,13 +9,10 @@ class OpendataConfig(AppConfig):
 
     def ready(self) -> None:
         from boucle.commons.opendata import jobs
-        from boucle.commons.opendata.actions import follow, keys, runs
+        from boucle.commons.opendata.actions import follow, keys
         from boucle.foundation.lifecycle import registry
 
         registry.register_periodic(registry.PeriodicTask("imports", 1, jobs.process_imports))
         registry.register_periodic(registry.PeriodicTask("followed files", 60, follow.start_refresh_thread))
         registry.register_periodic(registry.PeriodicTask("unused file URLs", SECONDS_PER_DAY, follow.purge_unused))
         registry.register_periodic(registry.PeriodicTask("calls of keys", SECONDS_PER_DAY, keys.purge_old_calls))
-        registry.register_periodic(
-            registry.PeriodicTask("forgotten imports", SECONDS_PER_DAY, runs.purge_stale_runs, is_irreversible=True)
-        )

@@ -13,12 +13,14 @@ class SearchConfig(AppConfig):
         from boucle.commons.search.counts import queries as counts_queries
         from boucle.commons.search.global_search import actions as global_search_actions
         from boucle.commons.search.global_search import alerts
-        from boucle.commons.search.indexing.actions import rebuild
+        from boucle.commons.search.indexing.actions import rebuild, update
         from boucle.foundation.core import counters, page_cache
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.lifecycle.enums import Verb
         from boucle.foundation.messages import registry as messages_registry
+        from boucle.foundation.personal_data.events import masked
 
+        masked.connect(update.reindex_masked)
         registry.register_facts("search", counts_actions.list_search_facts)
         registry.register_job(registry.Job("index", jobs.reindex_contribution, jobs.INDEXED_VERBS))
         registry.register_job(registry.Job("alerts", jobs.record_alert_hits, frozenset({Verb.PUBLISH})))
@@ -27,9 +29,6 @@ class SearchConfig(AppConfig):
         )
         registry.register_periodic(
             registry.PeriodicTask("told alerts", NIGHTLY, global_search_actions.purge_alert_hits, is_irreversible=True)
-        )
-        registry.register_periodic(
-            registry.PeriodicTask("searches in vain", NIGHTLY, counts_actions.purge_searchers, is_irreversible=True)
         )
         page_cache.register_revision_getter(counts_queries.get_revision)
         messages_registry.register_search_provider(

@@ -21,7 +21,6 @@ class ExchangeConfig(AppConfig):
         from boucle.during.exchange.board import queries as board_queries
         from boucle.during.exchange.calls import actions as calls_actions
         from boucle.during.exchange.matching.actions import erasure, notifications, periodic, sms_replies, withdrawal
-        from boucle.during.exchange.register.actions import purge_register
         from boucle.foundation.core import recompute_registry
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.lifecycle.enums import Verb
@@ -44,9 +43,6 @@ class ExchangeConfig(AppConfig):
         registry.register_periodic(registry.PeriodicTask("new needs", 5, periodic.match_new_needs))
         registry.register_periodic(
             registry.PeriodicTask("help erasure", CHECK_INTERVAL_SECONDS, erasure.run_pending_erasures)
-        )
-        registry.register_periodic(
-            registry.PeriodicTask("register", 24 * 60 * 60, purge_register, is_irreversible=True)
         )
         recompute_registry.register("matching", "boucle.during.exchange.management.recompute.matching")
 

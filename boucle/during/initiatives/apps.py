@@ -2,7 +2,6 @@ from django.apps import AppConfig
 
 from boucle.foundation.situations.enums import Phase
 
-HOUR_SECONDS = 60 * 60
 SPAN_REFRESH_SECONDS = 6 * 60 * 60  # hours that vary by week need new spans every week
 
 
@@ -14,7 +13,7 @@ class InitiativesConfig(AppConfig):
         from django.utils.translation import gettext_lazy as _
 
         from boucle.during.initiatives import exports
-        from boucle.during.initiatives.actions import content, proposals
+        from boucle.during.initiatives.actions import content
         from boucle.during.initiatives.forms import initiative
         from boucle.during.initiatives.models import Initiative
         from boucle.during.initiatives.queries import facts, fields, filters, moderation
@@ -48,5 +47,3 @@ class InitiativesConfig(AppConfig):
         registry.register_facts("initiatives", facts.list_unmet_need_facts)
         page_cache.register_fast_route(r"/t/(?P<slug>[-\w]+)/list/", "format=json", listing.fiche_list)
         registry.register_periodic(registry.PeriodicTask("open spans", SPAN_REFRESH_SECONDS, content.refresh_spans))
-        purge = registry.PeriodicTask("initiatives purge", HOUR_SECONDS, proposals.purge_expired, is_irreversible=True)
-        registry.register_periodic(purge)

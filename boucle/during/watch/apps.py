@@ -43,6 +43,7 @@ class WatchConfig(AppConfig):
         action_recorded.connect(receivers.log_action)
         _register_overview_updates()
         _register_people()
+        _register_redaction()
         _register_background_tasks()
         _register_source_tasks()
         _register_escalation_tasks()
@@ -57,6 +58,14 @@ def _register_overview_updates() -> None:
 
     post_save.connect(actions.announce_need, sender=Need)
     post_save.connect(actions.announce_callee, sender=Callee)
+
+
+def _register_redaction() -> None:
+    from boucle.during.watch.log.actions import redaction
+    from boucle.during.watch.models import LogEntry
+    from boucle.foundation.personal_data.events import masked
+
+    masked.connect(redaction.refresh_logs, sender=LogEntry)
 
 
 def _register_people() -> None:
@@ -74,13 +83,11 @@ def _register_people() -> None:
     post_save.connect(listing.update_registered, sender=RegisteredPerson)
     calls_views.CALL_PAGE_FINDERS.append(open_items.find_call_page)
     register_periodic(PeriodicTask("rounds of calls", MINUTE_SECONDS, status.expire_statuses))
-    register_periodic(PeriodicTask("lists of people", DAY_SECONDS, listing.purge_people, is_irreversible=True))
 
 
 def _register_background_tasks() -> None:
     from boucle.during.watch.alerts.actions import reminders
     from boucle.during.watch.closure.actions import retention
-    from boucle.during.watch.shelters.actions import register
     from boucle.during.watch.signals.actions import backlog
     from boucle.during.watch.signals.reporting import actions
     from boucle.during.watch.verification import actions as verification_actions
@@ -94,9 +101,7 @@ def _register_background_tasks() -> None:
     )
     register_periodic(PeriodicTask("ungrouped reports", 1, backlog.group_next_batch))
     register_periodic(PeriodicTask("withdrawn reports", MINUTE_SECONDS, actions.finish_withdrawals))
-    register_periodic(PeriodicTask("photos of reports", DAY_SECONDS, actions.purge_photos, is_irreversible=True))
     register_periodic(PeriodicTask("contacts of reports", DAY_SECONDS, retention.update_retention_holds))
-    register_periodic(PeriodicTask("shelter registers", DAY_SECONDS, register.purge_registers, is_irreversible=True))
     register_periodic(PeriodicTask("forgotten checks", MINUTE_SECONDS, verification_actions.release_expired_claims))
     register_periodic(
         PeriodicTask("past notices", MINUTE_SECONDS, notices_actions.archive_expired_notices, is_irreversible=True)
@@ -140,7 +145,7 @@ def _register_escalation_tasks() -> None:
 
 def _register_alert_sending() -> None:
     from boucle.during.watch.subscribers import queries
-    from boucle.during.watch.subscribers.actions import dispatch, push, subscriptions
+    from boucle.during.watch.subscribers.actions import dispatch, push
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
     from boucle.foundation.sms.events import opt_out_removed
 
@@ -151,9 +156,6 @@ def _register_alert_sending() -> None:
     )
     register_periodic(PeriodicTask("alert call lists", 15, dispatch.update_call_lists))
     register_periodic(PeriodicTask("expired alert messages", 15, dispatch.stop_expired))
-    register_periodic(
-        PeriodicTask("unconfirmed subscribers", DAY_SECONDS, subscriptions.purge_unconfirmed, is_irreversible=True)
-    )
 
 
 def _build_notice_kind() -> "registry.Kind":

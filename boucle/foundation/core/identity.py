@@ -61,7 +61,7 @@ def score_match(one: Identity, other: Identity) -> int:
     if not one.keys & other.keys:
         return 0
     has_same_email = bool(one.email) and one.email.casefold() == other.email.casefold()
-    if not _are_names_compatible(one, other):
+    if not are_names_compatible(one, other):
         may_be_one = one.is_job_title or other.is_job_title or one.words[0] == other.words[0]
         return MAILBOX_ONLY if has_same_email and may_be_one and not one.has_other_mobile(other) else 0
     has_same_name = _is_same_name(one.words, other.words)
@@ -90,7 +90,7 @@ def _is_same_name(one: list[str], other: list[str]) -> bool:
     return "".join(other) in rotations or (bool(one) and sorted(one) == sorted(other))
 
 
-def _are_names_compatible(one: Identity, other: Identity) -> bool:
+def are_names_compatible(one: Identity, other: Identity) -> bool:
     """Return whether two names may belong to one person. Either may be empty or abbreviated, as in “H. Le Goff”."""
     titles = {word for each in (one, other) for word in tokenize(each.name)[:1]}
     if titles & honorifics.MALE and titles & honorifics.FEMALE:

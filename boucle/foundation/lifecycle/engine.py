@@ -9,6 +9,8 @@ from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime
 from typing import NamedTuple
 
+from boucle.foundation.personal_data.engine import MASK
+
 
 class ChainEntry(NamedTuple):
     contribution: str  # uid
@@ -37,7 +39,8 @@ def find_chain_break(entries: Iterable[tuple[ChainEntry, str, str]]) -> int | No
         if (
             entry.number != expected_number
             or previous_hash != expected_previous
-            or compute_hash(entry, previous_hash) != hash_
+            # A masked note no longer matches its hash, so only its place in the chain is checked.
+            or (compute_hash(entry, previous_hash) != hash_ and MASK not in entry.note)
         ):
             return expected_number
         expected_previous, expected_number = hash_, entry.number + 1

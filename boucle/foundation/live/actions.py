@@ -29,4 +29,6 @@ def broadcast(channel: str, **data: Any) -> int:
 
 def purge_events() -> int:
     """Delete old events and return the count. Each channel's latest event is kept, so that pages can detect a gap."""
-    return Event.objects.filter(at__lt=clock.now() - RETENTION).exclude(number=F("channel__last")).delete()[0]
+    old = Event.objects.filter(at__lt=clock.now() - RETENTION)
+    old.filter(number=F("channel__last")).exclude(text="{}").update(text="{}")  # it may name somebody
+    return old.exclude(number=F("channel__last")).delete()[0]

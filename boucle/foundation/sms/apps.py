@@ -2,8 +2,6 @@
 
 from django.apps import AppConfig
 
-DAY_SECONDS = 24 * 60 * 60
-
 
 class SmsConfig(AppConfig):
     name = "boucle.foundation.sms"
@@ -12,7 +10,7 @@ class SmsConfig(AppConfig):
     def ready(self) -> None:
         from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
         from boucle.foundation.sms import jobs, queries
-        from boucle.foundation.sms.actions import enqueue, send
+        from boucle.foundation.sms.actions import send
 
         register_periodic(
             PeriodicTask(
@@ -23,4 +21,3 @@ class SmsConfig(AppConfig):
             PeriodicTask("incoming SMS", 3, jobs.receive_messages, threads=1, next_in=lambda: jobs.POLL_SECONDS)
         )
         register_periodic(PeriodicTask("SMS problems", 5, jobs.expire_and_report_problems))
-        register_periodic(PeriodicTask("old SMS", DAY_SECONDS, enqueue.purge_messages, is_irreversible=True))

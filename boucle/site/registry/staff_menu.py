@@ -150,6 +150,7 @@ STAFF_MENU = (
         (
             StaffMenuItem(_("Site set-up"), "site:setup", lambda scopes: True, is_for_administrators=True),
             StaffMenuItem(_("Members"), "accounts:people", _is_coordinator),
+            _build_coordinator_item(_("Personal data"), "site:person_data"),
             _build_coordinator_item(_("Import"), "opendata:import"),
             StaffMenuItem(_("State of this site"), "running:state", _is_coordinator),
             StaffMenuItem(_("Export"), "moderation:export", _can_export),

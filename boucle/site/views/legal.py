@@ -10,15 +10,11 @@ from django.http import HttpRequest, HttpResponse
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_safe
 
-from boucle.during.initiatives.actions import visitors
-from boucle.foundation.actors.actions import retention
 from boucle.foundation.core.shortcuts import LOOPBACK_HOSTS
-from boucle.foundation.lifecycle.actions import contact
-from boucle.foundation.messages.actions.subscriptions import RETENTION_AFTER_DIGEST, UNCONFIRMED_RETENTION
+from boucle.foundation.personal_data import registry
 from boucle.foundation.territories.basemap import tile_source
 from boucle.site.registry.accessibility import get_conformity
 from boucle.site.views import pages
-from boucle.together.consultations.draw import actions as draw_actions
 
 ACCESSIBILITY_DECLARED = date(2026, 12, 18)
 LOCAL_HOSTS = {"", *LOOPBACK_HOSTS}
@@ -27,12 +23,7 @@ LOCAL_HOSTS = {"", *LOOPBACK_HOSTS}
 @require_safe
 def privacy_notice(request: HttpRequest) -> HttpResponse:
     """Show the privacy notice: retention periods, third parties and data rights."""
-    context = {
-        "retention": get_retention_days(),
-        "third_parties": _get_third_parties(),
-        "officer": settings.BOUCLE["OFFICER"],
-    }
-    return pages.render_text_page(request, "rights", _("Personal data"), **context)
+    return pages.render_text_page(request, "rights", _("Personal data"), **build_privacy_context())
 
 
 @require_safe
@@ -42,17 +33,12 @@ def accessibility_statement(request: HttpRequest) -> HttpResponse:
     return pages.render_text_page(request, "accessibility", _("Accessibility"), **context)
 
 
-def get_retention_days() -> dict[str, int]:
-    delays = {
-        "situation": contact.RETENTION_AFTER_SITUATION,
-        "without_situation": contact.RETENTION_WITHOUT_SITUATION,
-        "sender": visitors.SENDER_RETENTION,
-        "meeting": retention.RETENTION,
-        "unconfirmed": UNCONFIRMED_RETENTION,
-        "after_digest": RETENTION_AFTER_DIGEST,
-        "draw_names": draw_actions.NAMES_RETENTION,
+def build_privacy_context() -> dict[str, object]:
+    return {
+        "activities": registry.ACTIVITIES[::-1],  # residents' before the technical ones
+        "third_parties": _get_third_parties(),
+        **{key.lower(): settings.BOUCLE[key] for key in ("OFFICER", "PUBLISHER", "CONTACT")},
     }
-    return {name: delay.days for name, delay in delays.items()}
 
 
 def _get_third_parties() -> dict[str, str]:
@@ -61,5 +47,6 @@ def _get_third_parties() -> dict[str, str]:
     return {
         "tiles": tile_source.get_external_tile_host(),
         "mail": settings.EMAIL_HOST if is_mailed else "",
+        "sms": str(settings.BOUCLE["SMS_BACKEND"]),
         "sign_in": str(apps[0]["name"]) if apps else "",
     }

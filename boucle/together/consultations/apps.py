@@ -4,7 +4,6 @@ REVIEW_DAYS = 3650  # ten years; the consultation's decision has its own review 
 ROUNDS_INTERVAL_SECONDS = 20
 MAPS_INTERVAL_SECONDS = 10  # how often stale opinion maps are recomputed
 DRAWS_INTERVAL_SECONDS = 2  # short: a user is waiting
-PURGE_INTERVAL_SECONDS = 3600
 RECOMPUTE_METHODS = ("opinions", "delphi", "budget", "sortition")
 
 
@@ -31,11 +30,6 @@ class ConsultationsConfig(AppConfig):
         registry.register_periodic(registry.PeriodicTask("opinion maps", MAPS_INTERVAL_SECONDS, maps.start_map_refresh))
         registry.register_periodic(
             registry.PeriodicTask("draws", DRAWS_INTERVAL_SECONDS, draw_actions.start_draw_thread)
-        )
-        registry.register_periodic(
-            registry.PeriodicTask(
-                "names of draws", PURGE_INTERVAL_SECONDS, draw_actions.purge_drawn_names, is_irreversible=True
-            )
         )
         for name in RECOMPUTE_METHODS:
             recompute_registry.register(name, f"boucle.together.consultations.management.recompute.{name}")

@@ -25,11 +25,11 @@ from boucle.during.watch.reports import figures, people
 from boucle.during.watch.reports.actions import drafts, emails
 from boucle.during.watch.reports.exports import edxl, pdf
 from boucle.during.watch.resources.queries import list_stocks
-from boucle.during.watch.shelters.actions import register
 from boucle.during.watch.shelters.queries import count_received, list_public_shelters
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs, rules
+from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.tasks.models import Task
 from tests import scenes
 from tests.during.watch.test_alerts import send, write
@@ -166,7 +166,7 @@ def test_the_paper_register_is_entered_whole_then_searched_and_purged(crew, mayo
     Household.objects.update(needs_met_at=clock.now())
     arrive(mayor, url, "Encore là")
     with clock.freeze(clock.now() + timedelta(days=31)):
-        assert register.purge_registers() == 3
+        assert erasure.purge_expired() == 3
     assert set(Household.objects.values_list("name", "phone", "needs")) == {("", "", ""), ("Encore là", "", "")}
     assert count_received(crew.room) == 9
 
@@ -275,7 +275,7 @@ def test_a_need_escalates_and_outlives_its_shelter_until_it_is_met(crew, mayor):
     arrive(mayor, url, needs="lait pour bébé")
     mayor.post(f"{url}settings/", {"departing": 3})
     with clock.freeze(clock.now() + timedelta(days=40)):
-        register.purge_registers()
+        erasure.purge_expired()
         [item] = list_open_items(kind="shelter_need")[0].items
     assert item.title == "lait pour bébé" and item.unattended_since
     mayor.post(url, {"household": Household.objects.get().pk, "do": "met"})

@@ -9,14 +9,16 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from boucle.during.watch import rules
 from boucle.during.watch.enums import Origin
 from boucle.during.watch.log import display, views
-from boucle.during.watch.log.actions import annotations, submission
-from boucle.during.watch.log.forms import AcknowledgeForm, EntryForm, StrikeForm
+from boucle.during.watch.log.actions import annotations, redaction, submission
+from boucle.during.watch.log.forms import AcknowledgeForm, EntryForm, RedactionForm, StrikeForm
 from boucle.during.watch.models import LogEntry, LogFile
-from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.watch.views import RoomContext, build_page_context, get_room_context, render_room, room_view
 from boucle.foundation.core import attachments as core_attachments
 from boucle.foundation.core import ids
+from boucle.foundation.core.form_pages import form_page
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -93,6 +95,7 @@ def _render_entry(
     context = {
         **views.build_form_context(ctx, form),
         "line": shown,
+        "can_redact": rules.can_publish(ctx.room, ctx.user),
         "lines": [shown],
         "followed": ctx.room.messages.filter(origin=Origin.LOG, external_id=str(entry.uid))
         .values_list("signal", flat=True)
@@ -166,4 +169,26 @@ def download_attachment(request: HttpRequest, number: int, line: int, file: int)
         raise Http404
     return core_attachments.build_file_response(
         core_attachments.Attachment(attachment.name, attachment.type, bytes(attachment.content))
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def redact_entry(request: HttpRequest, number: int, line: int) -> HttpResponseBase:
+    """Remove personal data from a log entry for good, leaving a trace."""
+    ctx = get_room_context(request, number)
+    rules.check_publish(ctx.room, ctx.user)
+    entry, url = _get_entry_or_404(ctx, line), reverse("watch:line", args=[number, line])
+    return form_page(
+        request,
+        RedactionForm,
+        form_options={"entry": entry},
+        title=_("Redact personal data"),
+        lede=" · ".join(filter(None, [entry.text, entry.reason, entry.rests_on, entry.sender, entry.recipient])),
+        submit_label=_("Redact"),
+        success=_("Saved in the log."),
+        save=lambda data: redaction.redact_entry(entry=entry, user=ctx.user, role=ctx.role, **data),
+        next_url=url,
+        cancel_url=url,
+        get_context=lambda: build_page_context(ctx),
     )

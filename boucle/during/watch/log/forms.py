@@ -114,3 +114,27 @@ class StrikeForm(ButtonForm):
 class AcknowledgeForm(ButtonForm):
     line = LineField()
     query = LineField()  # the log's filters, to return to
+
+
+class RedactionForm(forms.Form):
+    passages = forms.CharField(
+        label=gettext_lazy("Words to redact"),
+        help_text=gettext_lazy("One passage per line. This cannot be undone."),
+        max_length=6000,
+        widget=forms.Textarea(attrs={"rows": 3}),
+    )
+
+    def __init__(self, *args: Any, entry: LogEntry, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        if files := list(entry.files.filter(size__gt=0).values_list("pk", "name")):
+            self.fields["passages"].required = False
+            self.fields["files"] = forms.TypedMultipleChoiceField(
+                label=_("Attachments to delete"),
+                choices=files,
+                coerce=int,
+                required=False,
+                widget=forms.CheckboxSelectMultiple,
+            )
+
+    def clean_passages(self) -> list[str]:
+        return list(dict.fromkeys(filter(None, map(text.clean_line, self.cleaned_data["passages"].splitlines()))))

@@ -1,4 +1,4 @@
-"""The append-only log: the database rejects updates and deletions."""
+"""The append-only log: the database rejects deletions, and any update but the masking of words."""
 
 from django.conf import settings
 from django.db import models

@@ -16,7 +16,7 @@ COMPUTED = "status status_at source place expires_at rival headcount counts evac
 
 
 class Party(models.Model):
-    """A person, household, site or address to account for. `purge_people` later erases its personal fields."""
+    """A person, household, site or address to account for. `erase_parties` later erases its personal fields."""
 
     situation = models.ForeignKey(Situation, models.CASCADE, related_name="parties", db_index=False)
     key = models.CharField(max_length=240)  # its origin, such as "register:12", so that it is listed once

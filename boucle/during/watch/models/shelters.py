@@ -51,7 +51,7 @@ class Shelter(models.Model):
 
 
 class Household(models.Model):
-    """One stay of a household in a shelter. `purge_registers` later erases its personal fields."""
+    """One stay of a household in a shelter. `erase_households` later erases its personal fields."""
 
     shelter = models.ForeignKey(Shelter, models.CASCADE, related_name="households")
     name = models.CharField(max_length=120, blank=True)

@@ -71,7 +71,7 @@ def extract_features(
 
 
 def build_title(text: str) -> str:
-    """Build a signal's title without email addresses, because titles are quoted in the log, which is never purged."""
+    """Build a signal's title without email addresses, because titles are quoted in the log."""
     text = EMAIL_ADDRESS.sub("…", text)
     lines = (
         core_text.clean_line(line)

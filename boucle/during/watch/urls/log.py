@@ -13,6 +13,7 @@ patterns: list[URLPattern] = [
     path(f"{LOG}<int:line>/", entry_views.entry_detail, name="line"),
     path(f"{LOG}<int:line>/emergency/", entry_views.follow_entry, name="follow_line"),
     path(f"{LOG}<int:line>/no-danger/", entry_views.rule_out_danger, name="rule_out_danger"),
+    path(f"{LOG}<int:line>/redact/", entry_views.redact_entry, name="redact_line"),
     path(f"{LOG}<int:line>/files/", entry_views.add_attachments, name="add_line_files"),
     path(f"{LOG}<int:line>/files/<int:file>/", entry_views.download_attachment, name="line_file"),
 ]

@@ -1,4 +1,4 @@
-"""Erase a contribution at its author's request. Its history remains, since it holds no content."""
+"""Erase a contribution at its author's request. Its history remains, without its notes."""
 
 from django.db import transaction
 
@@ -8,6 +8,7 @@ from boucle.foundation.lifecycle.actions import record
 from boucle.foundation.lifecycle.actions.archive import withdraw
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.personal_data.actions import columns
 
 
 @transaction.atomic
@@ -23,6 +24,7 @@ def erase(*, contribution: Contribution, by: rules.Principal) -> None:
         locked = withdraw(contribution=locked, by=by)
     registry.get_kind(locked.kind).before_erase(locked)
     _delete_kind_rows(locked)
+    columns.blank(locked.transitions.all())
     locked.revisions.all().delete()
     locked.contacts.all().delete()
     locked.title, locked.text, locked.address, locked.secret_hash = "", "", "", ""

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from django.conf import settings
@@ -98,6 +98,12 @@ def cancel_invitation_email(*, invitation: Invitation, **kwargs: Any) -> None:
 def cancel_emails(emails: QuerySet[OutgoingEmail]) -> int:
     """Delete the given emails if they are still queued. An email that a worker is sending is left alone."""
     return emails.filter(sent_at=None, taken_by="").delete()[0]
+
+
+def clear_contents(*, before: datetime) -> int:
+    """Empty the emails of that age that were sent, and delete those that never could be."""
+    old = OutgoingEmail.objects.filter(created_at__lt=before, next_at=None)
+    return old.filter(sent_at=None).delete()[0] + old.exclude(context={}).update(context={}, once={})
 
 
 def _get_author_recipient(contribution: Contribution) -> tuple[Contact | None, User | None]:

@@ -7,7 +7,7 @@ import hmac
 from collections.abc import Iterable
 
 from django.db import IntegrityError, transaction
-from django.db.models import F
+from django.db.models import F, QuerySet
 from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
@@ -16,6 +16,7 @@ from boucle.foundation.core import clock, ids, text, tokens
 from boucle.foundation.lifecycle.actions import ContactDetails, save_contact
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.personal_data.engine import MASK
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import AccessNeed, StepType
 from boucle.together.workshops.models import NeedCount, Participant, Step, Table, Workshop
@@ -154,6 +155,13 @@ def leave_workshop(*, participant: Participant) -> None:
             base.reload_pages(participant.workshop, f"table-{table.pk}")
         tables.update(rapporteur=None)
     base.refresh_counts(participant.workshop)
+
+
+def anonymize_participants(participants: QuerySet[Participant]) -> None:
+    """Remove their nicknames, which must stay unique. Their cards and votes remain."""
+    for participant in participants:
+        participant.nickname, participant.role = f"{MASK} {participant.pk}", ""
+        participant.save(update_fields=["nickname", "role"])
 
 
 @transaction.atomic

@@ -8,9 +8,9 @@ from django.urls import reverse
 from boucle.during.watch.board import debrief
 from boucle.during.watch.models import DoorTeam, Party, PartyAccess
 from boucle.during.watch.open_items.queries import list_open_items
-from boucle.during.watch.people.actions import listing
 from boucle.during.watch.reports import figures
 from boucle.foundation.core import clock
+from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.situations.models import Situation
 from tests.during.watch.people import town
 from tests.during.watch.people.town import check_in, evacuate, find, tally, url
@@ -166,7 +166,7 @@ def test_names_are_for_members_are_logged_and_are_purged(crew, mayor):
     assert "Telephone" in read_main(mayor.get(log)).text and client_for(crew.phone).get(log).status_code == 403
     Situation.objects.update(closed_at=clock.now(), closed_by=crew.mayor)
     with clock.freeze(clock.now() + timedelta(days=31)):
-        listing.purge_people()
+        erasure.purge_expired()
     page = mayor.get(url(party)).text
     assert "Feraud" not in page and "Berthe" not in page and tally(crew).evacuated == 1
 

@@ -11,7 +11,7 @@ import itertools
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import lru_cache
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from django.db import connection, transaction
 
@@ -213,6 +213,23 @@ def _list_regional_stems(document: Document, large: Iterable[tuple[int, int]]) -
     stems = sorted(set(f"{document.title} {document.body} {document.names}".split()))
     suffixes = [engine.format_regional_suffix(*place) for place in large]
     return [stem + suffix for suffix in suffixes for stem in stems]
+
+
+def reindex_masked(*, sender: Any, ids: Sequence[int], **kwargs: Any) -> None:
+    if sender is Contribution:
+        index_contributions(ids=ids)
+    elif any(kind.model is sender for kind in registry.KINDS.values()):
+        index_contributions(ids=list(sender.objects.filter(pk__in=ids).values_list("contribution", flat=True)))
+
+
+@transaction.atomic
+def purge_unused_terms() -> int:
+    """Delete the words that no document has any more, since they may be names."""
+    unused = Term.objects.filter(documents__lte=0)
+    if not unused.exists():
+        return 0
+    Neighbour.objects.filter(word__in=unused.values("word")).delete()
+    return unused.delete()[0]
 
 
 def count_stems(documents: Iterable[Document]) -> Counter[str]:

@@ -8,16 +8,21 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from django.db import transaction
+from django.db.models import Q, QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.actions import lock_need
 from boucle.during.exchange.matching.actions import withdrawal
-from boucle.during.exchange.models import Need, Offer
+from boucle.during.exchange.models import Match, Need, Offer
+from boucle.during.exchange.queries.needs import select_open_needs
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
+from boucle.foundation.lifecycle.actions import expiry
+from boucle.foundation.lifecycle.actions.contact import RETENTION_AFTER_SITUATION
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.personal_data.actions import columns
 
 REPORT_PERIOD = timedelta(days=30)
 
@@ -79,6 +84,30 @@ def restore_and_cancel_erasure(*, contribution: Contribution, by: rules.Principa
 def run_pending_erasures() -> int:
     pending = [item for model in (Need, Offer) for item in model.objects.exclude(erasure_requested_at=None)]
     return sum(_erase_pending(item) for item in pending if find_erasure_hold(item) is None)
+
+
+def select_reportable_matches() -> QuerySet[Match]:
+    is_recent = Q(agreed_at__isnull=False) & ~Q(ended_at__lte=clock.now() - REPORT_PERIOD)
+    return Match.objects.filter(is_recent | Q(is_reported=True))
+
+
+def purge_words() -> int:
+    """Erase the words of the needs and offers whose contact details have expired, and return how many."""
+    old = Contribution.objects.filter(
+        kind__in=("need", "offer"), created_at__lt=clock.now() - RETENTION_AFTER_SITUATION
+    )
+    matches = select_reportable_matches()
+    old = old.exclude(pk__in=select_open_needs().values("pk"))
+    old = old.exclude(pk__in=matches.values("need")).exclude(pk__in=matches.values("offer"))
+    expired = list(expiry.select_orphans(old))
+    for contribution in expired:
+        by = rules.Principal(author_of=contribution.uid)
+        with transaction.atomic():
+            if contribution.kind == "offer" and rules.can_move(contribution, Verb.WITHDRAW, by):
+                lifecycle_actions.withdraw(contribution=contribution, by=by)
+            columns.blank(Match.objects.filter(need=contribution.pk))
+            expiry.blank_contribution(contribution)
+    return len(expired)
 
 
 @transaction.atomic

@@ -6,8 +6,7 @@ from datetime import timedelta
 from typing import Any
 
 from django.db import transaction
-from django.db.models import CharField, Q, Value
-from django.db.models.functions import Cast, Concat, StrIndex, Substr
+from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.models import RegisteredPerson
@@ -15,8 +14,8 @@ from boucle.during.exchange.models.calls import LIFE_SUPPORT
 from boucle.during.exchange.register import actions as register_actions
 from boucle.during.watch import actions
 from boucle.during.watch.enums import AlertChannel, PartyKind
-from boucle.during.watch.models import AlertSubscriber, DoorTeam, Party, PartyAccess, StatusUpdate
-from boucle.during.watch.people import engine, queries
+from boucle.during.watch.models import AlertSubscriber, Party, PartyAccess
+from boucle.during.watch.people import queries
 from boucle.during.watch.people.actions import status
 from boucle.during.watch.shelters.queries import build_name_key
 from boucle.foundation.accounts.models import User
@@ -26,8 +25,6 @@ from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 
-RETENTION = timedelta(days=30)  # of names, after the crisis is closed
-ACCESS_LOG_RETENTION = timedelta(days=365)
 SAME_READING = timedelta(minutes=10)  # a page that refreshes itself is logged once in this time
 IDENTITY = ("name", "name_key", "phones", "address", "remarks", "is_fragile")
 KIND_PRECEDENCE = (PartyKind.SITE, PartyKind.PERSON, PartyKind.HOUSEHOLD)  # for the row that stands for a group
@@ -196,19 +193,3 @@ def log_access(*, situation: Situation, parties: Iterable[Party], user: User | N
         if contacts := [party.contact_id for party in new if party.contact_id]:
             people = RegisteredPerson.objects.filter(contact__in=contacts).select_related("territory", "contact")
             register_actions.log_view(people=people, user=user)
-
-
-@transaction.atomic
-def purge_people() -> int:
-    """Erase who the parties were, a month after their crisis closed. Statuses and counts are kept."""
-    PartyAccess.objects.filter(at__lt=clock.now() - ACCESS_LOG_RETENTION).delete()
-    is_over = Q(situation__closed_at__lt=clock.now() - RETENTION)
-    DoorTeam.objects.filter(is_over).delete()
-    # An emergency that is still open keeps its name, since somebody has yet to deal with it.
-    old = Party.objects.filter(is_over).exclude(status__in=engine.EMERGENCIES).exclude(key__contains=":purged:")
-    StatusUpdate.objects.filter(party__in=old).update(place="", note="", need=None)
-    origin = Substr("key", 1, StrIndex("key", Value(":")))
-    erased = dict.fromkeys(("name", "name_key", "phones", "address", "street", "remarks", "place"), "")
-    unlinked = dict.fromkeys(("contact", "subscriber", "stay", "similar_to", "lat", "lon"))
-    key = Concat(origin, Value("purged:"), Cast("pk", CharField()))
-    return old.update(key=key, number=0, is_fragile=False, **erased, **unlinked)

@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions
 from boucle.during.watch.alerts.actions import outdated
+from boucle.during.watch.closure.actions import erasure
 from boucle.during.watch.enums import Channel, Direction, Origin
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Household, RegisterAccess, Shelter
@@ -30,8 +31,6 @@ from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.actions.situation import invalidate_pages
 
-RETENTION = timedelta(days=30)  # how long names are kept after a household leaves
-ACCESS_LOG_RETENTION = timedelta(days=365)
 LINK_GRACE = timedelta(days=1)  # the link still works this long after closing, for late check-ins
 
 
@@ -139,7 +138,7 @@ def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID) -> None:
     details = lifecycle_actions.ContactDetails(name=draft.name[:80], phone=draft.phone[:30], street=draft.address[:200])
     contact = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
     if contact is not None:
-        contact.keep_until = max(shelter.room.situation.end_review_on, clock.today()) + RETENTION
+        contact.keep_until = max(shelter.room.situation.end_review_on, clock.today()) + erasure.NAME_RETENTION
         contact.save(update_fields=["keep_until"])
     message = ingest.MessageDraft(
         text=f"{draft.needs or _('Somebody may be in danger.')}\n({shelter.name})",
@@ -252,16 +251,3 @@ def log_access(*, households: Sequence[Household], user: User | None, is_search:
         )
         for pk in set(shelter_ids)
     )
-
-
-@transaction.atomic
-def purge_registers() -> int:
-    """Erase households' personal data a month after they left or their exercise ended. The counts are kept."""
-    limit = clock.now() - RETENTION
-    RegisterAccess.objects.filter(at__lt=clock.now() - ACCESS_LOG_RETENTION).delete()
-    # A shelter without a fiche belongs to an exercise.
-    ended = Shelter.objects.filter(fiche=None, room__situation__closed_at__lt=limit)
-    left = Household.objects.filter(left_at__lt=limit).exclude(queries.HAS_UNMET_NEEDS)
-    expired = (left | Household.objects.filter(shelter__in=ended)).exclude(name="")
-    Household.objects.filter(similar_to__in=expired).update(similar_to=None)
-    return expired.update(name="", name_key="", phone="", address="", needs="", similar_to=None)

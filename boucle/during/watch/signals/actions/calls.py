@@ -2,7 +2,6 @@
 
 from datetime import timedelta
 from typing import Any
-from uuid import NAMESPACE_URL, uuid5
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -12,6 +11,7 @@ from boucle.during.watch.enums import Channel, Direction, Origin, Priority
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import Message, Room
+from boucle.during.watch.signals.actions import quotations
 from boucle.during.watch.signals.actions.ingest import MessageDraft, ingest_messages
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
@@ -67,7 +67,7 @@ def log_message(*, message: Message, user: User, role: str = "", is_urgent: bool
     place = message.place or message.signal.place
     draft = EntryDraft(
         f"{message.text} ({place})" if place and place not in message.text else message.text,
-        uid=uuid5(NAMESPACE_URL, f"boucle:watch:message:{message.pk}"),
+        uid=quotations.build_entry_uid(message.pk),
         happened_at=message.said_at,
         direction=Direction.IN,
         channel=Channel.PHONE if is_call else Channel.WEB,

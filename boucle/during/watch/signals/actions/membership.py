@@ -1,6 +1,8 @@
 """Change which messages a signal (one reported event) holds: merge or split signals, correct or delete messages."""
 
 from collections.abc import Iterable
+from itertools import groupby
+from operator import attrgetter
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -10,7 +12,7 @@ from boucle.during.watch.classification import classifier
 from boucle.during.watch.enums import MessageCategory, Urgency, VerificationLevel
 from boucle.during.watch.models import Message, Notice, Room, Signal, SimilarityKey
 from boucle.during.watch.signals import similarity_index
-from boucle.during.watch.signals.actions import attention, dispatch, source_counts
+from boucle.during.watch.signals.actions import attention, dispatch, quotations, source_counts
 from boucle.during.watch.signals.actions.indexing import index_signals
 from boucle.during.watch.verification import queries as verification_queries
 from boucle.during.watch.verification import rules as verification_rules
@@ -19,6 +21,8 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
+from boucle.foundation.personal_data.actions import columns
+from boucle.foundation.personal_data.engine import MASK
 
 MAX_INDEXED_MESSAGES = 200  # per signal, for matching later messages
 
@@ -116,8 +120,31 @@ def delete_messages(messages: Iterable[Message]) -> None:
         room = actions.lock_room(Room(pk=message.room_id))
         signal = Signal.objects.select_for_update(of=("self",)).get(pk=message.signal_id)
         signal.room = room
+        quotations.mask_quotations(signal, [message])
         message.delete()
         _refresh_signals([signal], former_text=message.text)
+
+
+@transaction.atomic
+def blank_messages(messages: Iterable[Message]) -> None:
+    """Erase the messages' words and places, wherever they are quoted. Their signals keep their counts."""
+    for signal_id, group in groupby(sorted(messages, key=attrgetter("room_id", "signal_id")), attrgetter("signal_id")):
+        erased = list(group)
+        room, signal = actions.lock_room(Room(pk=erased[0].room_id)), Signal.objects.get(pk=signal_id)
+        quotations.mask_quotations(signal, erased)
+        rows = Message.objects.filter(pk__in=[each.pk for each in erased])
+        columns.blank(rows)
+        rows.filter(external_id__contains="/").update(external_id="")  # the URL of a post names its author
+        others = list(signal.messages.exclude(text=MASK).order_by("id").defer("photo")[:MAX_INDEXED_MESSAGES])
+        if not others:
+            Signal.objects.filter(pk=signal_id).update(title=MASK)
+        elif signal.title in {similarity_index.build_title(each.text) for each in erased}:
+            signal.title = similarity_index.build_title(others[0].text)
+            signal.place, signal.lat, signal.lon = others[0].place, others[0].lat, others[0].lon
+            signal.save(update_fields=["title", "place", "lat", "lon"])
+        SimilarityKey.objects.filter(signal=signal).delete()
+        index_signals(room, ((signal, similarity_index.extract_message_features(each)) for each in others))
+        live_actions.broadcast(room.channel, what="signal", id=signal_id, count=0)
 
 
 @transaction.atomic

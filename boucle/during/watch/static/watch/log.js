@@ -15,7 +15,7 @@
     if (told.what === "line") {
       if (isNewest) showLine(told.line);
       if (!isNewest || told.line.settles) readAgainSoon();
-    } else if (["strike", "tick", "file"].includes(told.what)) readAgainSoon();
+    } else if (["strike", "tick", "file", "redaction"].includes(told.what)) readAgainSoon();
   });
 
   // A line of somebody else, from its plain text

@@ -1,0 +1,40 @@
+"""What this package stores about people, why and for how long."""
+
+from django.utils.translation import gettext_lazy as _
+
+from boucle.during.initiatives.actions import proposals
+from boucle.foundation.lifecycle.data_inventory import (
+    CONTRIBUTIONS,
+)
+from boucle.foundation.personal_data.actions import columns
+from boucle.foundation.personal_data.registry import (
+    HOUR_SECONDS,
+    Purge,
+    Role,
+    Table,
+    declare,
+    declare_impersonal,
+)
+
+declare(
+    CONTRIBUTIONS,
+    Table(
+        "initiatives.Initiative",
+        text="access organisation public_phone public_email",
+        territory="contribution__territory",
+    ),
+    Table("initiatives.Report", text="text", territory="contribution__territory"),
+    Table("initiatives.Claim", text="organisation reason", territory="contribution__territory"),
+    Table("initiatives.Photo", "image", "description", "initiative__contribution__territory"),
+    Table("initiatives.PendingProposal", "content photo"),
+    Role(
+        "proposer",
+        _("Unconfirmed proposal"),
+        "initiatives.PendingProposal",
+        "territory",
+        contact="contact",
+        erase=columns.delete,
+    ),
+    Purge("initiatives purge", proposals.purge_expired, HOUR_SECONDS),
+)
+declare_impersonal("initiatives", Initiative="hours public_url photo_key", Photo="key", PendingProposal="secret_hash")

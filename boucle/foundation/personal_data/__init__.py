@@ -1,0 +1,1 @@
+"""The inventory of personal data, and the search, export, erasure and purges that it drives."""

@@ -1,0 +1,59 @@
+"""Blank or mask the columns that the inventory declares."""
+
+from collections.abc import Callable
+from typing import Any
+
+from django.db import models, transaction
+
+from boucle.foundation.personal_data import engine, events, registry
+from boucle.foundation.personal_data.registry import Rows
+
+
+def delete(rows: Rows) -> int:
+    return rows.delete()[0]
+
+
+def blank(rows: Rows) -> int:
+    """Empty the rows' personal columns and mask the whole of their free text. Dates and counts remain."""
+    table = registry.TABLES.get(rows.model._meta.label)
+    if table is None:
+        return 0
+    fields = [rows.model._meta.get_field(name) for name in table.personal.split()]
+    masked = mask(rows, lambda text: text and engine.MASK)
+    return rows.update(**{field.name: _get_empty_value(field) for field in fields}) if fields else masked
+
+
+def mask(rows: Rows, change: Callable[[str], str], *, only: str = "") -> int:
+    """Apply `change` to the rows' free text, and return how many rows it altered."""
+    names = (only or registry.TABLES[rows.model._meta.label].text).split()
+    if not names:
+        return 0
+    ids = [pk for pk, *values in rows.values_list("pk", *names) if engine.map_strings(values, change) != values]
+    if ids:
+        with transaction.atomic():
+            for pk in ids:
+                _mask_row(rows.model._base_manager.filter(pk=pk).order_by(), names, change)
+            events.masked.send(sender=rows.model, ids=ids)
+    return len(ids)
+
+
+def _mask_row(row: Rows, names: list[str], change: Callable[[str], str]) -> None:
+    for old in row.select_for_update().values(*names):
+        new = engine.map_strings(old, change)
+        row.update(
+            **{name: _fit(row.model._meta.get_field(name), new[name]) for name in names if new[name] != old[name]}
+        )
+
+
+def _fit(field: Any, value: Any) -> Any:
+    if isinstance(field, models.EmailField | models.URLField):
+        return ""
+    if isinstance(field, models.CharField) and field.max_length and len(value) > field.max_length:
+        return value[: field.max_length - len(engine.MASK)] + engine.MASK
+    return value
+
+
+def _get_empty_value(field: Any) -> Any:
+    if field.null:
+        return None
+    return field.get_default() if field.blank or field.has_default() else engine.MASK

@@ -1,0 +1,146 @@
+"""Erase a person at their request, and erase the records whose retention period has ended."""
+
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+from dataclasses import asdict, dataclass
+from datetime import timedelta
+from typing import Any
+
+from django.conf import settings
+from django.db import transaction
+
+from boucle.foundation.core import clock, phones
+from boucle.foundation.core.identity import Identity
+from boucle.foundation.personal_data import engine, patterns, queries, registry
+from boucle.foundation.personal_data.actions import columns
+from boucle.foundation.personal_data.enums import Operation
+from boucle.foundation.personal_data.models import Access, PendingErasure
+from boucle.foundation.personal_data.registry import Role
+from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories.models import Territory
+
+LOG_RETENTION = timedelta(days=3 * 365)
+BATCH_SIZE = 50  # records per transaction, so that a purge never keeps a call for help waiting
+
+
+@dataclass(frozen=True)
+class Outcome:
+    erased: int
+    delayed: int
+
+
+def log_access(*, territory: Territory, user: Any, operation: Operation, count: int) -> None:
+    Access.objects.create(territory=territory, user=user, operation=operation, count=count, at=clock.now())
+
+
+@transaction.atomic
+def erase_person(*, territory: Territory, user: Any, found: queries.Findings, keys: Collection[str]) -> Outcome:
+    """Erase the chosen results, and leave to the worker those that must wait. The caller checks permissions."""
+    chosen = [each.key for each in found.results if each.key in keys and not each.kept]
+    watched = [each.key for person in found.people if any(each.key in keys for each in person) for each in person]
+    pending, _is_new = PendingErasure.objects.get_or_create(
+        territory=territory,
+        keys=chosen,
+        user=user,
+        defaults={"watched": watched, "terms": asdict(found.terms), "at": clock.now()},
+    )
+    erased = _advance(pending)
+    if pending.keys:
+        log_access(territory=territory, user=user, operation=Operation.DELAY, count=len(pending.keys))
+    return Outcome(erased, len(pending.keys))
+
+
+def finish_pending() -> int:
+    count = 0
+    for pk in PendingErasure.objects.values_list("pk", flat=True):
+        with transaction.atomic():
+            count += sum(map(_advance, PendingErasure.objects.select_for_update().filter(pk=pk)))
+    return count
+
+
+def purge_expired() -> int:
+    """Erase every role's expired records, after masking their people in the archives of their crisis."""
+    due = [
+        (role, queries.exclude_held(role, registry.select_all(role.model).filter(role.where, role.expired())))
+        for role in reversed(registry.ROLES.values())
+        if role.expired
+    ]
+    _mask_in_archives(due)
+    count = 0
+    for role, rows in due:
+        ids = [] if role.has_own_purge else list(rows.values_list("pk", flat=True))
+        for start in range(0, len(ids), BATCH_SIZE):
+            with transaction.atomic():
+                count += _erase_records(role, rows.filter(pk__in=ids[start : start + BATCH_SIZE]))
+    return count
+
+
+def purge_log() -> int:
+    return columns.delete(Access.objects.filter(at__lt=clock.now() - LOG_RETENTION))
+
+
+def _advance(pending: PendingErasure) -> int:
+    holds = queries.find_holds([*pending.keys, *pending.watched])
+    if any(reason is registry.EMERGENCY for reason in holds.values()):
+        return 0  # rescuers may need any of the person's records
+    kept = queries.find_kept(pending.keys)
+    ready = [key for key in pending.keys if key not in holds and key not in kept]
+    if ready:
+        _erase(ready, engine.Terms(**pending.terms))
+        shown = Territory.objects.open().filter(outward__outside=pending.territory).values_list("pk", flat=True)
+        territories_actions.bump_revisions(territory_ids=sorted({pending.territory_id, *shown}))
+        log_access(territory=pending.territory, user=pending.user, operation=Operation.ERASE, count=len(ready))
+    pending.keys = [key for key in pending.keys if key in holds]
+    if pending.keys:
+        pending.save(update_fields=["keys"])
+    else:
+        pending.delete()
+    return len(ready)
+
+
+def _erase(keys: Sequence[str], terms: engine.Terms) -> None:
+    for source, rows in queries.select_by_keys(keys):
+        if isinstance(source, Role):
+            _erase_records(source, rows)
+        else:
+            columns.mask(rows, terms.mask)
+    for table in registry.TABLES.values():
+        if table.copies is not None:
+            resembles = patterns.match_any(table.text.split(), patterns.for_terms(terms))
+            columns.mask(registry.select_all(table.model).filter(table.copies, resembles), terms.mask)
+
+
+def _erase_records(role: Role, rows: registry.Rows) -> int:
+    ids = list(rows.values_list("pk", flat=True))
+    rows = registry.select_all(role.model).filter(pk__in=ids)
+    contacts = list(rows.values_list(role.contact, flat=True)) if role.contact else []
+    if role.erase:
+        role.erase(rows)
+    elif not role.is_shared:
+        columns.blank(rows)
+    for related in queries.select_related(role, ids):
+        columns.blank(related)
+    if contacts:
+        rows.model._meta.get_field(role.contact).related_model.objects.filter(pk__in=contacts).delete()
+    return len(ids)
+
+
+def _mask_in_archives(due: Sequence[tuple[Role, registry.Rows]]) -> None:
+    people: dict[Any, list[engine.Details]] = defaultdict(list)
+    for role, rows in due:
+        if role.situation:
+            is_global = role.situation == registry.EVERY_SITUATION
+            situations = {} if is_global else dict(rows.values_list("pk", role.situation))
+            for record in (each for country in phones.COUNTRIES for each in queries.load_records(role, rows, country)):
+                people[role.situation if is_global else situations.get(record.pk)] += queries.list_details([record])
+    people.pop(None, None)
+    # A member who also phoned in, or who has a namesake, stays named as the author of their decisions.
+    members = registry.select_all(settings.AUTH_USER_MODEL).exclude(scopes=None).values_list("name", flat=True)
+    spared = set(engine.build_terms(engine.Details(Identity(name, "", "", "")) for name in members).phrases)
+    for situation, details in people.items():
+        terms = engine.build_terms(details)
+        terms = engine.Terms([each for each in terms.phrases if each not in spared], terms.numbers, terms.emails)
+        for table in (each for each in registry.TABLES.values() if each.situation):
+            is_global = situation == registry.EVERY_SITUATION
+            lookup = {f"{table.situation}__closed_at__isnull": False} if is_global else {table.situation: situation}
+            columns.mask(queries.exclude_held(table, registry.select_all(table.model).filter(**lookup)), terms.mask)

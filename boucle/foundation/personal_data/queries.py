@@ -1,0 +1,215 @@
+"""Find a person's records, and the texts that mention them, in every table of the inventory."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import islice
+from typing import Any
+
+from django.db.models import Q
+
+from boucle.foundation.core import phones
+from boucle.foundation.core.identity import Identity
+from boucle.foundation.personal_data import engine, patterns, registry
+from boucle.foundation.personal_data.registry import Role, Rows, Table
+from boucle.foundation.territories.models import Territory, Within
+
+MAX_RESULTS = 450  # of records, and of mentions: a form can post 1,000 fields
+MAX_FOLLOWED = 5  # with more people than this, their other numbers and spellings are not looked up
+EXCERPT_MARGIN = 80
+DETAILS = ("name", "phone", "email", "address")
+
+
+@dataclass
+class Result:
+    """A record of the person (its source is a role), or a text that mentions them (a table)."""
+
+    source: Role | Table
+    pk: int
+    summary: str
+    details: engine.Details | None = None
+    is_certain: bool = False  # it cannot be about somebody else who was found
+    hold: Any = ""  # why its erasure must wait
+    kept: Any = ""  # why it cannot be erased
+
+    @property
+    def key(self) -> str:
+        return f"{self.source.key}:{self.pk}"
+
+    @property
+    def activity(self) -> registry.Activity:
+        return registry.ACTIVITY_OF[self.source.key]
+
+    @property
+    def label(self) -> str:
+        return str(self.source.label if isinstance(self.source, Role) else self.activity.name)
+
+
+@dataclass
+class Findings:
+    asked: Identity
+    people: list[list[Result]]
+    mentions: list[Result] = field(default_factory=list)
+    terms: engine.Terms = field(default_factory=engine.Terms)  # what the mentions were found by
+    is_partial: bool = False
+
+    @property
+    def results(self) -> list[Result]:
+        return [*(record for person in self.people for record in person), *self.mentions]
+
+
+def find_person(territory: Territory, *, name: str = "", phone: str = "", email: str = "") -> Findings:
+    """Return the people who match any of the details, then their namesakes and whoever shares their phone."""
+    asked = Identity(name, phone, email, phones.get_region(territory.country, territory.code))
+    records = {each.key: each for each in islice(_find_records(territory, [asked]), MAX_RESULTS)}
+    direct = set(records)
+    is_followed = len(_group(list(records.values()))) <= MAX_FOLLOWED
+    if records and is_followed:
+        known = {each.who for each in list_details(records.values())}
+        wanted = [replace(each, name="") if each.is_job_title else each for each in known]
+        others = (each for each in _find_records(territory, wanted, done=asked) if each.key not in direct)
+        records |= {each.key: each for each in islice(others, MAX_RESULTS - len(direct))}
+    people = _group(list(records.values()))
+    matching = [person for person in people if any(each.key in direct for each in person)]
+    found = Findings(asked, [*matching, *(person for person in people if person not in matching)])
+    own = [record for person in matching for record in person]
+    for record in own:
+        record.is_certain = len(matching) == 1
+    _add_mentions(found, territory, list_details(own) if is_followed else [])
+    found.is_partial = MAX_RESULTS in (len(records), len(found.mentions))
+    keys = [each.key for each in found.results]
+    holds, kept = find_holds(keys), find_kept(keys)
+    for each in found.results:
+        each.hold, each.kept = holds.get(each.key, ""), kept.get(each.key, "")
+    return found
+
+
+def list_details(results: Iterable[Result]) -> list[engine.Details]:
+    return [each.details for each in results if each.details]
+
+
+def load_records(role: Role, rows: Rows, country: str) -> Iterator[Result]:
+    paths = {detail: role.list_paths(detail) for detail in DETAILS}
+    for row in rows.values("pk", *{path for each in paths.values() for path in each}):
+        names, numbers, emails, addresses = (engine.list_strings([row[at] for at in paths[each]]) for each in DETAILS)
+        name = re.sub(r",.*\d.*", "", "".join(names[:1]))  # the sender of an SMS is labelled with their address
+        phone = ", ".join(dict.fromkeys(each for each in numbers if "@" not in each and "://" not in each))
+        email, address = next((each for each in emails if "@" in each), ""), "".join(addresses[:1])
+        summary = " · ".join(filter(None, [name, phone, email, address]))
+        yield Result(role, row["pk"], summary, engine.Details(Identity(name, phone, email, country), address))
+
+
+def select_by_keys(keys: Iterable[str]) -> Iterator[tuple[Role | Table, Rows]]:
+    """Yield the rows by source. Higher packages come first, since they read the rows below them to erase their own."""
+    ids = defaultdict(list)
+    for key in keys:
+        source, _colon, pk = key.partition(":")
+        ids[source].append(int(pk))
+    sources: list[Role | Table] = [*reversed(registry.ROLES.values()), *registry.TABLES.values()]
+    return ((each, registry.select_all(each.model).filter(pk__in=ids[each.key])) for each in sources if each.key in ids)
+
+
+def select_related(role: Role, ids: Sequence[int]) -> list[Rows]:
+    return [registry.select_all(model).filter(**{f"{path}__in": ids}) for model, path in role.related.items()]
+
+
+def find_holds(keys: Iterable[str]) -> dict[str, Any]:
+    """Return the first reason to delay the erasure of each row that has one."""
+    return {
+        f"{source.key}:{pk}": hold.reason
+        for source, rows in select_by_keys(keys)
+        for hold in reversed(source.holds)
+        for pk in rows.filter(hold.match()).values_list("pk", flat=True)
+    }
+
+
+def find_kept(keys: Iterable[str]) -> dict[str, Any]:
+    return {
+        f"{source.key}:{pk}": source.kept.reason
+        for source, rows in select_by_keys(keys)
+        if isinstance(source, Role) and source.kept
+        for pk in rows.filter(source.kept.match()).values_list("pk", flat=True)
+    }
+
+
+def exclude_held(source: Role | Table, rows: Rows) -> Rows:
+    for hold in source.holds:
+        rows = rows.exclude(pk__in=registry.select_all(source.model).filter(hold.match()).values("pk"))
+    return rows
+
+
+def _find_records(territory: Territory, wanted: Sequence[Identity], done: Identity | None = None) -> Iterator[Result]:
+    names = {frozenset(each.words) for each in wanted if each.words}
+    numbers = {number for each in wanted for number in each.numbers}
+    emails = {each.email.casefold() for each in wanted if each.email}
+    if done:
+        names = {words for words in names if not (done.words and words >= set(done.words))}
+        numbers, emails = numbers - done.numbers, emails - {done.email.casefold()}
+    by_name = [sorted(map(patterns.for_words, words), key=len, reverse=True) for words in names]
+    inside = _select_inside(territory)
+    is_whole_site = not Territory.objects.open().exclude(pk__in=inside).exists()
+    for role in reversed(registry.ROLES.values()):
+        if isinstance(role.territory, str):
+            is_here = Q(**{f"{role.territory}__in": inside})
+        else:
+            is_here = Q() if is_whole_site else role.territory(inside)
+        resembles = (
+            patterns.match_any(role.list_paths("name"), by_name, is_name=True)
+            | patterns.match_any(role.list_paths("phone"), [[patterns.for_number(each)] for each in numbers])
+            | patterns.match_any(role.list_paths("email"), [[each] for each in emails])
+        )
+        rows = registry.select_all(role.model).filter(role.where, is_here, resembles)
+        for record in load_records(role, rows, wanted[0].country):
+            who = list_details([record])[0].who
+            digits = re.sub(r"\D", "", who.phone)  # compared first, as parsing is slow
+            has_number = any(phones.get_index_key(each) in digits and each in who.numbers for each in numbers)
+            if has_number or who.email.casefold() in emails or any(words <= set(who.words) for words in names):
+                yield record
+
+
+def _group(records: Sequence[Result]) -> list[list[Result]]:
+    return [[records[at] for at in group] for group in engine.group_people(list_details(records))]
+
+
+def _add_mentions(found: Findings, territory: Territory, known: Sequence[engine.Details]) -> None:
+    people = [engine.Details(found.asked), *known]
+    terms = engine.build_terms(people)
+    found.terms = replace(terms, phrases=[*terms.phrases, *filter(None, [" ".join(found.asked.words)])])
+    alternatives = patterns.for_terms(found.terms, {each.who.name for each in people})
+    found.mentions = list(islice(_find_mentions(found, territory, alternatives), MAX_RESULTS))
+
+
+def _find_mentions(found: Findings, territory: Territory, alternatives: list[list[str]]) -> Iterator[Result]:
+    listed, inside = _list_own_rows(found), _select_inside(territory)
+    is_alone = len(found.people) <= 1 and len(found.asked.words) != 1
+    is_identified = any(each.is_certain for each in found.results)
+    for table in (each for each in registry.TABLES.values() if each.territory):
+        columns = table.text.split()
+        rows = registry.select_all(table.model).filter(
+            patterns.match_any(columns, alternatives), **{f"{table.territory}__in": inside}
+        )
+        for pk, *values in rows.values_list("pk", *columns):
+            texts = [] if (table.model, pk) in listed else engine.list_strings(values)
+            if excerpts := [_cut(text, spans) for text in texts if (spans := found.terms.find(text))]:
+                has_contact = is_identified and any(any(found.terms.find_contacts(text)) for text in texts)
+                yield Result(table, pk, " · ".join(dict.fromkeys(excerpts)), is_certain=is_alone or has_contact)
+
+
+def _list_own_rows(found: Findings) -> set[tuple[str, int]]:
+    """Return the rows that are part of a record, and so are not mentions."""
+    listed = {(each.source.model, each.pk) for each in found.results if not getattr(each.source, "is_shared", False)}
+    for role in registry.ROLES.values():
+        if ids := [each.pk for each in found.results if each.source is role]:
+            for rows in select_related(role, ids):
+                listed.update((rows.model._meta.label, pk) for pk in rows.values_list("pk", flat=True))
+    return listed
+
+
+def _cut(text: str, spans: Sequence[engine.Span]) -> str:
+    start, end = max(0, spans[0][0] - EXCERPT_MARGIN), spans[-1][1] + EXCERPT_MARGIN
+    return f"{'…' if start else ''}{text[start:end]}{'…' if text[end:] else ''}"
+
+
+def _select_inside(territory: Territory) -> Any:
+    return Within.objects.filter(outside=territory).values("inside")

@@ -1,0 +1,19 @@
+"""What this package stores about people, why and for how long."""
+
+from django.db.models import Q
+
+from boucle.foundation.personal_data.data_inventory import OPERATION
+from boucle.foundation.personal_data.registry import (
+    Purge,
+    Table,
+    declare,
+    declare_impersonal,
+)
+from boucle.standby.journals.actions import conflicts
+
+declare(
+    OPERATION,
+    Table("standby.Conflict", text="changes", copies=Q(settled_at__isnull=False)),
+    Purge("settled conflicts", conflicts.purge_settled),
+)
+declare_impersonal("standby", Laptop="code_hash key", Receipt="digest mapping")

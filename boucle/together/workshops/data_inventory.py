@@ -1,0 +1,47 @@
+"""What this package stores about people, why and for how long."""
+
+from django.db.models import Q
+from django.utils.translation import gettext_lazy as _
+
+from boucle.foundation.accounts.data_inventory import FACILITATORS
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.actions import contact
+from boucle.foundation.personal_data.engine import MASK
+from boucle.foundation.personal_data.registry import (
+    Role,
+    Table,
+    declare,
+    declare_impersonal,
+)
+from boucle.together.consultations.data_inventory import PARTICIPATION
+from boucle.together.workshops.models import Workshop
+from boucle.together.workshops.people import actions as people_actions
+
+FACILITATORS.append(Q(pk__in=Workshop.objects.filter(ended_at=None).values("facilitator")))
+declare(
+    PARTICIPATION,
+    Table("workshops.Participant", "nickname role"),
+    Table("workshops.Card", text="text role sheet reason project", territory="step__workshop__contribution__territory"),
+    Table("workshops.Mark", text="reason", territory="step__workshop__contribution__territory"),
+    Table("workshops.Table", text="host summary", territory="breakout__workshop__contribution__territory"),
+    Table("workshops.Photo", "image", "description", "step__workshop__contribution__territory"),
+    Role(
+        "participant",
+        _("Participant in a workshop"),
+        "workshops.Participant",
+        "workshop__contribution__territory",
+        ~Q(nickname__startswith=MASK),
+        contact="contact",
+        name="nickname",
+        erase=people_actions.anonymize_participants,
+        expired=lambda: Q(joined_at__lt=clock.now() - contact.RETENTION_WITHOUT_SITUATION),
+    ),
+)
+declare_impersonal(
+    "workshops",
+    Workshop="code where wanted",
+    Step="title instruction help lanes settings progress other_sources",
+    Participant="secret_hash scenario_role",
+    Table="name",
+    Photo="key",
+)

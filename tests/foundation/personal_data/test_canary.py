@@ -1,0 +1,101 @@
+"""A person leaves no trace, once erased or ten years later."""
+
+from datetime import timedelta
+
+import pytest
+from django.db import DatabaseError, transaction
+from django.urls import reverse
+
+from boucle.commons.search.indexing.actions import rebuild, update
+from boucle.during.exchange.models import Need
+from boucle.during.watch.models import LogEntry, Signal
+from boucle.during.watch.shelters.queries import count_received
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import jobs
+from boucle.foundation.personal_data import queries, registry
+from tests import scenes
+from tests.factories import contributions, exchange, watch
+from tests.factories.lesson_pages import client_for
+from tests.foundation.personal_data import canary
+
+
+@scenes.scene
+def crew():
+    contributions.theme("hebergement")
+    contributions.theme()
+    made = watch.crew()
+    canary.live_through_a_crisis(made)
+    canary.take_part_in_town_life(made)
+    return made
+
+
+def assert_archives_open(crew):
+    client, room = client_for(crew.mayor), crew.room.pk
+    assert "Rappeler [---] au [---] avant midi" in client.get(reverse("watch:log", args=[room])).text
+    urls = [reverse("watch:signal", args=[room, each.pk]) for each in Signal.objects.all()]
+    assert {client.get(url).status_code for url in [*urls, *map(exchange.staff_path, Need.objects.all())]} == {200}
+    assert count_received(crew.room) == 3
+
+
+@scenes.scene
+def keys(crew):
+    canary.join_until_further_notice(crew)
+    return [each.key for each in queries.find_person(crew.room.situation.territory, phone=canary.PHONE).results]
+
+
+def submit(crew, keys, command):
+    url = reverse("site:person_data", args=[crew.room.situation.territory.slug])
+    return client_for(crew.mayor).post(url, {"who": canary.PHONE, "keys": keys, "do": command})
+
+
+def test_one_phone_number_finds_and_exports_every_role(crew, keys):
+    assert {"search_term", "watch_logentry", "tasks_step", "live_event"} <= set(canary.find_traces())
+    assert set(registry.ROLES) - {key.partition(":")[0] for key in keys} == {"stop"}  # which is never erased
+    export = submit(crew, keys, "export").text
+    assert all(words in export for words in ("Insuline à garder", "Ma dialyse", "Des graines", "A son perroquet"))
+    assert "secret_hash" not in export and "password" not in export
+
+
+@scenes.scene
+def erased(crew, keys):
+    submit(crew, keys, "erase")
+    jobs.process_outbox()
+    update.purge_unused_terms()
+    rebuild.merge_fts_segments()
+
+
+def test_an_erased_person_leaves_no_trace(crew, erased):
+    assert canary.find_traces() == {}
+
+
+def test_the_archives_still_open_after_an_erasure(crew, erased):
+    assert_archives_open(crew)
+
+
+def test_ten_years_later_only_dates_and_counts_remain(crew):
+    lines = LogEntry.objects.count()
+    with clock.freeze(clock.now() + timedelta(days=3653)):
+        for purge in registry.PURGES.values():
+            purge.run()
+        jobs.process_outbox()
+        assert canary.find_traces() == {}
+        assert [name for name, purge in registry.PURGES.items() if purge.run()] == []
+    assert (LogEntry.objects.count(), Need.objects.count()) == (lines, 1)
+    assert_archives_open(crew)
+
+
+def test_a_shelter_note_goes_after_a_month_and_a_call_after_three(crew):
+    kept = []
+    for days in (29, 31, 91):
+        with clock.freeze(clock.now() + timedelta(days=days)):
+            registry.PURGES["expired records"].run()
+        kept.append([word for word in ("Insuline", "dialyse") if LogEntry.objects.filter(text__contains=word)])
+    assert kept == [["Insuline", "dialyse"], ["dialyse"], []]
+
+
+@pytest.mark.parametrize(
+    "change", [{"text": "Autre"}, {"text": "[---]", "priority": 1}, {"text": "[---]", "sender": "X"}]
+)
+def test_the_database_lets_the_log_be_masked_and_nothing_else(crew, change):
+    with pytest.raises(DatabaseError), transaction.atomic():
+        LogEntry.objects.filter(text__startswith="Rappeler").update(**change)

@@ -1,0 +1,126 @@
+"""The coordinators' page, the record of processing activities, and redaction."""
+
+import re
+
+import pytest
+from django.urls import reverse
+
+from boucle.during.watch.models import AlertSubscriber, LogEntry, Message
+from boucle.during.watch.signals.actions import triage
+from boucle.foundation.core.attachments import Attachment
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import rules
+from boucle.foundation.personal_data import registry
+from boucle.foundation.personal_data.actions import erasure
+from boucle.foundation.personal_data.models import Access
+from tests import scenes
+from tests.factories import accounts, contributions, watch
+from tests.factories.lesson_pages import client_for
+from tests.foundation.personal_data import canary
+from tests.roles import read_main
+
+
+@scenes.scene
+def crew():
+    made = watch.crew()
+    canary.subscribe(made.room.situation.territory, made.mayor)
+    return made
+
+
+def get_url(crew):
+    return reverse("site:person_data", args=[crew.room.situation.territory.slug])
+
+
+def post(crew, who=canary.PHONE, **data):
+    return client_for(crew.mayor).post(get_url(crew), {"who": who, **data}, follow=True)
+
+
+def list_ticked(response):
+    return re.findall(r'name="keys" value="([^"]+)" checked', response.text)
+
+
+def test_a_namesake_is_shown_apart_and_not_erased_unasked(crew):
+    canary.subscribe(crew.room.situation.territory, crew.mayor, number="+33639980002")
+    canary.write_entry(crew, "Zoé Kwartz prête sa salle")
+    by_name = post(crew, "kwartz zoe")
+    assert "personnes différentes" in by_name.text and list_ticked(by_name) == []
+    keys = list_ticked(post(crew))
+    assert "Effacer définitivement" in post(crew, do="review", keys=keys).text and AlertSubscriber.objects.count() == 2
+    post(crew, do="erase", keys=keys)
+    assert AlertSubscriber.objects.get().destination == "+33639980002"
+    assert LogEntry.objects.filter(text="Zoé Kwartz prête sa salle").exists()
+    assert list(Access.objects.values_list("operation", "user"))[:2] == [
+        ("erase", crew.mayor.pk),
+        ("search", crew.mayor.pk),
+    ]
+
+
+@pytest.mark.parametrize(("stored", "typed"), [("Şahin Łuç", "sahin"), ("ÉLOÏSE Lebœuf", "leboeuf eloise")])
+def test_a_name_is_found_without_its_accents(crew, stored, typed):
+    AlertSubscriber.objects.update(name=stored)
+    assert stored in post(crew, typed).text
+
+
+def test_an_open_emergency_delays_the_whole_erasure_and_says_so(crew):
+    message = canary.call(crew, is_urgent=True)
+    found = post(crew)
+    assert "l’effacement attendra" in found.text
+    page = post(crew, do="erase", keys=list_ticked(found))
+    assert "Une urgence est en cours" in read_main(page).get("region", "Effacements en attente").text
+    assert erasure.finish_pending() == 0 and AlertSubscriber.objects.exists()
+    triage.end_signal(signal=message.signal, user=crew.mayor, outcome="Mme Kwartz est à l’abri")
+    assert erasure.finish_pending() and canary.find_traces() == {}
+
+
+def test_a_coordinator_reaches_only_their_own_territory(crew):
+    elsewhere = contributions.commune("Oullins")
+    neighbour = accounts.coordinator(elsewhere)
+    canary.subscribe(elsewhere, neighbour)
+    post(crew, do="erase", keys=[f"subscriber:{each.pk}" for each in AlertSubscriber.objects.all()])
+    assert AlertSubscriber.objects.get().territory == elsewhere
+    for client in map(client_for, (neighbour, crew.checker)):
+        assert client.post(get_url(crew), {"who": canary.NAME}).status_code == 403
+        assert client.get(f"{get_url(crew)}record/").status_code == 403
+
+
+def test_a_serving_member_cannot_be_erased(crew):
+    assert "fin à son accès" in post(crew, crew.press.email, do="erase", keys=[f"member:{crew.press.pk}"]).text
+    assert crew.press.scopes.exists()
+
+
+@pytest.mark.parametrize("who", ["", "%", "06 39", "a@"])
+def test_an_incomplete_search_is_refused(crew, who):
+    assert post(crew, who).status_code == 422
+
+
+def test_the_record_lists_every_activity(crew):
+    page = read_main(client_for(crew.mayor).get(f"{get_url(crew)}record/"))
+    assert all(str(each.basis.label) in page.get("region", str(each.name)).text for each in registry.ACTIVITIES)
+
+
+@pytest.mark.parametrize("is_stored_copy", [False, True])
+def test_the_log_stops_quoting_a_report_that_its_author_deleted(crew, is_stored_copy):
+    AlertSubscriber.objects.all().delete()
+    report = canary.report(crew)
+    triage.end_signal(signal=Message.objects.get().signal, user=crew.mayor, outcome="Cave pompée")
+    if is_stored_copy:  # as earlier versions left it
+        Message.objects.all().delete()
+        crew.room.signals.update(title="Retiré", place="")
+        registry.PURGES["words of withdrawn reports"].run()
+    lifecycle_actions.erase(contribution=report.contribution, by=rules.Principal(secret=report.secret))
+    assert canary.find_traces() == {}
+    assert LogEntry.objects.exclude(signal=None).get().text.endswith("Cave pompée")
+
+
+def test_staff_redact_an_entry_and_leave_a_trace(crew):
+    entry = canary.write_entry(
+        crew, "Clés chez le voisin au perroquet", files=[Attachment("a.txt", "text/plain", b"dialyse")]
+    )
+    url, client = reverse("watch:redact_line", args=[crew.room.pk, entry.number]), client_for(crew.checker)
+    data = {"passages": "voisin au perroquet", "files": entry.files.get().pk}
+    assert client_for(crew.phone).post(url, data).status_code == 403
+    assert "ne figure pas" in client.post(url, {"passages": "Clés\nabsent"}).text
+    assert "Clés chez le [---]" in client.post(url, data, follow=True).text
+    assert set(canary.find_traces()) == {"watch_alertsubscriber"}
+    trace = LogEntry.objects.first()
+    assert trace.written_by == crew.checker and f"ligne {entry.number}" in trace.text
