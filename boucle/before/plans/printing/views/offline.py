@@ -19,7 +19,7 @@ CONTACTS_TTL = timedelta(days=7)  # short, because the device may be lost
 def offline_settings(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Explain the offline copy, with buttons to save, refresh or delete it."""
     plan = detail.get_plan_or_404(slug)
-    rules.check_staff(plan, request.user)
+    rules.check_download(plan, request.user)
     views.set_plan_context(request, plan)
     context = {"plan": plan, "plan_url": queries.build_plan_url(plan), "days": CONTACTS_TTL.days}
     return page_cache.mark_private(render(request, "plans/paper/offline.html", context))
