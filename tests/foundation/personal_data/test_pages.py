@@ -1,12 +1,16 @@
 """The coordinators' page, the record of processing activities, and redaction."""
 
 import re
+from datetime import timedelta
 
 import pytest
 from django.urls import reverse
 
+from boucle.during.watch.closure.actions import situation as closure
 from boucle.during.watch.models import AlertSubscriber, LogEntry, Message
 from boucle.during.watch.signals.actions import triage
+from boucle.foundation.accounts import actions as accounts_actions
+from boucle.foundation.core import clock
 from boucle.foundation.core.attachments import Attachment
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
@@ -124,3 +128,18 @@ def test_staff_redact_an_entry_and_leave_a_trace(crew):
     assert set(canary.find_traces()) == {"watch_alertsubscriber"}
     trace = LogEntry.objects.first()
     assert trace.written_by == crew.checker and f"ligne {entry.number}" in trace.text
+
+
+@pytest.mark.parametrize("is_requested", [True, False])
+def test_a_former_colleague_leaves_the_log_on_request_or_years_later(crew, is_requested):
+    AlertSubscriber.objects.all().delete()
+    colleague = accounts.referent(crew.room.situation.territory, name=canary.NAME)
+    canary.write_entry(crew, "Gymnase ouvert", sender=canary.NAME)
+    accounts_actions.remove_scope(by=crew.mayor, scope=colleague.scopes.get())
+    closure.close_situation(situation=crew.room.situation, user=crew.mayor)
+    if is_requested:
+        post(crew, colleague.email, do="erase", keys=list_ticked(post(crew, colleague.email)))
+    else:
+        with clock.freeze(clock.now() + timedelta(days=3653)):
+            erasure.purge_expired()
+    assert canary.find_traces() == {} and LogEntry.objects.filter(text="Gymnase ouvert").exists()
