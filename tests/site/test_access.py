@@ -18,7 +18,7 @@ from django.urls import reverse
 from boucle.before.plans.activation import recipients
 from boucle.before.plans.activation.actions.call_out import ANSWER_SIGNER
 from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Recipient, Section
+from boucle.before.plans.models import Person, Recipient, Section
 from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.models import ApiKey
 from boucle.during.watch import actions as watch_actions
@@ -247,9 +247,19 @@ def test_one_page_ends_access_and_hands_over_the_work(town: Town) -> None:
     assert ApiKey.objects.get().revoked_at and not Invitation.objects.exists()
     assert not town.room.seats.filter(user=leaver, until=None).exists()
     assert not OutgoingEmail.objects.filter(user=leaver, next_at__isnull=False).exists()
-    assert recipients.list_people(town.section.plan) == []
     assert Room.objects.get(pk=town.room.pk).join_key not in ("", town.room.join_key)
     assert town.task.title not in signed_in(leaver).get("/tasks/").content.decode()
+
+
+def test_a_leavers_roles_stay_vacant_and_their_tasks_and_signals_are_handed_over(town: Town) -> None:
+    task, signal = tasks.task(town.place, by=town.mayor, title="Livrer les lits"), watch.signal(town.room, "Cave noyée")
+    task.entrusted.create(contact=Person.objects.get().contact, at=task.created_at)
+    town.room.signals.filter(pk=signal.pk).update(holder=town.leaver, held_until=task.created_at)
+    client, url = signed_in(town.mayor), reverse("site:end_access", args=[town.leaver.pk])
+    assert all(title in client.get(url).text for title in (task.title, signal.title))
+    client.post(url, {"successor": town.mayor.pk, "leaves_directory": "on"})
+    assert Task.objects.get(pk=task.pk).owner == town.room.signals.get(pk=signal.pk).holder == town.mayor
+    assert Person.objects.get().contact is None and not task.entrusted.exists()
 
 
 def test_access_ends_only_in_the_coordinators_territory(town: Town) -> None:

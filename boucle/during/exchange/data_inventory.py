@@ -3,6 +3,7 @@
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
+from boucle.during.exchange.calls import actions as calls_actions
 from boucle.during.exchange.enums import OPEN_STAGES, SAFE_OUTCOMES, Outcome
 from boucle.during.exchange.interest import actions as interest_actions
 from boucle.during.exchange.matching.actions import erasure, periodic
@@ -153,6 +154,7 @@ declare(
         phone="phones",
         holds=CALL_HOLDS,
     ),
+    Purge("forgotten campaigns", calls_actions.end_forgotten_campaigns),
     Purge("register", register_actions.purge_register),
 )
 declare_impersonal(

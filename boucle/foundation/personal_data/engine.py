@@ -122,6 +122,11 @@ def build_terms(people: Iterable[Details]) -> Terms:
     return Terms(sorted(phrases), sorted(numbers), sorted(emails - {""}))
 
 
+def is_full_name(phrase: str) -> bool:
+    """Return whether one of the phrases of `build_terms` is more than a titled surname or an address."""
+    return phrase.split()[0] not in honorifics.ALL and not any(map(str.isdigit, phrase))
+
+
 def list_doors(address: str) -> list[str]:
     """Return an address with and without its town, provided that it has a house number."""
     forms = map(split_words, {address, re.split(r"(?<=.{8}),|\s\d{4,5}\b", address)[0]})

@@ -29,7 +29,7 @@ class Result:
     pk: int
     summary: str
     details: engine.Details | None = None
-    is_certain: bool = False  # it cannot be about somebody else who was found
+    is_certain: bool = False  # it cannot be about somebody else
     hold: Any = ""  # why its erasure must wait
     kept: Any = ""  # why it cannot be erased
 
@@ -184,6 +184,10 @@ def _find_mentions(found: Findings, territory: Territory, alternatives: list[lis
     listed, inside = _list_own_rows(found), _select_inside(territory)
     is_alone = len(found.people) <= 1 and len(found.asked.words) != 1
     is_identified = any(each.is_certain for each in found.results)
+    # Relatives share a surname and a door, and another person's record is mostly about them.
+    full_names = engine.Terms([each for each in found.terms.phrases if engine.is_full_name(each)])
+    roles = [each for each in registry.ROLES.values() if not each.is_shared]
+    records = {model for role in roles for model in (role.model, *role.related)}
     for table in (each for each in registry.TABLES.values() if each.territory):
         columns = table.text.split()
         rows = registry.select_all(table.model).filter(
@@ -192,8 +196,12 @@ def _find_mentions(found: Findings, territory: Territory, alternatives: list[lis
         for pk, *values in rows.values_list("pk", *columns):
             texts = [] if (table.model, pk) in listed else engine.list_strings(values)
             if excerpts := [_cut(text, spans) for text in texts if (spans := found.terms.find(text))]:
-                has_contact = is_identified and any(any(found.terms.find_contacts(text)) for text in texts)
-                yield Result(table, pk, " · ".join(dict.fromkeys(excerpts)), is_certain=is_alone or has_contact)
+                has_name = is_alone and any(map(full_names.find, texts))
+                has_contact = (is_identified or is_alone) and any(
+                    any(found.terms.find_contacts(text)) for text in texts
+                )
+                is_certain = (has_name or has_contact) and table.model not in records
+                yield Result(table, pk, " · ".join(dict.fromkeys(excerpts)), is_certain=is_certain)
 
 
 def _list_own_rows(found: Findings) -> set[tuple[str, int]]:

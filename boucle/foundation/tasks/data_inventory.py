@@ -1,8 +1,11 @@
 """What this package stores about people, why and for how long."""
 
+from datetime import timedelta
+
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
+from boucle.foundation.core import clock
 from boucle.foundation.personal_data.enums import Basis
 from boucle.foundation.personal_data.registry import (
     Activity,
@@ -12,6 +15,8 @@ from boucle.foundation.personal_data.registry import (
     declare,
     declare_impersonal,
 )
+
+MAX_HOLD = timedelta(days=21)  # after the crisis: less than any retention period, as expiry masks the archives once
 
 ARCHIVES = Activity(
     name=_("Log, tasks and debriefs"),
@@ -27,6 +32,12 @@ ARCHIVES = Activity(
     has_health_data=True,
 )
 
+
+def _match_live_tasks() -> Q:
+    since = clock.now() - MAX_HOLD
+    return Q(ended_at=None) & (Q(situation__closed_at=None) | Q(situation__closed_at__gt=since))
+
+
 declare(
     ARCHIVES,
     Table(
@@ -34,7 +45,10 @@ declare(
         text="title detail role means place evidence reason",
         territory="territory",
         situation="situation",
-        holds=[Hold(lambda: Q(is_rescue=True, ended_at=None))],
+        holds=[
+            Hold(lambda: Q(is_rescue=True, ended_at=None)),
+            Hold(_match_live_tasks, _("The task is still to be done")),
+        ],
     ),
     Table("tasks.Step", text="role note", territory="task__territory", situation="task__situation"),
     Table("tasks.EvidenceFile", "content", "name", "task__territory", "task__situation"),

@@ -10,6 +10,7 @@ from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock, ids
+from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.tasks import actions as tasks_actions
@@ -27,9 +28,11 @@ def end_access(
     rules.check_end_access(by, user)
     places = accounts_queries.list_coordinated_territories(by)
     _hand_over(user, places, by, successor or by)
+    for task in queries.select_role_tasks(user, places):
+        tasks_actions.assign_task(task=task, by=by, to=successor or by)
     for entry in queries.select_directory_entries(user, places) if leaves_directory else ():
         Recipient.objects.filter(contact__in=[entry.contact_id], activation__ended_at=None).delete()
-        editing.remove_entry(entry=entry, user=by)
+        editing.update_entry(entry=entry, user=by, fields={}, contact=ContactDetails())  # the post stays, vacant
     for row, column in queries.list_shared_links(places) if renews_links else ():
         setattr(row, column, ids.generate_secret())
         row.save(update_fields=[column])

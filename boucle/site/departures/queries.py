@@ -47,6 +47,7 @@ OWNED = (
     Holding(Consultation.objects.all(), "facilitator", label=_("Consultations")),
 )
 FOLLOWED = (
+    Holding(Signal.objects.filter(ended_at=None), "holder", "room__situation__territory", _("Signals"), "title"),
     Holding(Need.objects.all(), "owner", label=_("Requests for help"), title="contribution__reference"),
     Holding(Callee.objects.all(), "owner", "campaign__territory", _("Welfare calls"), "campaign__territory__name"),
 )
@@ -135,6 +136,12 @@ def select_directory_entries(user: User, places: Places) -> QuerySet[Person]:
             if account == user:
                 found |= people[index].entry_ids
     return Person.objects.filter(pk__in=found).select_related("section__plan")
+
+
+def select_role_tasks(user: User, places: Places) -> QuerySet[Task]:
+    """Select the open tasks that reach the user through their role in a plan, and have no owner."""
+    contacts = select_directory_entries(user, places).values("contact")
+    return TASKS.select_in(places).filter(owner=None, entrusted__contact__in=contacts).distinct()
 
 
 def list_shared_links(places: Places) -> list[tuple[Any, str]]:

@@ -49,6 +49,8 @@ def end_access(request: MemberRequest, number: int) -> HttpResponse:
     rules.check_end_access(by, user)
     places = accounts_queries.list_coordinated_territories(by)
     work = _summarize((*queries.OWNED, queries.TASKS, *queries.FOLLOWED), user, places)
+    if role_tasks := [task.title for task in queries.select_role_tasks(user, places)]:
+        work.append((_("Tasks of their roles"), role_tasks))
     above = user.scopes.exclude(territory__in=places).filter(territory__inward__inside__in=places).distinct()
     kept = [*map(str, above), *([str(_("Site administration"))] if user.is_staff and not by.is_staff else [])]
     done = _("%(name)s is signed out, but keeps: %(kept)s.") if kept else _("%(name)s no longer has access here.")

@@ -6,6 +6,11 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
+from boucle.during.exchange.calls import actions as calls_actions
+from boucle.during.exchange.enums import Outcome
+from boucle.during.exchange.models import RegisteredPerson
+from boucle.during.exchange.register import actions as register_actions
+from boucle.during.exchange.register.parser import ListedPerson
 from boucle.during.watch.closure.actions import situation as closure
 from boucle.during.watch.models import AlertSubscriber, LogEntry, Message
 from boucle.during.watch.signals.actions import triage
@@ -17,8 +22,10 @@ from boucle.foundation.lifecycle import rules
 from boucle.foundation.personal_data import registry
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.personal_data.models import Access
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.models import Task
 from tests import scenes
-from tests.factories import accounts, contributions, watch
+from tests.factories import accounts, contributions, tasks, watch
 from tests.factories.lesson_pages import client_for
 from tests.foundation.personal_data import canary
 from tests.roles import read_main
@@ -143,3 +150,59 @@ def test_a_former_colleague_leaves_the_log_on_request_or_years_later(crew, is_re
         with clock.freeze(clock.now() + timedelta(days=3653)):
             erasure.purge_expired()
     assert canary.find_traces() == {} and LogEntry.objects.filter(text="Gymnase ouvert").exists()
+
+
+def register(crew, name, remarks):
+    people = [ListedPerson(name, canary.ADDRESS, ("04 65 71 00 09",), remarks)]
+    return register_actions.import_people(territory=crew.room.situation.territory, user=crew.mayor, people=people)[0]
+
+
+def test_a_relatives_health_is_not_exported_by_default(crew):
+    register(crew, "Odile Kwartz", "Sous dialyse. Prévenir sa fille Zoé Kwartz")
+    canary.write_entry(crew, "Mme Kwartz refuse son insuline")
+    canary.write_entry(crew, "Zoé Kwartz prête sa salle")
+    found = post(crew, canary.NAME)
+    export = post(crew, canary.NAME, do="export", keys=list_ticked(found)).text
+    assert [words in export for words in ("dialyse", "insuline", "prête sa salle")] == [False, False, True]
+    assert found.text.count("Peut concerner un tiers") == 2
+
+
+@pytest.mark.parametrize(("outcome", "is_kept"), [(Outcome.FINE, False), (Outcome.EMERGENCY, True)])
+def test_welfare_calls_that_nobody_ended_keep_only_an_emergency_on_file(crew, outcome, is_kept):
+    AlertSubscriber.objects.all().delete()
+    closure.close_situation(situation=crew.room.situation, user=crew.mayor)
+    person, user = register(crew, canary.NAME, "Sous dialyse").person, crew.mayor
+    campaign = calls_actions.start_campaign(
+        territory=person.territory, user=user, name="Crue", script="", people=[person]
+    )
+    calls_actions.record_call(callee=campaign.callees.get(), outcome=outcome, heard="A son perroquet", user=user)
+    assert calls_actions.end_forgotten_campaigns() == 0
+    with clock.freeze(clock.now() + timedelta(days=3653)):
+        for purge in registry.PURGES.values():
+            purge.run()
+    assert RegisteredPerson.objects.exists() == bool(canary.find_traces()) == is_kept
+
+
+def test_an_open_task_stays_readable_until_it_is_done(crew):
+    title = f"Porter un groupe chez {canary.NAME}"
+    task = tasks.task(crew.room.situation.territory, by=crew.mayor, title=title)
+    assert "Action encore à faire" in post(crew, do="erase", keys=list_ticked(post(crew))).text
+    assert Task.objects.get().title == title
+    tasks_actions.finish_task(task=task, by=crew.mayor, evidence="Livré")
+    assert erasure.finish_pending() and canary.find_traces() == {}
+
+
+@pytest.mark.parametrize("is_urgent", [True, False])
+def test_a_team_keeps_the_address_only_until_its_task_ends(crew, is_urgent):
+    signal = canary.call(crew, "Une branche gêne le trottoir", is_urgent=is_urgent).signal
+    keys = list_ticked(post(crew))
+    triage.assign_task(signal=signal, user=crew.mayor, title="Intervenir", to="Voirie")
+    Task.objects.update(detail=canary.ADDRESS)
+    post(crew, do="erase", keys=keys)
+    triage.end_signal(signal=signal, user=crew.mayor, outcome="Équipe envoyée")
+    erasure.finish_pending()
+    assert "tasks_task" in canary.find_traces()
+    tasks_actions.finish_task(task=Task.objects.get(), by=crew.mayor, evidence="Fait")
+    erasure.finish_pending()
+    registry.PURGES["words of withdrawn reports"].run()
+    assert canary.find_traces() == {}

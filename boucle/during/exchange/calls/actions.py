@@ -31,6 +31,7 @@ CLAIM_DURATION = timedelta(minutes=20)
 RETRY_DELAY, LIFE_SUPPORT_RETRY_DELAY = timedelta(hours=1), timedelta(minutes=15)
 VISIT_DELAY = timedelta(hours=2)  # for people without a phone
 MAX_NOTE_LENGTH = 2000
+FORGOTTEN_AFTER = timedelta(days=90)  # without a call
 
 
 @transaction.atomic
@@ -251,6 +252,19 @@ def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
         }
         action_recorded.send(sender=None, situation=locked.situation, text=entry, user=None)
     return locked
+
+
+def end_forgotten_campaigns() -> int:
+    """End, as of their last call, the campaigns that nobody ended: they would keep their people on file for ever."""
+    campaigns = Campaign.objects.filter(Q(situation=None) | Q(situation__closed_at__isnull=False), ended_at=None)
+    pending = Callee.objects.filter(URGENT_CALLEE | Q(outcome=Outcome.VISIT)).values("campaign")
+    count = 0
+    for campaign in campaigns.exclude(pk__in=pending):
+        calls = CallAttempt.objects.filter(callee__campaign=campaign).order_by("-at")
+        last_at = calls.values_list("at", flat=True).first() or campaign.created_at
+        if last_at < clock.now() - FORGOTTEN_AFTER:
+            count += Campaign.objects.filter(pk=campaign.pk).update(ended_at=last_at, counts=count_outcomes(campaign))
+    return count
 
 
 def _is_alarming(callee: Callee, outcome: str, note: str) -> bool:

@@ -18,6 +18,7 @@ from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.personal_data.engine import MASK
 from boucle.foundation.sms.models import IncomingSms
+from boucle.foundation.tasks.models import Task
 
 NAME_RETENTION = timedelta(days=30)  # after a household leaves, or the crisis of a listed person closes
 UNRESOLVED_RETENTION = timedelta(days=730)  # of what nobody marked as dealt with, emergencies apart
@@ -25,8 +26,9 @@ ACCESS_LOG_RETENTION = timedelta(days=365)
 
 
 def match_emergency(path: str) -> Q:
-    """Match the rows whose signal, at `path`, is an open emergency."""
-    return Q(**{f"{path}__in": Signal.objects.filter(queue.OPEN, queue.URGENT)})
+    """Match the rows whose signal, at `path`, is an open emergency or still has a rescue team on its way."""
+    has_team = Q(tasks__is_rescue=True, tasks__ended_at=None)
+    return Q(**{f"{path}__in": Signal.objects.filter((queue.OPEN & queue.URGENT) | has_team)})
 
 
 def match_expired_messages() -> Q:
@@ -78,7 +80,10 @@ def erase_parties(parties: QuerySet[Party]) -> None:
 
 def purge_withdrawn_reports() -> int:
     """Erase the old reports that left the room, and whatever still quotes a deleted one."""
-    for signal in Signal.objects.filter(messages=None, merged_into=None, entries__isnull=False).distinct():
+    # A task that was open when its messages were erased has kept the address.
+    finished = Task.objects.exclude(ended_at=None).exclude(detail="", place="", lat=None)
+    erased = Signal.objects.filter(merged_into=None).exclude(pk__in=Message.objects.exclude(text=MASK).values("signal"))
+    for signal in erased.filter(Q(messages=None, entries__isnull=False) | Q(tasks__in=finished)).distinct():
         with transaction.atomic():
             quotations.mask_quotations(signal, [])
     old = Q(created_at__lt=clock.now() - RETENTION_AFTER_SITUATION)
