@@ -257,7 +257,9 @@ def test_a_leavers_roles_stay_vacant_and_their_tasks_and_signals_are_handed_over
     town.room.signals.filter(pk=signal.pk).update(holder=town.leaver, held_until=task.created_at)
     client, url = signed_in(town.mayor), reverse("site:end_access", args=[town.leaver.pk])
     assert all(title in client.get(url).text for title in (task.title, signal.title))
+    typed = tasks.task(town.place, by=town.mayor, role=town.leaver.name.upper())
     client.post(url, {"successor": town.mayor.pk, "leaves_directory": "on"})
+    assert Task.objects.get(pk=typed.pk).owner == town.mayor
     assert Task.objects.get(pk=task.pk).owner == town.room.signals.get(pk=signal.pk).holder == town.mayor
     assert Person.objects.get().contact is None and not task.entrusted.exists()
 

@@ -19,6 +19,7 @@ from boucle.foundation.lifecycle.data_inventory import (
 from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.personal_data.enums import Basis
 from boucle.foundation.personal_data.registry import (
+    OWN_TERRITORY,
     Activity,
     Hold,
     Purge,
@@ -153,6 +154,9 @@ declare(
         contact="contact",
         phone="phones",
         holds=CALL_HOLDS,
+        expired=lambda: Q(confirmed_on__lte=clock.today() - REGISTER_RETENTION),
+        has_own_purge=True,
+        situation=OWN_TERRITORY,
     ),
     Purge("forgotten campaigns", calls_actions.end_forgotten_campaigns),
     Purge("register", register_actions.purge_register),

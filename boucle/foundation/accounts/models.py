@@ -42,6 +42,11 @@ class User(AbstractBaseUser, PermissionsMixin):
     def __str__(self) -> str:
         return str(_("former member")) if self.email == self.erased_email else self.name or self.email
 
+    @property
+    def signature(self) -> str:
+        """The author's name on a record. Unlike `str`, it is never an email address."""
+        return str(self) if self.email == self.erased_email else self.name
+
     def get_session_auth_hash(self) -> str:
         """Ending a person's access signs them out on every device."""
         ended = str(self.access_ended_at.timestamp()) if self.access_ended_at else ""

@@ -128,8 +128,10 @@ def is_full_name(phrase: str) -> bool:
 
 
 def list_doors(address: str) -> list[str]:
-    """Return an address with and without its town, provided that it has a house number."""
-    forms = map(split_words, {address, re.split(r"(?<=.{8}),|\s\d{4,5}\b", address)[0]})
+    """Return an address with and without its town, in the French and Belgian orders, if it has a house number."""
+    door = split_words(re.split(r"(?<=.{8}),(?!\s*\d{1,3}\b)|\s\d{4,5}\b", address)[0])
+    turned = door[1:] + door[:1] if door and door[0][0].isdigit() else door[-1:] + door[:-1]
+    forms = dict.fromkeys(map(tuple, (split_words(address), door, turned)))
     return [" ".join(words) for words in forms if words[2:] and any(re.match(r"\d{1,3}(?!\d)", each) for each in words)]
 
 

@@ -139,6 +139,15 @@ def exclude_held(source: Role | Table, rows: Rows) -> Rows:
     return rows
 
 
+def list_archive_mentions(territory: Territory, terms: engine.Terms) -> list[str]:
+    """Return the keys of the rows of the territory's crisis archives that hold one of the terms."""
+    keys, alternatives = [], patterns.for_terms(terms)
+    for table in (each for each in registry.TABLES.values() if each.situation and each.territory):
+        rows = _select_resembling(table, territory, alternatives)
+        keys += [f"{table.key}:{pk}" for pk, *values in rows if any(map(terms.find, engine.list_strings(values)))]
+    return keys
+
+
 def _find_records(territory: Territory, wanted: Sequence[Identity], done: Identity | None = None) -> Iterator[Result]:
     names = {frozenset(each.words) for each in wanted if each.words}
     numbers = {number for each in wanted for number in each.numbers}
@@ -181,7 +190,7 @@ def _add_mentions(found: Findings, territory: Territory, known: Sequence[engine.
 
 
 def _find_mentions(found: Findings, territory: Territory, alternatives: list[list[str]]) -> Iterator[Result]:
-    listed, inside = _list_own_rows(found), _select_inside(territory)
+    listed = _list_own_rows(found)
     is_alone = len(found.people) <= 1 and len(found.asked.words) != 1
     is_identified = any(each.is_certain for each in found.results)
     # Relatives share a surname and a door, and another person's record is mostly about them.
@@ -189,11 +198,7 @@ def _find_mentions(found: Findings, territory: Territory, alternatives: list[lis
     roles = [each for each in registry.ROLES.values() if not each.is_shared]
     records = {model for role in roles for model in (role.model, *role.related)}
     for table in (each for each in registry.TABLES.values() if each.territory):
-        columns = table.text.split()
-        rows = registry.select_all(table.model).filter(
-            patterns.match_any(columns, alternatives), **{f"{table.territory}__in": inside}
-        )
-        for pk, *values in rows.values_list("pk", *columns):
+        for pk, *values in _select_resembling(table, territory, alternatives):
             texts = [] if (table.model, pk) in listed else engine.list_strings(values)
             if excerpts := [_cut(text, spans) for text in texts if (spans := found.terms.find(text))]:
                 has_name = is_alone and any(map(full_names.find, texts))
@@ -221,3 +226,9 @@ def _cut(text: str, spans: Sequence[engine.Span]) -> str:
 
 def _select_inside(territory: Territory) -> Any:
     return Within.objects.filter(outside=territory).values("inside")
+
+
+def _select_resembling(table: Table, territory: Territory, alternatives: list[list[str]]) -> Any:
+    columns, is_here = table.text.split(), Q(**{f"{table.territory}__in": _select_inside(territory)})
+    rows = registry.select_all(table.model).filter(patterns.match_any(columns, alternatives), is_here)
+    return rows.values_list("pk", *columns)

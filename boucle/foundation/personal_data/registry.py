@@ -16,7 +16,7 @@ from boucle.foundation.personal_data.enums import Basis
 
 Rows = QuerySet[Any]
 HOUR_SECONDS, DAY_SECONDS = 60 * 60, 24 * 60 * 60
-EVERY_SITUATION = "*"
+EVERY_SITUATION, OWN_TERRITORY = "*", "."  # for `Role.situation`: the closed crises of the site, or of the row's place
 EMERGENCY = _("An emergency is open")
 
 

@@ -13,6 +13,7 @@ from boucle.during.exchange.models import Callee, Need
 from boucle.during.watch.models import DoorTeam, Party, Reader, Room, Seat, Shelter, Signal
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Invitation, Scope, User
+from boucle.foundation.core.identity import Identity, score_match
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
@@ -139,9 +140,11 @@ def select_directory_entries(user: User, places: Places) -> QuerySet[Person]:
 
 
 def select_role_tasks(user: User, places: Places) -> QuerySet[Task]:
-    """Select the open tasks that reach the user through their role in a plan, and have no owner."""
+    """Select the open tasks that reach the user through their role in a plan or their typed name, without an owner."""
     contacts = select_directory_entries(user, places).values("contact")
-    return TASKS.select_in(places).filter(owner=None, entrusted__contact__in=contacts).distinct()
+    tasks, who = TASKS.select_in(places).filter(owner=None), Identity(user.name, "", "", "")
+    typed = [role for role in set(tasks.values_list("role", flat=True)) if score_match(who, Identity(role, "", "", ""))]
+    return tasks.filter(Q(entrusted__contact__in=contacts) | Q(role__in=typed)).distinct()
 
 
 def list_shared_links(places: Places) -> list[tuple[Any, str]]:

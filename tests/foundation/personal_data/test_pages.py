@@ -19,7 +19,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.attachments import Attachment
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
-from boucle.foundation.personal_data import registry
+from boucle.foundation.personal_data import engine, registry
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.personal_data.models import Access
 from boucle.foundation.tasks import actions as tasks_actions
@@ -206,3 +206,38 @@ def test_a_team_keeps_the_address_only_until_its_task_ends(crew, is_urgent):
     erasure.finish_pending()
     registry.PURGES["words of withdrawn reports"].run()
     assert canary.find_traces() == {}
+
+
+def test_a_delayed_erasure_covers_what_was_written_meanwhile_but_not_a_relative(crew):
+    signal = canary.call(crew, is_urgent=True, name="").signal
+    post(crew, do="erase", keys=list_ticked(post(crew)))
+    for text in ("Zoé Kwartz est au CHU", "M. Kwartz est au grenier"):
+        canary.write_entry(crew, text)
+    triage.end_signal(signal=signal, user=crew.mayor, outcome="Zoé Kwartz sauvée")
+    erasure.finish_pending()
+    assert [each.text for each in LogEntry.objects.filter(text__contains="Kwartz")] == ["M. Kwartz est au grenier"]
+
+
+@pytest.mark.parametrize("stored", ["Rue du Laveu 14, Esneux", "14 rue du Laveu 4130 Esneux", "Rue du Laveu, 14"])
+def test_an_address_is_masked_in_either_order(stored):
+    terms = engine.Terms(engine.list_doors(stored))
+    assert (
+        terms.mask("au 14 rue du Laveu ou rue du Laveu 14, pas rue du Laveu") == "au [---] ou [---], pas rue du Laveu"
+    )
+
+
+def test_a_registered_person_leaves_the_log_with_their_entry(crew):
+    register(crew, "Joseph Dechêne", "")
+    entry = canary.write_entry(crew, "Joseph Dechêne est chez sa fille")
+    closure.close_situation(situation=crew.room.situation, user=crew.mayor)
+    with clock.freeze(clock.now() + timedelta(days=3653)):
+        erasure.purge_expired()
+    assert LogEntry.objects.get(pk=entry.pk).text == "[---] est chez sa fille"
+
+
+def test_an_erased_authors_entry_does_not_pass_for_an_automatic_one(crew):
+    entry = canary.write_entry(crew, "Gymnase ouvert")
+    type(crew.mayor).objects.filter(pk=crew.mayor.pk).update(name="", email=crew.mayor.erased_email)
+    assert (
+        "ancien membre" in client_for(crew.checker).get(reverse("watch:line", args=[crew.room.pk, entry.number])).text
+    )

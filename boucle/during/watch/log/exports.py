@@ -48,7 +48,7 @@ def _list_headers() -> list[str]:
 
 
 def _get_author(entry: LogEntry) -> str:
-    return entry.written_by.name if entry.written_by else "Boucle"
+    return entry.written_by.signature if entry.written_by else "Boucle"
 
 
 def _build_csv_row(shown: DisplayEntry) -> list[Any]:

@@ -17,7 +17,7 @@ from boucle.foundation.personal_data.enums import Operation
 from boucle.foundation.personal_data.models import Access, PendingErasure
 from boucle.foundation.personal_data.registry import Role
 from boucle.foundation.territories import actions as territories_actions
-from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.models import Territory, Within
 
 LOG_RETENTION = timedelta(days=3 * 365)
 BATCH_SIZE = 50  # records per transaction, so that a purge never keeps a call for help waiting
@@ -42,7 +42,7 @@ def erase_person(*, territory: Territory, user: Any, found: queries.Findings, ke
         territory=territory,
         keys=chosen,
         user=user,
-        defaults={"watched": watched, "terms": asdict(found.terms), "at": clock.now()},
+        defaults={"watched": watched, "terms": _build_stored_terms(found, chosen), "at": clock.now()},
     )
     erased = _advance(pending)
     if pending.keys:
@@ -79,6 +79,19 @@ def purge_log() -> int:
     return columns.delete(Access.objects.filter(at__lt=clock.now() - LOG_RETENTION))
 
 
+def _build_stored_terms(found: queries.Findings, chosen: Collection[str]) -> dict[str, Any]:
+    """`own` designates nobody else who was found, so it can pick out what staff write while the erasure waits."""
+    people = [(any(each.key in chosen for each in person), queries.list_details(person)) for person in found.people]
+    own = engine.build_terms(each for is_chosen, details in people if is_chosen for each in details)
+    others = engine.build_terms(each for is_chosen, details in people if not is_chosen for each in details)
+    unshared = {name: sorted(set(values) - set(getattr(others, name))) for name, values in asdict(own).items()}
+    return {
+        "masked": asdict(found.terms),
+        "own": unshared | {"phrases": list(filter(engine.is_full_name, unshared["phrases"]))},
+        "unticked": [each.key for each in found.results if each.key not in chosen],
+    }
+
+
 def _advance(pending: PendingErasure) -> int:
     holds = queries.find_holds([*pending.keys, *pending.watched])
     if any(reason is registry.EMERGENCY for reason in holds.values()):
@@ -86,7 +99,12 @@ def _advance(pending: PendingErasure) -> int:
     kept = queries.find_kept(pending.keys)
     ready = [key for key in pending.keys if key not in holds and key not in kept]
     if ready:
-        _erase(ready, engine.Terms(**pending.terms))
+        mentions = queries.list_archive_mentions(pending.territory, engine.Terms(**pending.terms["own"]))
+        newer = sorted(set(mentions) - {*pending.keys, *pending.terms["unticked"]})
+        holds |= queries.find_holds(newer)
+        pending.keys += newer
+        ready += [key for key in newer if key not in holds]
+        _erase(ready, engine.Terms(**pending.terms["masked"]))
         shown = Territory.objects.open().filter(outward__outside=pending.territory).values_list("pk", flat=True)
         territories_actions.bump_revisions(territory_ids=sorted({pending.territory_id, *shown}))
         log_access(territory=pending.territory, user=pending.user, operation=Operation.ERASE, count=len(ready))
@@ -129,18 +147,21 @@ def _mask_in_archives(due: Sequence[tuple[Role, registry.Rows]]) -> None:
     people: dict[Any, list[engine.Details]] = defaultdict(list)
     for role, rows in due:
         if role.situation:
-            is_global = role.situation == registry.EVERY_SITUATION
-            situations = {} if is_global else dict(rows.values_list("pk", role.situation))
+            path = str(role.territory) if role.situation == registry.OWN_TERRITORY else role.situation
+            ids = {} if role.situation == registry.EVERY_SITUATION else dict(rows.values_list("pk", path))
+            reach = role.situation if role.situation in (registry.EVERY_SITUATION, registry.OWN_TERRITORY) else ""
             for record in (each for country in phones.COUNTRIES for each in queries.load_records(role, rows, country)):
-                people[role.situation if is_global else situations.get(record.pk)] += queries.list_details([record])
-    people.pop(None, None)
+                people[reach, ids.get(record.pk)] += queries.list_details([record])
+    people.pop(("", None), None)
     # A member who also phoned in, or who has a namesake, stays named as the author of their decisions.
     members = registry.select_all(settings.AUTH_USER_MODEL).exclude(scopes=None).values_list("name", flat=True)
     spared = set(engine.build_terms(engine.Details(Identity(name, "", "", "")) for name in members).phrases)
-    for situation, details in people.items():
+    for (reach, pk), details in people.items():
         terms = engine.build_terms(details)
         terms = engine.Terms([each for each in terms.phrases if each not in spared], terms.numbers, terms.emails)
         for table in (each for each in registry.TABLES.values() if each.situation):
-            is_global = situation == registry.EVERY_SITUATION
-            lookup = {f"{table.situation}__closed_at__isnull": False} if is_global else {table.situation: situation}
+            lookup: dict[str, Any]
+            lookup = {f"{table.situation}__closed_at__isnull": False} if reach else {table.situation: pk}
+            if reach == registry.OWN_TERRITORY:
+                lookup[f"{table.situation}__territory__in"] = Within.objects.filter(inside=pk).values("outside")
             columns.mask(queries.exclude_held(table, registry.select_all(table.model).filter(**lookup)), terms.mask)
