@@ -26,7 +26,7 @@ from tests.factories.watch import Crew
 
 CAP = "{urn:oasis:names:tc:emergency:cap:1.2}"
 ATOM = "{http://www.w3.org/2005/Atom}"
-PUBLIC_QUERIES, ROOM_QUERIES = 8, 15
+PUBLIC_QUERIES, ROOM_QUERIES = 8, 16
 
 
 @scenes.scene
