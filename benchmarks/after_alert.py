@@ -55,6 +55,7 @@ class Night:
     errors: Counter[str] = field(default_factory=Counter)
     samples: dict[str, list[bytes]] = field(default_factory=lambda: defaultdict(list))  # requests, to profile
     acknowledged: set[str] = field(default_factory=set)  # form keys
+    saved_at: dict[Stream, str] = field(default_factory=dict)  # the cookie of that name
     memory: float = 0  # at its peak, in MiB
     cpu: dict[str, float] = field(default_factory=dict)  # seconds, by process
     backlog: dict[str, int] = field(default_factory=dict)  # of the worker, at the end
@@ -82,7 +83,10 @@ class Night:
         try:
             stream[1].write(raw)
             async with asyncio.timeout(TIMEOUT_SECONDS):
-                status, page = await _read_response(stream[0], decodes=who in ("blank form", "staff search"))
+                answer, page = await _read_response(stream[0], decodes=who in ("blank form", "staff search"))
+            status = int(answer[9:12])
+            if who == "staff" and (cookie := re.search(r"saved_at=\d+", answer)):
+                self.saved_at[stream] = cookie[0]
         except (OSError, EOFError):
             status, page = 0, ""
         self.seconds[who].append(time.monotonic() - started)
@@ -144,7 +148,6 @@ class Night:
     async def work(self, session: str) -> None:
         """Read the overview and the signals, write in the log, and now and then publish a closed road."""
         room, stream = f"/room/{self.room}/", await self.connect()
-        cookie, saved_at = f"sessionid={session}; csrftoken={CSRF_TOKEN}", 0
         for turn in itertools.count(self.rng.randrange(20)):
             await asyncio.sleep(self.rng.uniform(0.5, 1.5) * STAFF_PAUSE_SECONDS)
             if time.monotonic() > self.end:
@@ -156,14 +159,13 @@ class Night:
                     f"{room}map/",
                     {**token, "kind": "road", "streets": f"rue {uuid.uuid4().hex[:6]}", "publish": 1},
                 )
-            if await self.request("staff", stream, url, form, Cookie=f"{cookie}; saved_at={saved_at}") is None:
+            cookie = f"sessionid={session}; csrftoken={CSRF_TOKEN}; {self.saved_at.get(stream, '')}"
+            if await self.request("staff", stream, url, form, Cookie=cookie) is None:
                 stream = await self.connect()
-            if form:  # the cookie that keeps a member from reading a summary older than their form
-                saved_at = int(time.time() * 1000)
         stream[1].close()
 
 
-async def _read_response(reader: asyncio.StreamReader, *, decodes: bool) -> tuple[int, str]:
+async def _read_response(reader: asyncio.StreamReader, *, decodes: bool) -> tuple[str, str]:
     head, body = (await reader.readuntil(b"\r\n\r\n")).decode().lower(), b""
     if length := re.search(r"content-length: (\d+)", head):
         body = await reader.readexactly(int(length[1]))
@@ -171,8 +173,8 @@ async def _read_response(reader: asyncio.StreamReader, *, decodes: bool) -> tupl
         while len(chunk := await reader.readexactly(int(await reader.readline(), 16) + 2)) > 2:
             body += chunk[:-2]
     if not decodes:
-        return int(head[9:12]), ""
-    return int(head[9:12]), (gzip.decompress(body) if "content-encoding: gzip" in head else body).decode()
+        return head, ""
+    return head, (gzip.decompress(body) if "content-encoding: gzip" in head else body).decode()
 
 
 def _measure_memory(pid: int) -> float:

@@ -29,6 +29,7 @@ RUSH_EVENTS_PER_SECOND = 3
 MAX_RUSH_AGE_SECONDS = 15
 MAX_SUMMARIES = 128
 SAVED_COOKIE = "saved_at"  # Unix milliseconds; a cookie, because the next page may come from another process
+KEEPS_SUMMARIES = "boucle.keeps_summaries"  # in `request.META`: the form changed nothing but what a `version` covers
 
 logger = logging.getLogger(__name__)
 refresher = ThreadPoolExecutor(1, thread_name_prefix="summaries")
@@ -122,7 +123,8 @@ def note_saves(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[
 
     def handle(request: HttpRequest) -> HttpResponse:
         response = get_response(request)
-        if request.method == "POST" and settings.SESSION_COOKIE_NAME in request.COOKIES:
+        has_saved = request.method == "POST" and not request.META.get(KEEPS_SUMMARIES)
+        if has_saved and settings.SESSION_COOKIE_NAME in request.COOKIES:
             now, is_secure = str(int(clock.now().timestamp() * 1000)), settings.SESSION_COOKIE_SECURE
             response.set_cookie(
                 SAVED_COOKIE, now, max_age=MAX_RUSH_AGE_SECONDS, secure=is_secure, httponly=True, samesite="Lax"

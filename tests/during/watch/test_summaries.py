@@ -76,7 +76,7 @@ def test_each_language_has_its_own_summary(client, crew, read):
 
 def test_a_change_shows_at_once_after_a_calm_and_the_next_within_a_second(crew, read):
     read()
-    entries.create_entry(room=crew.room, draft=EntryDraft("La digue déborde"))
+    watch.signal(crew.room, "La digue déborde")
     assert "La digue déborde" in read()
     entries.create_entry(room=crew.room, draft=EntryDraft("La digue a cédé"))
     is_current = f'data-event="{live_queries.get_last_event_number(crew.room.channel)}"'
@@ -123,10 +123,14 @@ def test_in_a_rush_an_urgent_request_shows_at_once(crew, read, rush):
     assert "elle ne respire plus" in read()
 
 
-def test_in_a_rush_a_member_sees_their_own_change_at_once(client, crew, read, rush):
+@pytest.mark.parametrize(("kind", "is_open_item"), [("note", False), ("question", True)])
+def test_in_a_rush_a_member_sees_their_own_change_at_once(client, crew, read, rush, kind, is_open_item):
     with later(0.1):
-        client.post(reverse("watch:log", args=[crew.room.pk]), {"uid": ids.uuid7(), "text": "Le pont est fermé"})
-        assert "Le pont est fermé" in read(part=1)
+        entry = {"uid": ids.uuid7(), "text": "Le pont est fermé", "kind": kind}
+        response = client.post(reverse("watch:log", args=[crew.room.pk]), entry)
+        items, log = read(part=1).split("next-state")
+    assert entry["text"] in log
+    assert (entry["text"] in items) == (summaries.SAVED_COOKIE in response.cookies) == is_open_item
 
 
 def test_the_signals_that_i_hold_are_not_shared(client, crew, read):

@@ -3,10 +3,12 @@
 import re
 
 import pytest
-from django.test import Client
+from django.test import Client, RequestFactory
 
 from boucle.foundation.guard.rules import CSRF_FAILED
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.running.front.blank_forms import BlankForms
+from boucle.foundation.running.front.bridge import Response
 from boucle.foundation.territories.actions import bump_revision
 from tests import scenes
 from tests.factories import watch
@@ -45,3 +47,15 @@ def test_the_form_is_rendered_again_after_a_change_in_another_language_and_for_a
     assert client.get(url).templates
     client.force_login(crew.mayor)
     assert client.get(url).templates
+
+
+def test_the_servers_copy_gives_a_new_visitor_a_cookie_and_tokens_of_their_own(url, client):
+    page, copies, answer, visitor = client.get(url), BlankForms(), Response(None), Client(enforce_csrf_checks=True)
+    cookies = [("Set-Cookie", each.output(header="")) for each in page.cookies.values()]
+    copies.note(url, page.wsgi_request.META, Response(None, 200, [*page.items(), *cookies]))
+    copies[url].write(RequestFactory().get(url).META, answer)
+    visitor.cookies.load(dict(answer.headers)["Set-Cookie"])
+    tokens, cookie = dict(HIDDEN_FIELD.findall(answer.body.decode())), visitor.cookies["csrftoken"]
+    assert cookie.value != page.cookies["csrftoken"].value and cookie["httponly"] and tokens["key"] not in page.text
+    response = visitor.post(url, {**tokens, **ANSWERS, "text": "La cave est inondée"})
+    assert response.status_code < 400 and CSRF_FAILED not in response.wsgi_request.META

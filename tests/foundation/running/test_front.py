@@ -9,6 +9,7 @@ import pytest
 from django.http import StreamingHttpResponse
 
 from boucle.foundation.core.page_cache import PageCache, cache_control
+from boucle.foundation.lifecycle.views.blank_forms import BLANK_FORM
 from boucle.foundation.running.front import bridge, pools, router
 from tests.roles import read_main
 
@@ -34,6 +35,9 @@ class Site:
         if environ["PATH_INFO"] == "/form/":
             assert self.release.wait(TIMEOUT)
         public = [(cache_control.CACHE_HEADER, "0.0.60"), ("Cache-Control", "public")] * (environ["PATH_INFO"] == "/")
+        if environ["PATH_INFO"] == "/blank/" and self.version == b"first":
+            environ[BLANK_FORM] = '<input type="hidden" name="key" value="">'
+            public = [("Set-Cookie", "csrftoken=a; Path=/")]
         start("200 OK", [("Content-Type", "text/plain"), *public])
         if environ["PATH_INFO"] == "/export/":
             return StreamingHttpResponse(self.count_chunks())
@@ -189,3 +193,20 @@ def test_an_emergency_and_the_staff_get_their_turn_before_a_line_of_forms_ends(s
 
     run(night())
     assert {"/urgent/", "/room/"} < {each["PATH_INFO"] for each in site.seen[:5]} and len(site.seen) == 52
+
+
+def test_a_blank_form_is_served_when_other_pages_are_refused_until_it_is_withdrawn(site, monkeypatch):
+    async def night():
+        await site.request("/blank/")
+        forms = await site.fill_forms()
+        monkeypatch.setattr(router, "MAX_WAITING", 0)
+        first, second, other = [await site.request(path) for path in ("/blank/", "/blank/", "/other/")]
+        assert (first[0], second[0], other[0]) == (200, 200, 503) and first != second
+        monkeypatch.setattr(router, "FORM_RECHECK_SECONDS", 0)
+        site.outdate(0)
+        await site.request("/blank/")
+        site.release.set()
+        await asyncio.gather(*forms, *site.router.checking.values())
+        assert not site.router.blank_forms
+
+    run(night())

@@ -38,7 +38,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
         "urgent_count": count_emergencies(groups),
         "rows": rank_items(groups)[:MAX_ITEMS],
         "picture": reader.get("picture", lambda: _render_picture(ctx), can_lag=True),
-        "state": reader.get("state", lambda: _render_state(room)),
+        "state": reader.get("state", lambda: _render_state(room), version=room.last_line),
         "shown_event": reader.shown_event,
     }
     if "part" in request.GET:

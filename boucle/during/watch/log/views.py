@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
+from boucle.during.watch.enums import EntryKind
 from boucle.during.watch.log import display, exports, listing
 from boucle.during.watch.log.actions.submission import submit_entry
 from boucle.during.watch.log.filters import LogFilter
@@ -23,6 +24,7 @@ from boucle.foundation.core import attachments as core_attachments
 from boucle.foundation.core import clock, csv_writer, downloads, ids
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.live.summaries import KEEPS_SUMMARIES
 
 MAX_SYNC_ENTRIES = 500  # per request
 PRINT_PAGE_SIZE = 1000
@@ -56,12 +58,19 @@ def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
 
     if not form_actions.run_form_action(form, write):
         return _render_log(request, ctx, form)
+    request.META[KEEPS_SUMMARIES] = _is_plain_note(written[0])
     if request.GET.get("back") == "overview" and written[0].is_danger_asked:
         return redirect("watch:line", ctx.room.pk, written[0].number)  # which asks whether somebody is in danger
     if request.GET.get("back") == "overview":
         messages.success(request, _("Saved in the log."))
         return redirect("watch:board", ctx.room.pk)
     return redirect("watch:log", ctx.room.pk)
+
+
+def _is_plain_note(entry: LogEntry) -> bool:
+    """Return whether the entry neither opens nor settles an item."""
+    is_linked = entry.settles_id or entry.signal_id
+    return entry.kind == EntryKind.NOTE and not (entry.priority or entry.is_danger_asked or is_linked)
 
 
 def _serve_cached_page(request: HttpRequest, ctx: RoomContext) -> HttpResponse:

@@ -21,6 +21,7 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 CACHE_SECONDS = 30  # a change in the territory ends it at once, except in a rush
+BLANK_FORM = "boucle.blank_form"  # in the environ: the page, which the server may give to other anonymous visitors
 TOKEN_NAMES = {"csrfmiddlewaretoken", "key", "stamp"}
 TOKEN_FIELD = re.compile(rf'(<input type="hidden" name="({"|".join(TOKEN_NAMES)})" value=")[^"]*')
 
@@ -44,15 +45,15 @@ def cache_blank_form(view: View) -> View:
         home = territories_queries.find_nearest_open(place)
         key = make_template_fragment_key("blank_form", [page_key, get_language(), home.pk])
         if html := _find_page(request, key, home):
-            return HttpResponse(_renew_tokens(html, request))
+            return _share(html, request)
         with rendering:
             if html := _find_page(request, key, home):
-                return HttpResponse(_renew_tokens(html, request))
+                return _share(html, request)
             response = view(request, slug)
             html = response.text if isinstance(response, HttpResponse) and response.status_code == 200 else ""
             # If two visitors got the same idempotency key, the second call for help could pass for a repeat.
             if {found[2] for found in TOKEN_FIELD.finditer(html)} == TOKEN_NAMES:
-                _keep_page(key, home, html)
+                request.META[BLANK_FORM] = _keep_page(key, home, html)
             return response
 
     return wrapper
@@ -78,6 +79,11 @@ def _keep_page(key: str, home: Territory, html: str) -> str:
     return html
 
 
-def _renew_tokens(html: str, request: HttpRequest) -> str:
+def _share(html: str, request: HttpRequest) -> HttpResponse:
+    request.META[BLANK_FORM] = html
+    return HttpResponse(renew_tokens(html, request))
+
+
+def renew_tokens(html: str, request: HttpRequest) -> str:
     tokens = {"csrfmiddlewaretoken": get_token(request), "key": str(uuid.uuid4()), "stamp": sign_timestamp()}
     return TOKEN_FIELD.sub(lambda found: found[1] + tokens[found[2]], html)
