@@ -99,7 +99,7 @@ def _register_background_tasks() -> None:
     register_job(
         Job("reports of residents", actions.sync_after_transition, withdrawal_verbs, frozenset({"observation"}))
     )
-    register_periodic(PeriodicTask("ungrouped reports", 1, backlog.group_next_batch))
+    register_periodic(PeriodicTask("ungrouped reports", 1, backlog.group_next_batch, rest_factor=20))
     register_periodic(PeriodicTask("withdrawn reports", MINUTE_SECONDS, actions.finish_withdrawals))
     register_periodic(PeriodicTask("contacts of reports", DAY_SECONDS, retention.update_retention_holds))
     register_periodic(PeriodicTask("forgotten checks", MINUTE_SECONDS, verification_actions.release_expired_claims))
@@ -150,7 +150,9 @@ def _register_alert_sending() -> None:
     from boucle.foundation.sms.events import opt_out_removed
 
     opt_out_removed.connect(dispatch.resume_alerts)
-    register_periodic(PeriodicTask("alert recipients", 3, dispatch.queue_next_chunks, threads=1, is_urgent=True))
+    register_periodic(
+        PeriodicTask("alert recipients", 3, dispatch.queue_next_chunks, threads=1, is_urgent=True, rest_factor=1)
+    )
     register_periodic(
         PeriodicTask("alert notifications", 3, push.send_due_pushes, threads=1, next_in=queries.seconds_until_next_push)
     )

@@ -9,6 +9,7 @@ from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.models.signals import post_save
 
 MAX_PARAMETERS = 30_000  # under the limits of SQLite and PostgreSQL
+ROWS_PER_INSERT = 250
 # Maps a Python type to the field types that accept it without conversion.
 PLAIN_TYPES: dict[type, type | tuple[type, ...]] = {
     str: (models.CharField, models.TextField),
@@ -60,8 +61,13 @@ def insert_rows(model: type[models.Model], columns: Sequence[str], rows: Sequenc
             with cursor.copy(f"COPY {target} FROM STDIN") as copy:
                 for row in rows:
                     copy.write_row(row)
-        else:
-            cursor.executemany(f"INSERT INTO {target} VALUES ({', '.join(['%s'] * len(columns))})", rows)
+            return
+        # `executemany` would wait for the GIL after each row, while it holds the write lock.
+        placeholders = f"({', '.join(['%s'] * len(columns))})"
+        for start in range(0, len(rows), ROWS_PER_INSERT):
+            chunk = rows[start : start + ROWS_PER_INSERT]
+            values = [value for row in chunk for value in row]
+            cursor.execute(f"INSERT INTO {target} VALUES {', '.join([placeholders] * len(chunk))}", values)
 
 
 def bulk_update(rows: Sequence[models.Model], names: Sequence[str]) -> None:

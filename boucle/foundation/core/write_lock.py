@@ -4,6 +4,7 @@ SQLite allows one writer at a time and has no queue. By default, a blocked conne
 up to 0.1 s, so newer connections get the lock first. A worker that never paused would also block all other writers.
 """
 
+import sys
 import time
 from collections.abc import Callable
 from typing import Any
@@ -63,6 +64,7 @@ class WritePauses:
 
 
 def enable_write_pauses() -> None:
+    sys.setswitchinterval(0.001)  # by default, a thread that holds the write lock waits 5 ms after each statement
     connection_created.connect(_install_wrapper, dispatch_uid="write pauses")
 
 

@@ -111,6 +111,8 @@ class PeriodicTask:
     is_urgent: bool = False  # it runs before the other tasks, or its dedicated threads rest less on a busy site
     # True if it deletes, archives or closes by date; it is then skipped after a clock jump.
     is_irreversible: bool = False
+    # For a poll whose work can wait: after working, it rests this many times as long, and so longer on a busy machine.
+    rest_factor: float = 0
 
 
 @dataclass(frozen=True)

@@ -7,6 +7,7 @@ import orjson
 from django.db import connection, transaction
 from django.db.models import F
 
+from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock
 from boucle.foundation.live.models import Event
 
@@ -23,7 +24,7 @@ def broadcast(channel: str, **data: Any) -> int:
     with connection.cursor() as cursor:
         cursor.execute(NEXT_NUMBER_SQL, [channel])
         channel_id, number = cursor.fetchone()
-    Event.objects.create(channel_id=channel_id, number=number, text=orjson.dumps(data).decode(), at=clock.now())
+    core_actions.insert(Event(channel_id=channel_id, number=number, text=orjson.dumps(data).decode(), at=clock.now()))
     return int(number)
 
 

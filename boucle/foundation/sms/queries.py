@@ -6,9 +6,10 @@ from decimal import Decimal
 from typing import cast
 
 from django.conf import settings
+from django.db import connection
 from django.db.models import Count, Min, QuerySet
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, fast_select
 from boucle.foundation.sms import backends
 from boucle.foundation.sms.backends.base import GatewayError
 from boucle.foundation.sms.enums import ErrorType, Priority, Status
@@ -91,7 +92,7 @@ def get_webhook_error() -> GatewayError | None:
 
 
 def get_gateway_state() -> GatewayState:
-    return GatewayState.objects.first() or GatewayState(pk=1)
+    return fast_select.get_by_unique_field(GatewayState, "id", 1) or GatewayState(pk=1)
 
 
 def get_usage(state: GatewayState | None = None) -> Usage:
@@ -129,6 +130,13 @@ def select_queued() -> QuerySet[OutgoingSms]:
 
 def select_due() -> QuerySet[OutgoingSms]:
     return select_queued().filter(next_at__lte=clock.now(), expires_at__gt=clock.now())
+
+
+def list_due(limit: int) -> list[OutgoingSms]:
+    """Return the first rows of `select_due`. The sender asks several times a second, partly under the write lock."""
+    now = connection.ops.adapt_datetimefield_value(clock.now())
+    condition = "WHERE next_at IS NOT NULL AND next_at <= %s AND expires_at > %s ORDER BY priority, id LIMIT %s"
+    return fast_select.select(OutgoingSms, condition, now, now, limit)
 
 
 def seconds_until_next_send() -> float:

@@ -13,7 +13,7 @@ from django.urls import reverse
 from boucle.during.watch.enums import Urgency
 from boucle.during.watch.models import Message, Signal, SimilarityKey
 from boucle.during.watch.signals import queue
-from boucle.during.watch.signals.actions import backlog, source_counts, triage
+from boucle.during.watch.signals.actions import backlog, ingest, source_counts, triage
 from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
 from boucle.foundation.running.actions import scheduler
 from boucle.standby.journals import changes
@@ -68,6 +68,19 @@ def test_an_emergency_does_not_wait_for_the_worker(crew: Crew) -> None:
     send(crew, in_danger="yes")
     first = queue.list_first_signals(crew.room)[0]
     assert (first.title, first.urgency, first.ungrouped_since) == (BRIDGE, Urgency.HIGH, None)
+
+
+@pytest.mark.parametrize(("is_erased", "counts"), [(False, [2]), (True, [0, 1])])
+def test_an_emergency_checks_its_match_again_under_the_lock(
+    crew: Crew, monkeypatch: pytest.MonkeyPatch, is_erased: bool, counts: list[int]
+) -> None:
+    link, prepare = find_link(send(crew, address="3 rue du Lac")), ingest.prepare_message
+    backlog.group_next_batch()
+    if is_erased:
+        monkeypatch.setattr(ingest, "prepare_message", lambda **args: (prepare(**args), read(f"{link}erase/", go=1))[0])
+    send(crew, address="3 rue du Lac", in_danger="yes")
+    assert list(Signal.objects.order_by("pk").values_list("messages_count", flat=True)) == counts
+    assert Signal.objects.get(queue.OPEN, queue.URGENT).title == BRIDGE
 
 
 def test_the_form_never_reads_earlier_reports(crew: Crew) -> None:

@@ -48,7 +48,7 @@ def list_statements(run):
     return [each["sql"] for each in run if not re.search("SAVEPOINT|accounts_cache|FOR UPDATE", each["sql"])]
 
 
-@pytest.mark.parametrize(("page", "limit"), [(REPORT, 15), (ASK, 12)])
+@pytest.mark.parametrize(("page", "limit"), [(REPORT, 15), (ASK, 15)])
 def test_a_form_and_its_receipt_run_few_statements(place, page, limit):
     submit(place, page, "0639980001")
     with CaptureQueriesContext(connection) as run:

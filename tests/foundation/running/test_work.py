@@ -6,6 +6,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from datetime import timedelta
+from types import SimpleNamespace
 
 import pytest
 from django.core.management import call_command
@@ -61,6 +62,20 @@ def test_a_poll_that_is_not_due_wakes_the_worker_only_after_a_change(monkeypatch
     monkeypatch.setattr(wakeup, "get_data_version", lambda: (0, 2))
     scheduler.run_cycle()
     assert scheduler.compute_sleep() <= 5
+
+
+@pytest.mark.parametrize(("took", "rest"), [(0.5, 2), (60, scheduler.MAX_TASK_REST_SECONDS)])
+def test_work_that_can_wait_rests_in_proportion(monkeypatch: pytest.MonkeyPatch, took: float, rest: float) -> None:
+    spent: list[float] = []
+    task = registry.PeriodicTask("bells", 1, lambda: spent.append(took) or 1, rest_factor=4)
+    monkeypatch.setattr(scheduler, "time", SimpleNamespace(monotonic=lambda: sum(spent), sleep=spent.append))
+    monkeypatch.setattr(registry, "PERIODIC_TASKS", {task.name: task})
+    monkeypatch.setattr(scheduler, "pending_polls", set())
+    monkeypatch.setattr(scheduler, "not_before", {})
+    scheduler.run_cycle()
+    assert scheduler.compute_sleep() == rest
+    scheduler.run_threaded_task(task)
+    assert spent == [took, took, rest]
 
 
 def test_urls_are_loaded_before_a_transaction_needs_them() -> None:

@@ -116,7 +116,7 @@ def _format_need_status(need: Need) -> str:
         return pgettext("need", "to review")
     if need.stage != Stage.GOING and need.due_at <= clock.now() + DEADLINE_WARNING:
         return pgettext("need", "due soon")
-    return need.get_stage_display()
+    return str(Stage(need.stage).label)  # `get_stage_display` translates every choice
 
 
 def _build_need_item(need: Need, **fields: Any) -> OpenItem:

@@ -33,12 +33,12 @@ def load_candidates(room: Room, all_features: Iterable[TextFeatures]) -> groupin
     indexed = room.signals.filter(merged_into=None, ungrouped_since=None)
     signals = grouping.SignalIndex(indexed.count(), frequencies, postings)
     likely = {signal for features in all_features for signal in signals.list_candidates(features)}
-    _load_members(signals, likely)
+    load_members(signals, likely)
     signals.denied = set(room.signals.filter(pk__in=likely, rung=VerificationLevel.DENIED).values_list("pk", flat=True))
     return signals
 
 
-def _load_members(signals: grouping.SignalIndex, signal_ids: Collection[int]) -> None:
+def load_members(signals: grouping.SignalIndex, signal_ids: Collection[int]) -> None:
     rows = (
         Message.objects.filter(signal__in=signal_ids, copies=None)
         .annotate(rank=Window(RowNumber(), partition_by=F("signal"), order_by="id"))

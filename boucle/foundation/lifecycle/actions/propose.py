@@ -53,6 +53,7 @@ def propose(
     situation: Situation | None = None,
     contact: ContactDetails | None = None,
     on_created: Callback | None = None,
+    prepare: Callable[[Contribution], Callback] | None = None,
     **options: Unpack[ProposalOptions],
 ) -> ProposalResult:
     """Create a contribution with its first revision and transition, and assign it to moderators.
@@ -61,7 +62,8 @@ def propose(
     closed.
 
     `on_created` runs in the transaction that inserts the contribution. Prefer it to an enclosing transaction, which
-    would hold SQLite's write lock during the preparation too.
+    would hold SQLite's write lock during the preparation too. If it has slow preparation of its own, pass `prepare`
+    instead: it gets the unsaved contribution before the transaction, and returns `on_created`.
     """
     replay = _find_replay(options.get("form_key"))
     if replay is not None:
@@ -81,6 +83,7 @@ def propose(
     )
     lifecycle_content.set_shared_fields(contribution, content)
     routing.set_first_assignee(contribution)
+    on_created = prepare(contribution) if prepare else on_created
     result = ProposalResult(contribution, secret, True)
     return _insert_with_retry(result, lambda: _insert_contribution(contribution, content, contact, by), on_created)
 

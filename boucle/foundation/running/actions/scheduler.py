@@ -24,6 +24,7 @@ POLL_THRESHOLD_SECONDS = 30
 # Polls that run at least this often do work that a user is waiting for, so the worker wakes up on time for them.
 INTERACTIVE_SECONDS = 5
 RETRY_DELAY_SECONDS = 600
+MAX_TASK_REST_SECONDS = 3.0
 
 not_before: dict[str, float] = {}  # poll name → next allowed run, in monotonic time
 pending_polls: set[str] = set()  # polls that found work or were woken too early by a change
@@ -62,10 +63,13 @@ def _run_due_tasks(tasks: Iterable[registry.PeriodicTask], *, has_changed: bool)
             # Otherwise the worker would loop without sleeping until the clock is confirmed.
             pending_polls.discard(periodic.name)
             continue
+        started = time.monotonic()
         if _claim_if_due(periodic, heartbeats.get(periodic.name), has_changed=has_changed) and run_task(periodic):
             done += 1
             if periodic.seconds < POLL_THRESHOLD_SECONDS:
                 pending_polls.add(periodic.name)
+                rested_at = time.monotonic() + _compute_rest(periodic, started)
+                not_before[periodic.name] = max(not_before[periodic.name], rested_at)
     return done
 
 
@@ -74,7 +78,15 @@ def run_threaded_task(periodic: registry.PeriodicTask) -> int:
         last = Heartbeat.objects.filter(name=periodic.name).values_list("at", flat=True).first()
         if not _claim_run(periodic.name, timedelta(seconds=periodic.seconds), last):
             return 0
-    return run_task(periodic)
+    started = time.monotonic()
+    done = run_task(periodic)
+    if done and periodic.rest_factor:
+        time.sleep(_compute_rest(periodic, started))
+    return done
+
+
+def _compute_rest(periodic: registry.PeriodicTask, started: float) -> float:
+    return min(MAX_TASK_REST_SECONDS, periodic.rest_factor * (time.monotonic() - started))
 
 
 def _claim_if_due(periodic: registry.PeriodicTask, last: datetime | None, *, has_changed: bool) -> bool:

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from django.db import connection, transaction
 from django.db.models import QuerySet
 
-from boucle.foundation.core import clock, sms, wakeup
+from boucle.foundation.core import clock, fast_select, sms, wakeup
 from boucle.foundation.sms import backends, events, links, queries
 from boucle.foundation.sms.enums import ErrorType, Priority, Status
 from boucle.foundation.sms.models import IncomingSms, OptOut, OutgoingSms
@@ -44,9 +44,7 @@ def enqueue_many(
     the number's owner asked for.
     """
     text, now = prepare_text(text, territory), clock.now()
-    opted_out = (
-        set() if ignores_opt_out else set(OptOut.objects.filter(number__in=numbers).values_list("number", flat=True))
-    )
+    opted_out = set() if ignores_opt_out or not numbers else _find_opted_out(numbers)
     shared = {
         "batch": batch,
         "segments": sms.measure_message(text).texts,
@@ -64,6 +62,11 @@ def replace_text(*, messages: QuerySet[OutgoingSms], text: str, territory: Terri
     """Change the text of these messages, unless they will not be sent again."""
     text = prepare_text(text, territory)
     messages.exclude(text="").update(text=text, segments=sms.measure_message(text).texts)
+
+
+def _find_opted_out(numbers: Collection[str]) -> set[str]:
+    condition = f"WHERE number IN ({', '.join(['%s'] * len(numbers))})"
+    return {each.number for each in fast_select.select(OptOut, condition, *numbers)}
 
 
 def _insert_copies(template: OutgoingSms, numbers: Collection[str]) -> None:

@@ -3,11 +3,10 @@
 from collections.abc import Iterable
 from datetime import timedelta
 
-from django.db import transaction
-from django.db.models import F
+from django.db import connection, transaction
 
 from boucle.foundation.core import actions as core_actions
-from boucle.foundation.core import clock, wakeup
+from boucle.foundation.core import clock, fast_select, wakeup
 from boucle.foundation.sms import backends, events, queries
 from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.backends.base import GatewayError
@@ -34,7 +33,9 @@ Outcome = tuple[OutgoingSms, str | GatewayError]  # the gateway's id, or why it 
 
 
 def lock_gateway_state() -> GatewayState:
-    state, _created = GatewayState.objects.select_for_update().get_or_create(pk=1)
+    lock = "FOR UPDATE" if connection.features.has_select_for_update else ""
+    found = fast_select.select(GatewayState, f"WHERE id = 1 {lock}")
+    state = found[0] if found else GatewayState.objects.select_for_update().get_or_create(pk=1)[0]
     if state.day != clock.today():
         state.day, state.segments_used, state.is_limit_lifted = clock.today(), 0, False
     return state
@@ -42,7 +43,7 @@ def lock_gateway_state() -> GatewayState:
 
 def can_send_now() -> bool:
     """Return whether a message can be sent now. It only reads, so an idle worker never takes SQLite's write lock."""
-    first = queries.select_due().first()
+    first = next(iter(queries.list_due(1)), None)
     if first is None:
         return False
     state = queries.get_gateway_state()
@@ -56,30 +57,29 @@ def _fits_limit(message: OutgoingSms, state: GatewayState) -> bool:
     return message.priority == Priority.CALL_OUT or message.segments <= queries.get_usage(state).remaining
 
 
-@transaction.atomic
+@transaction.atomic(savepoint=False)
 def claim_messages(limit: int, *, only: OutgoingSms | None = None) -> list[OutgoingSms]:
     """Return up to `limit` due messages for this worker to send, and count them against the daily limit.
 
     Their next attempt is postponed, so that no other worker takes them meanwhile.
     """
     state, claimed = lock_gateway_state(), []
-    due = queries.select_due().filter(pk=only.pk) if only else queries.select_due()
-    for message in due[: 1 if state.error else limit]:  # if the gateway is failing, try only one message
+    limit = 1 if state.error else limit  # if the gateway is failing, try only one message
+    for message in queries.select_due().filter(pk=only.pk) if only else queries.list_due(limit):
         if not _fits_limit(message, state):
             break
         state.segments_used += message.segments
         claimed.append(message)
-    state.save(update_fields=["day", "segments_used", "is_limit_lifted"])
-    rows = OutgoingSms.objects.filter(pk__in=[message.pk for message in claimed])
-    rows.update(next_at=clock.now() + CLAIM_DURATION, attempts=F("attempts") + 1)
+    core_actions.bulk_update([state], ["day", "segments_used", "is_limit_lifted"])
+    until = connection.ops.adapt_datetimefield_value(clock.now() + CLAIM_DURATION)
+    _update_messages(claimed, "next_at = %s, attempts = attempts + 1", until)
     return claimed
 
 
-@transaction.atomic
+@transaction.atomic(savepoint=False)
 def record_outcomes(outcomes: Iterable[Outcome]) -> None:
     state, accepted = lock_gateway_state(), []
     before = vars(state).copy()
-    cleared = {} if backends.get_capabilities().late_errors else {"text": ""}
     for message, result in outcomes:
         if isinstance(result, GatewayError):
             _record_failure(message, result, state)
@@ -88,13 +88,34 @@ def record_outcomes(outcomes: Iterable[Outcome]) -> None:
             state.error, state.detail, state.error_since = "", "", None
         message.gateway_id = result[:64]
         accepted.append(message)
-    core_actions.bulk_update(accepted, ["gateway_id"])
-    sent = OutgoingSms.objects.filter(pk__in=[message.pk for message in accepted])
-    sent.update(sent_at=clock.now(), next_at=None, **cleared)
-    # The delivery receipt may have arrived first. Keep its status.
-    sent.exclude(status=Status.DELIVERED).exclude(error=ErrorType.RECIPIENT).update(status=Status.SENT, error="")
+    _mark_sent(accepted)
     if vars(state) != before:
         state.save()
+
+
+def _mark_sent(messages: list[OutgoingSms]) -> None:
+    # The delivery receipt may have arrived first. Keep its status.
+    has_receipt = f"status = '{Status.DELIVERED}' OR error = '{ErrorType.RECIPIENT}'"
+    assignments = [
+        "gateway_id = given.column2, sent_at = %s, next_at = NULL",
+        f"status = CASE WHEN {has_receipt} THEN status ELSE '{Status.SENT}' END",
+        f"error = CASE WHEN {has_receipt} THEN error ELSE '' END",
+    ]
+    if not backends.get_capabilities().late_errors:
+        assignments.append("text = ''")
+    _update_messages(messages, ", ".join(assignments), connection.ops.adapt_datetimefield_value(clock.now()))
+
+
+def _update_messages(messages: list[OutgoingSms], assignments: str, *parameters: str | None) -> None:
+    """Update messages in one statement, since forms wait meanwhile. `given.column2` is each one's `gateway_id`."""
+    if not messages:
+        return
+    table, rows = OutgoingSms._meta.db_table, ", ".join(["(%s, %s)"] * len(messages))
+    with connection.cursor() as cursor:
+        cursor.execute(
+            f"UPDATE {table} SET {assignments} FROM (VALUES {rows}) AS given WHERE id = given.column1",
+            [*parameters, *(value for each in messages for value in (each.pk, each.gateway_id))],
+        )
 
 
 def _record_failure(message: OutgoingSms, error: GatewayError, state: GatewayState) -> None:

@@ -1,4 +1,4 @@
-"""Group the reports that `ingest.store_message` left as signals of their own.
+"""Group the reports that `ingest.prepare_message` left as signals of their own.
 
 Matches are searched before the room is locked, and checked again under the lock.
 """
@@ -19,7 +19,7 @@ from boucle.foundation.core import actions as core_actions
 from boucle.foundation.live import actions as live_actions
 
 BATCH_SIZE = 100  # reports a run, which bounds the CPU taken from the web processes
-TRANSACTION_SIZE = 25  # reports, which bounds how long forms wait for the lock
+TRANSACTION_SIZE = 50  # reports, which bounds how long forms wait for the lock
 # A signal on which somebody has acted stays as they left it.
 UNTOUCHED = (
     queue.OPEN

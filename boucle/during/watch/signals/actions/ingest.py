@@ -1,9 +1,10 @@
 """Classify and geocode incoming messages, and group them into signals (one signal per reported event)."""
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
+from functools import partial
 
 from django.db import connection, transaction
 from django.utils.crypto import salted_hmac
@@ -21,7 +22,7 @@ from boucle.during.watch.signals.engine.tokenizer import TextFeatures
 from boucle.during.watch.verification import actions as verification_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
-from boucle.foundation.core import clock, phones
+from boucle.foundation.core import clock, fast_select, phones
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -82,26 +83,29 @@ def ingest_messages(*, room: Room, drafts: Sequence[MessageDraft]) -> list[Messa
     return received
 
 
-def store_message(*, room: Room, draft: MessageDraft, classification: classifier.Classification) -> Message:
-    """Save a new message as a signal of its own, which staff see at once and `backlog` later locates and groups.
+def prepare_message(
+    *, room: Room, draft: MessageDraft, classification: classifier.Classification
+) -> Callable[[], object]:
+    """Return a function that saves a new message, to call inside a transaction. The draft must be already cleaned.
 
-    An emergency is grouped at once, since it may overturn a public denial. Call this inside a transaction, with a text
-    and a place that are already cleaned.
+    The message becomes a signal of its own, which staff see at once and `backlog` later locates and groups. An
+    emergency is compared at once, since it may overturn a public denial.
     """
+    now, emergency = clock.now(), None
     if draft.is_urgent or classification.urgency == Urgency.HIGH:
-        return _save_batch(room, [analyse_draft(room, draft, draft.text, classification)])[0]
-    if connection.features.has_select_for_update:  # so that message ids follow the order of commits
-        actions.lock_room(room)
-    now = clock.now()
+        emergency = analyse_draft(room, draft, draft.text, classification)
+        candidates = similarity_index.load_candidates(room, [emergency.features])
+        if match := candidates.find_match(emergency.features):
+            return partial(_join_signal, room, emergency, candidates, match.signal)
+        draft, classification = emergency.draft, emergency.classification
     signal = _build_signal(room, draft.text, classification, min(draft.said_at or now, now))
-    signal.place, signal.lat, signal.lon = draft.place, draft.lat, draft.lon
-    signal.messages_count, signal.voices, signal.ungrouped_since = 1, 1, now
-    attention.apply_new_information(signal, classification, draft.origin)
-    core_actions.bulk_insert([signal])
-    message = _build_message(room, draft, classification, signal, Placement(signal.pk, None, is_news=True))
-    core_actions.bulk_insert([message])
-    live_actions.broadcast(room.channel, what="signal", id=signal.pk, count=1)
-    return message
+    signal.messages_count = signal.voices = 1
+    if emergency:
+        fill_signal_location(signal, emergency)
+    else:
+        signal.place, signal.lat, signal.lon, signal.ungrouped_since = draft.place, draft.lat, draft.lon, now
+    message = _build_message(room, draft, classification, signal, Placement(-1, None, is_news=True))
+    return partial(_save_alone, message, classification, emergency)
 
 
 def analyse_draft(
@@ -130,6 +134,33 @@ def fill_signal_location(signal: Signal, item: AnalysedDraft) -> None:
         signal.lat, signal.lon = item.place.lat, item.place.lon
 
 
+def _save_alone(message: Message, classification: classifier.Classification, emergency: AnalysedDraft | None) -> None:
+    room, signal = message.room, message.signal
+    _lock(room)
+    message.received_at = clock.now()
+    attention.apply_new_information(signal, classification, message.origin)
+    core_actions.bulk_insert([signal])
+    core_actions.bulk_insert([message])
+    if emergency:
+        indexing.index_signals(room, [(signal, emergency.features)])
+        verification_actions.reopen_denials_of_messages(room, [message])
+    live_actions.broadcast(room.channel, what="signal", id=signal.pk, count=1)
+
+
+def _join_signal(room: Room, item: AnalysedDraft, candidates: SignalIndex, signal_id: int) -> None:
+    """Check the match again, since the signal may have been merged, corrected or emptied before the lock was taken."""
+    _lock(room)
+    candidates.members.clear()
+    similarity_index.load_members(candidates, [signal_id])
+    _create_messages(room, [item], candidates)
+
+
+def _lock(room: Room) -> None:
+    """Lock the room without reloading it, so that message ids follow the order of commits."""
+    if connection.features.has_select_for_update:
+        fast_select.fetch_rows(Room, "WHERE situation_id = %s FOR UPDATE", room.pk)
+
+
 def _analyse_drafts(room: Room, drafts: Sequence[MessageDraft]) -> list[AnalysedDraft]:
     """Classify and geocode the drafts. This is the slowest step, so it runs before the room is locked."""
     texts = [core_text.clean(draft.text)[:4000] or _("Photo with no text") for draft in drafts]
@@ -147,7 +178,8 @@ def _save_batch(room: Room, items: Sequence[AnalysedDraft]) -> list[Message]:
     new = {_get_dedupe_key(item.draft) or index: item for index, item in enumerate(items)}
     new = {name: item for name, item in new.items() if name not in existing}
     if new:
-        existing |= dict(zip(new, _create_messages(locked, list(new.values())), strict=True))
+        candidates = similarity_index.load_candidates(locked, [item.features for item in new.values()])
+        existing |= dict(zip(new, _create_messages(locked, list(new.values()), candidates), strict=True))
     return [existing[_get_dedupe_key(item.draft) or index] for index, item in enumerate(items)]
 
 
@@ -163,8 +195,7 @@ def _load_existing(room: Room, drafts: Iterable[MessageDraft]) -> dict[tuple[str
     return {(message.origin, message.external_id): message for message in candidates}
 
 
-def _create_messages(room: Room, items: list[AnalysedDraft]) -> list[Message]:
-    candidates = similarity_index.load_candidates(room, [item.features for item in items])
+def _create_messages(room: Room, items: list[AnalysedDraft], candidates: SignalIndex) -> list[Message]:
     placements = [_assign_signal(candidates, number, item) for number, item in enumerate(items, 1)]
     signals = _save_signals(room, items, placements)
     messages = Message.objects.bulk_create(
@@ -220,8 +251,7 @@ def _save_signals(room: Room, items: list[AnalysedDraft], placements: list[Place
         fill_signal_location(signal, item)
         if placement.is_news:
             attention.apply_new_information(signal, item.classification, item.draft.origin)
-    for signal in existing:  # several times faster than `bulk_update`, which builds a CASE per field
-        signal.save(update_fields=UPDATED_FIELDS)
+    core_actions.bulk_update(existing, UPDATED_FIELDS)
     Signal.objects.bulk_create(signal for number, signal in signals.items() if number < 0)
     return signals
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from datetime import timedelta
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -58,12 +59,15 @@ def submit_observation(
     classification = classifier.classify_with_danger([content["text"]])[0]
     room = actions.get_or_create_room(situation)
 
-    def send_to_room(proposed: lifecycle_actions.ProposalResult) -> None:
+    def prepare(report: Contribution) -> Callable[[lifecycle_actions.ProposalResult], None]:
+        draft = _build_draft(report, situation, contact.phone or contact.email or author, is_urgent)
+        return partial(send_to_room, ingest.prepare_message(room=room, draft=draft, classification=classification))
+
+    def send_to_room(save_message: Callable[[], object], proposed: lifecycle_actions.ProposalResult) -> None:
         _save_photo(proposed.contribution, photo)
         if contact.email:
             messages_actions.send_receipt(contribution=proposed.contribution, path=follow(proposed.secret))
-        draft = _build_draft(proposed.contribution, situation, contact.phone or contact.email or author, is_urgent)
-        ingest.store_message(room=room, draft=draft, classification=classification)
+        save_message()
 
     return lifecycle_actions.propose(
         kind="observation",
@@ -72,7 +76,7 @@ def submit_observation(
         by=rules.Principal(user=user),
         situation=None if situation.is_closed else situation,
         contact=contact,
-        on_created=send_to_room,
+        prepare=prepare,
         form_key=form_key,
     )
 

@@ -33,6 +33,8 @@ from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.enums import ErrorType, Status
 from boucle.foundation.sms.models import MAX_PENDING, OutgoingSms
 
+Group = tuple[str, AlertText, list[Recipient]]  # a channel, a text, and those who get it that way
+
 
 def start_dispatch(alert: PublicAlert) -> None:
     """Start sending an alert, in the transaction that approves it. An exercise's alert is sent to nobody."""
@@ -68,14 +70,14 @@ def queue_next_chunks() -> int:
     for dispatch in dispatches:
         audience = Audience(dispatch.alert)
         subscribers, next_id = load_subscribers(dispatch.last_subscriber_id)
-        recipients = list(filter(audience.includes, subscribers))
+        groups = _group_recipients(audience, list(filter(audience.includes, subscribers)))
         with transaction.atomic():
             unchanged = AlertDispatch.objects.filter(
                 pk=dispatch.pk, last_subscriber_id=dispatch.last_subscriber_id, finished_at=None
             )
             # If no row is updated, another worker took this chunk or the alert was replaced meanwhile.
             if unchanged.update(last_subscriber_id=next_id or 0, finished_at=None if next_id else clock.now()):
-                _queue_recipients(dispatch.alert, audience, recipients)
+                _queue_recipients(dispatch.alert, groups)
     return len(dispatches)
 
 
@@ -90,7 +92,7 @@ def queue_current_alerts(subscriber_id: int) -> None:
         OutgoingSms.objects.filter(
             batch=queries.get_batch(alert.pk), number__in=numbers, error=ErrorType.OPTED_OUT
         ).delete()
-        _queue_recipients(alert, audience, recipients)
+        _queue_recipients(alert, _group_recipients(audience, recipients))
 
 
 def resume_alerts(sender: object, *, number: str, **kwargs: object) -> None:
@@ -100,16 +102,17 @@ def resume_alerts(sender: object, *, number: str, **kwargs: object) -> None:
         queue_current_alerts(pk)
 
 
-def _queue_recipients(alert: PublicAlert, audience: Audience, recipients: list[Recipient]) -> None:
+def _group_recipients(audience: Audience, recipients: list[Recipient]) -> list[Group]:
     prefix = sms_queries.get_reachable_prefix()
     groups: dict[tuple[str, str], list[Recipient]] = defaultdict(list)
     for recipient in recipients:
         groups[get_channel(recipient, prefix), recipient.language].append(recipient)
-    _add_calls(
-        alert, [each for (channel, _), group in groups.items() if channel == AlertChannel.CALL for each in group]
-    )
-    for (channel, language), group in groups.items():
-        text = audience.get_text(language)
+    return [(channel, audience.get_text(language), group) for (channel, language), group in groups.items()]
+
+
+def _queue_recipients(alert: PublicAlert, groups: list[Group]) -> None:
+    _add_calls(alert, [each for channel, _text, group in groups if channel == AlertChannel.CALL for each in group])
+    for channel, text, group in groups:
         if channel == AlertChannel.SMS:
             enqueue.enqueue_many(
                 batch=queries.get_batch(alert.pk),

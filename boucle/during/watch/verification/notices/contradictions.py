@@ -6,6 +6,7 @@ Suspending or reopening a denial tells the public that the rumour is being check
 
 from collections.abc import Collection
 from datetime import timedelta
+from typing import Any
 
 from django.db.models import Q, QuerySet
 
@@ -15,6 +16,7 @@ from boucle.during.watch.models import Message, Notice, PublicAlert, Room, Signa
 from boucle.during.watch.signals import suggestions
 from boucle.during.watch.signals.engine import tokenizer
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import fast_select
 from boucle.foundation.core.text import fold
 from boucle.foundation.situations.models import Situation
 
@@ -87,9 +89,16 @@ def list_zone_denials(zone: Zone) -> dict[Notice, bool]:
 
 def list_message_denials(room: Room, messages: Collection[Message]) -> dict[Notice, bool]:
     """Map each public denial in the room's territory to whether one of the messages resembles it."""
+    if not _find_any_denial():  # this runs under the write lock, and the query below is slow to build
+        return {}
     denials = _select_overlapping(room.situation).filter(is_denial=True, signal__rung=VerificationLevel.DENIED)
     texts = [f"{message.text} {message.place}" for message in messages]
     return {each: any(_count_shared(text, each.said) >= MIN_SHARED_TOKENS for text in texts) for each in denials}
+
+
+@fast_select.cache_values_sql
+def _find_any_denial() -> QuerySet[Any, Any]:
+    return Notice.objects.filter(is_denial=True).order_by().values_list("pk")[:1]
 
 
 def _resembles(denial: Notice, alert: PublicAlert) -> bool:
