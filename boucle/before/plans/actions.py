@@ -115,17 +115,25 @@ def set_regime(*, plan: Plan, user: User, code: str, version: date) -> Regime:
 
 
 @transaction.atomic
-def add_milestone(*, plan: Plan, user: User, type: MilestoneType, on: date, note: str = "") -> Milestone:  # noqa: A002  # the field's name
-    """Add a milestone, unless the same one exists. Raises NotAllowedError for a future date."""
+def add_milestone(
+    *,
+    plan: Plan,
+    user: User,
+    type: MilestoneType,  # noqa: A002  # the field's name
+    on: date,
+    note: str = "",
+    is_confirmed: bool = True,
+) -> Milestone:
+    """Add a milestone, or confirm the same one. Raises NotAllowedError for a future date."""
     rules.check_manage(plan, user)
     if on > clock.today():
         raise NotAllowedError(_("This date is in the future: record it once the step is complete."))
-    row, _new = Milestone.objects.get_or_create(
-        plan=plan,
-        type=MilestoneType(type),
-        on=on,
-        defaults={"note": text.clean_line(note)[:300], "written_at": clock.now(), "written_by": user},
-    )
+    fields = {"is_confirmed": is_confirmed, "written_at": clock.now(), "written_by": user}
+    fields |= {"note": text.clean_line(note)[:300]} if note else {}
+    row, _new = Milestone.objects.get_or_create(plan=plan, type=MilestoneType(type), on=on, defaults=fields)
+    if is_confirmed and not row.is_confirmed:
+        Milestone.objects.filter(pk=row.pk).update(**fields)
+        row.refresh_from_db()
     invalidate_pages(plan)
     return row
 

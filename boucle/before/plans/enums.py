@@ -40,7 +40,7 @@ class EntryVerb(models.TextChoices):
 
 
 class MilestoneType(models.TextChoices):
-    """Events from which legal deadlines are counted."""
+    """Events that fulfil a legal duty, or from which a deadline is counted."""
 
     NOTICE = "notice", _("notice of the duty to draw up the plan")
     ADOPTED = "adopted", _("adopted")
@@ -51,6 +51,16 @@ class MilestoneType(models.TextChoices):
     POSTED = "posted", _("public information posted")
     APPROVED = "approved", _("approved by the governor")
     MET = "met", _("meeting of the safety unit")
+    SENT = "sent", _("sent to the prefect and the intercommunality")
+    COUNCIL = "council", _("presented to the council")
+    SHARED = "shared", _("given to those who have a role")
+    READABLE = "readable", _("made available to the public")
+    DICRIM = "dicrim", _("DICRIM attached to the plan")
+    RESIDENTS = "residents", _("exercise with residents")
+    EVALUATED = "evaluated", _("evaluation of the plan")
+    POSTERS = "posters", _("safety instructions displayed")
+    PORTAL = "portal", _("shared on the national security portal")
+    CALENDAR = "calendar", _("calendar of exercises drawn up")
 
 
 class Stage(models.TextChoices):

@@ -10,7 +10,6 @@ from django.db import transaction
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
-from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
@@ -19,7 +18,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import attachments, clock, page_cache
-from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.core.shortcuts import clean_next_url, or_404
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -215,5 +214,4 @@ def _get_visible_task_or_404(request: HttpRequest, uid: UUID) -> Task:
 
 
 def _get_redirect_url(request: HttpRequest, task: Task, url: str) -> str:
-    is_safe = url_has_allowed_host_and_scheme(url, {request.get_host()}, require_https=request.is_secure())
-    return url if url and is_safe else reverse("tasks:task", args=[task.uid])
+    return clean_next_url(request, url, reverse("tasks:task", args=[task.uid]))

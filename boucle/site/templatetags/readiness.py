@@ -57,12 +57,12 @@ def _describe_plan(place: Territory) -> Figure:
     """Give the legal points of the territory's first plan or, for a group of communes, how many plans it holds."""
     plan = plans_queries.list_territory_plans(place).order_by("pk").first()
     checklists = coverage.list_coverage(plan) if plan else []
-    total = sum(each.total for each in checklists)
+    total = sum(each.total + len(each.duties) for each in checklists)
     if plan is None or not total:
         count = Plan.objects.filter(match_within([place.pk])).count() or int(plan is not None)
         note, tone = ("", "") if count else (_("Write the first one"), "warning")
         return Figure(_("Plans"), count, reverse("plans:kept", args=[place.slug]), note=note, tone=tone)
-    left = total - sum(each.counts.get(Verdict.COVERED, 0) for each in checklists)
+    left = total - sum(each.counts.get(Verdict.COVERED, 0) + each.done_count for each in checklists)
     note = ngettext("%(count)s to complete", "%(count)s to complete", left) % {"count": left} if left else ""
     url, tone = plans_queries.build_law_url(plan), "warning" if left else "success"
     return Figure(_("Legal points of the plan"), total - left, url, f"/ {total}", note, tone)

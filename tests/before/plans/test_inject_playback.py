@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 from django.test import Client
+from django.urls import reverse
 
 from boucle.before.plans.activation import engine
 from boucle.before.plans.activation.actions import injects
@@ -17,6 +18,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import Nature
 from tests.factories import accounts, plans
 from tests.factories import plan_active as plan_active_factories
+from tests.roles import read_main
 
 CHRONOLOGIES = Path(__file__).resolve().parents[4] / "shared" / "data" / "chronologies"
 pytestmark = pytest.mark.django_db
@@ -124,3 +126,44 @@ def test_the_flood_of_the_vesdre_is_played_in_two_hours() -> None:
     assert injects.create_injects(scenario=scenario, user=user, timed_events=timed) == len(timed)
     with pytest.raises(NotAllowedError):
         injects.create_injects(scenario=scenario, user=user, timed_events=[])
+
+
+@pytest.mark.parametrize("route", ["watch:board", "watch:tasks"])
+def test_the_next_inject_is_in_view_and_can_be_played_from_there(client, route):
+    scenario = plan_active_factories.scenario()
+    inject = plan_active_factories.inject(scenario, title="Le pont cède")
+    activation = plan_active_factories.activation(scenario)
+    url = reverse(route, args=[activation.situation_id])
+    client.force_login(plans.manager(scenario.plan))
+    assert "Le pont cède" in client.get(url).text
+    page = client.post(reverse("plans:play", args=[activation.pk, inject.pk]), {"next": url}, follow=True)
+    assert client.get(read_main(page).get("link", "Terminer l’exercice")["href"]).status_code == 200
+
+
+def test_a_player_learns_when_the_next_inject_comes_but_not_what_it_is(client):
+    scenario, player = plan_active_factories.scenario(), accounts.user()
+    plan_active_factories.inject(scenario, title="Le pont cède")
+    activation = plan_active_factories.activation(scenario)
+    activation.situation.tasks.update(owner=player)
+    client.force_login(player)
+    page = client.get(reverse("plans:board", args=[activation.pk]), follow=True).text
+    assert "Événement 1 sur 1" in page and "Le pont cède" not in page
+
+
+def test_the_debrief_opens_with_what_was_late_or_missed(client):
+    scenario = plan_active_factories.scenario()
+    plan_active_factories.inject(scenario, minutes=0, title="Le pont cède")
+    activation = plan_active_factories.activation(scenario, plays_alone=True)
+    injects.play_due_injects()
+    tasks, due_at = activation.situation.tasks, clock.now() + timedelta(hours=1)
+    on_time, late, *missed = plan_active_factories.tasks(activation)
+    tasks.update(due_at=due_at)
+    for task, minutes in ((on_time, -5), (late, 20)):
+        tasks.filter(pk=task.pk).update(standing="done", ended_at=due_at + timedelta(minutes=minutes))
+    client.force_login(plans.manager(scenario.plan))
+    with clock.freeze(due_at + timedelta(hours=1)):
+        page = client.get(reverse("watch:debrief", args=[activation.situation_id]))
+    titles = read_main(page).get("region", "Retards et oublis").names("link")
+    expected = ["Le pont cède", *(each.title for each in missed), late.title]
+    assert all(shown.startswith(title) for shown, title in zip(titles, expected, strict=True))
+    assert on_time.title not in page.context["form"]["expected"].value()

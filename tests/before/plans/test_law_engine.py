@@ -115,23 +115,22 @@ def clock(kind: str = "again", months: int = 6, due_on: date | None = None) -> C
 
 
 @pytest.mark.parametrize(
-    ("verified", "verdict", "lacks"),
+    ("facts", "is_done", "is_due_again"),
     [
-        ([], Verdict.PARTIAL, ["contacts"]),
-        ([TODAY], Verdict.COVERED, []),
-        ([TODAY - 200 * A_DAY], Verdict.LATE, []),
+        ([], False, False),
+        ([("contacts", TODAY)], True, False),
+        ([("contacts", TODAY, False)], False, False),
+        ([("contacts", TODAY - 200 * A_DAY)], False, True),
+        ([("contacts", TODAY - A_DAY), ("revised", TODAY)], False, True),
     ],
 )
-def test_a_point_proven_by_a_date_is_covered_while_that_date_is_valid(
-    verified: list[date], verdict: Verdict, lacks: list[str]
-) -> None:
+def test_a_duty_is_done_only_while_a_confirmed_date_is_valid(facts, is_done, is_due_again) -> None:
     made = checklist()
-    point = Point("a", TEXT, "1", SINCE, proved_by=["contacts"])
+    point = Point("a", TEXT, "1", SINCE, proved_by=["contacts"], renewed_after=["revised"])
     asked = Checklist(made.regime, made.version, [Chapter("one", TEXT, [point])], [clock()])
-    (line,) = engine.evaluate_checklist(
-        asked, [whole()], TODAY, [DatedMilestone("contacts", day) for day in verified]
-    ).lines
-    assert (line.verdict, list(line.missing_milestones)) == (verdict, lacks)
+    [duty] = engine.evaluate_duties(asked, [DatedMilestone(*each) for each in facts], TODAY)
+    assert (duty.is_done, duty.is_due_again) == (is_done, is_due_again)
+    assert not engine.evaluate_checklist(asked, [whole()], TODAY).lines
 
 
 def test_an_empty_section_answers_nothing() -> None:

@@ -41,7 +41,7 @@ def choose_a_list(page: Page, plan: Plan) -> None:
     page.get_by_label("Liste et version").select_option("pgui:2019-07-07")
     page.get_by_role("button", name="Utiliser cette liste").click()
     expect(page.get_by_role("status")).to_contain_text("Le plan répond à la liste PGUI.")
-    expect(page.get_by_text("0 point sur 38 est couvert, 38 manquent")).to_be_visible()
+    expect(page.get_by_text("0 point sur 31 est couvert, 31 manquent")).to_be_visible()
 
 
 def tag_a_section(page: Page) -> None:
@@ -53,7 +53,7 @@ def tag_a_section(page: Page) -> None:
     page.get_by_role("button", name="Enregistrer").click()
     expect(page.get_by_role("status")).to_contain_text("la liste compte cette section")
     expect(
-        page.get_by_text("0 point sur 38 est couvert, 3 en partie, 35 manquent")
+        page.get_by_text("0 point sur 31 est couvert, 3 en partie, 28 manquent")
     ).to_be_visible()  # the directory is still empty
 
 

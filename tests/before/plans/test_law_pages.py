@@ -72,11 +72,11 @@ def test_everybody_reads_what_an_open_plan_covers(plan: Plan) -> None:
     )
     late(plan_law_factories.tagged(plans_factories.section(plan, title="Risques inventés"), "risks-overview"))
     page = read(plan)
-    assert "1 point sur 38 est couvert, 1 en partie, 1 à revoir, 35 manquent" in page
+    assert "1 point sur 31 est couvert, 1 en partie, 1 à revoir, 28 manquent" in page
     assert "Annuaire inventé" in page and "Contacts des services de terrain" in page
     assert "1 sur 9, 1 en partie, 7 manquent" in page and "0 sur 4, 1 à revoir, 3 manquent" in page
     english = read(plan, language="en")
-    assert "1 of 38 points is covered, 1 in part, 1 overdue for review, 35 are missing" in english
+    assert "1 of 31 points is covered, 1 in part, 1 overdue for review, 28 are missing" in english
     assert "Contacts of the services in the field" in english
 
 
@@ -110,7 +110,7 @@ def test_the_public_learns_that_a_draft_exists_and_not_its_title(plan: Plan) -> 
     plan_law_factories.tagged(plans_factories.draft(plan, title="Secret de brouillon"), "contacts-operational")
     page = read(plan)
     assert "Secret de brouillon" not in page and "une section en préparation" in page
-    assert "0 point sur 38 est couvert, 1 en partie, 37 manquent" in page
+    assert "0 point sur 31 est couvert, 1 en partie, 30 manquent" in page
     assert "Secret de brouillon" in read(plan, client_for(plans_factories.manager(plan)))
 
 
@@ -118,7 +118,7 @@ def test_an_archived_section_answers_nothing(plan: Plan) -> None:
     section = plan_law_factories.tagged(plans_factories.section(plan), "contacts-operational")
     by = lifecycle_rules.Principal(user=plans_factories.manager(plan))
     lifecycle_actions.archive(contribution=section.contribution, by=by, reason=Reason.OUTDATED)
-    assert "0 point sur 38 est couvert, 38 manquent" in read(plan)
+    assert "0 point sur 31 est couvert, 31 manquent" in read(plan)
 
 
 def test_an_open_page_is_the_same_for_everybody_and_the_staff_has_its_own(plan: Plan) -> None:
@@ -134,7 +134,7 @@ def test_an_unknown_checklist_is_reported_and_the_others_are_shown(plan: Plan) -
     page = read(plan)
     assert insert_no_break_spaces("Liste légale « psc » inconnue") in page
     assert "La liste PCS n’a pas de version du 1er janvier 2020." in page
-    assert "0 point sur 38 est couvert" in page
+    assert "0 point sur 31 est couvert" in page
     assert "Vérifier les contacts" in page
 
 
@@ -143,7 +143,7 @@ def test_a_plan_stays_on_its_version_and_shows_that_another_is_in_force() -> Non
     page = read(plan)
     assert "Le plan répond à la version du 22 juin 2022. Une autre est en vigueur depuis le 10 décembre 2022." in page
     assert "2 points s’ajoutent" in page and "1 point est reformulé" in page
-    assert "sont couverts" not in page and "0 point sur 35 est couvert" in page
+    assert "sont couverts" not in page and "0 point sur 26 est couvert" in page
     assert plan_url(plan, "law_version", "pcs", NEWEST) not in page
     assert plan_url(plan, "law_version", "pcs", NEWEST) in read(plan, client_for(plans_factories.manager(plan)))
     assert "Une autre est en vigueur" not in read(plan_law_factories.plan_with_checklist(code="pcs", version=NEWEST))
@@ -288,7 +288,7 @@ def test_a_list_is_dropped_and_found_again_with_its_answers(plan: Plan) -> None:
     assert not Regime.objects.exists() and Point.objects.count() == 1
     assert coverage.list_coverage(Plan.objects.get()) == []
     plan_law_factories.plan_with_checklist(Plan.objects.get())
-    assert "1 point sur 38 est couvert" in read(plan)
+    assert "1 point sur 31 est couvert" in read(plan)
 
 
 # dates
@@ -334,30 +334,28 @@ def test_a_section_is_tagged_and_the_count_moves(plan: Plan) -> None:
     section = plans_factories.section(plan, content="directory")
     client = client_for(plans_factories.manager(plan))
     form = client.get(points_url(section))
-    assert form.content.decode().count("<details open>") == 2  # chapters that a directory usually answers
+    assert form.content.decode().count("<details open>") == 1  # the chapter that a directory usually answers
     client.post(points_url(section), {"pgui-contacts-operational": "whole", "pgui-risks-overview": "part"})
     assert list(section.points.values_list("code", "is_partial")) == [
         ("contacts-operational", False),
         ("risks-overview", True),
     ]
-    assert "0 point sur 38 est couvert, 2 en partie, 36 manquent" in read(plan)  # its list is empty
+    assert "0 point sur 31 est couvert, 2 en partie, 29 manquent" in read(plan)  # its list is empty
     plan_entries.entry(section)
-    assert "2 points sur 38 sont couverts, 1 en partie, 35 manquent" in read(plan)  # one of them without a tag
+    assert "2 points sur 31 sont couverts, 1 en partie, 28 manquent" in read(plan)  # one of them without a tag
     client.post(points_url(section), {"pgui-contacts-operational": ""})
     assert not section.points.exists()
 
 
-def test_what_is_empty_or_was_never_dated_is_not_covered_whatever_was_ticked() -> None:
+def test_what_is_empty_is_not_covered_whatever_was_ticked() -> None:
     plan = plan_law_factories.plan_with_checklist()
     empty = plan_law_factories.tagged(plans_factories.section(plan, text=""), "discipline-d3")
     plan_law_factories.tagged(plans_factories.section(plan), "living-exercise", "discipline-d4")
-    assert "1 point sur 38 est couvert, 1 en partie, 36 manquent" in read(plan)
-    plan_law_factories.fact(plan, MilestoneType.EXERCISED, clock.today())
-    assert "2 points sur 38 sont couverts, 36 manquent" in read(plan)
+    assert "2 points sur 31 sont couverts, 29 manquent" in read(plan)
     sections_actions.add_measure(
         section=empty, user=plans_factories.manager(plan), title="Tenir le carrefour", role="Police"
     )
-    assert "3 points sur 38 sont couverts, 35 manquent" in read(plan)
+    assert "3 points sur 31 sont couverts, 28 manquent" in read(plan)
 
 
 def test_points_of_another_version_are_not_lost() -> None:
@@ -443,7 +441,7 @@ def test_the_pages_of_a_plan_and_of_a_section_may_include_what_is_covered(
     with django_assert_num_queries(3):
         of_plan = render_to_string("plans/law/covered.html", {"plan": plan})
     assert (
-        "1 point sur 38 est couvert, 1 en partie, 36 manquent" in of_plan
+        "1 point sur 31 est couvert, 1 en partie, 29 manquent" in of_plan
         and "Obligations légales couvertes" not in of_plan
     )
     with django_assert_num_queries(3):

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.after.lessons.debrief import actions, exports, queries, report
+from boucle.after.lessons.debrief import actions, exports, queries, report, shortfalls
 from boucle.before.plans.activation.actions import debriefs
 from boucle.before.plans.activation.forms import DebriefForm
 from boucle.before.plans.activation.views.activations import build_debrief_context
@@ -26,7 +26,7 @@ from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.models import Situation
 
-MAX_INITIAL_LENGTH = 4000
+MAX_SHORTFALLS = 6
 RENDERERS = {
     "pdf": (exports.render_pdf, "application/pdf"),
     "odt": (exports.render_odt, "application/vnd.oasis.opendocument.text"),
@@ -49,7 +49,8 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     ctx = get_room_context(request, number)
     situation, debrief = ctx.room.situation, queries.find_debrief(ctx.room.situation)
     activation = Activation.objects.filter(situation=situation).select_related("scenario__plan", "situation").first()
-    initial = _build_initial(activation)
+    missed = shortfalls.list_shortfalls(ctx.room)
+    initial = _build_initial(missed)
     form = DebriefForm(form_actions.get_post_data(request), debrief=debrief, initial=initial)
     if request.method == "POST":
         accounts_rules.check_coordinate(ctx.user, situation.territory_id)
@@ -63,6 +64,8 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
         **build_delay_context(ctx.room),
         **_build_lesson_context(situation, debrief),
         "form": form,
+        "shortfalls": missed if "all" in request.GET else missed[:MAX_SHORTFALLS],
+        "shortfall_count": len(missed),
         "reports": SituationReport.objects.filter(room=ctx.room).exclude(signed_at=None).order_by("number"),
         "can_debrief": accounts_rules.can_coordinate(ctx.user, situation.territory_id),
         "open_count": situation.tasks.open().count(),
@@ -70,14 +73,13 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     return render_room(request, ctx, "lessons/debrief/debrief.html", context, status=form_actions.get_form_status(form))
 
 
-def _build_initial(activation: Activation | None) -> dict[str, str]:
-    """Prefill the debrief's "What was expected?" answer with the plan's tasks, unless the list is too long.
+def _build_initial(missed: list[shortfalls.Shortfall]) -> dict[str, str]:
+    """Prefill the debrief with the plan's tasks that went worst.
 
     The crisis log and the situation reports are never used, because a debrief may be published.
     """
-    tasks = activation.situation.tasks.filter(origin__kind="section").order_by("id") if activation else ()
-    expected = "\n".join(f"- {task.title} ({task.role})" for task in tasks)
-    return {"expected": expected} if len(expected) <= MAX_INITIAL_LENGTH else {}
+    worst = [each for each in missed if each.is_from_plan][:MAX_SHORTFALLS]
+    return {"expected": "\n".join(f"- {each.title} ({each.role})" for each in worst)}
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

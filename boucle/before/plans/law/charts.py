@@ -6,7 +6,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from boucle.before.plans.law import checklists
-from boucle.before.plans.law.engine import Coverage, EvaluatedChapter, Verdict, WaffleChart, WaffleRow
+from boucle.before.plans.law.engine import Coverage, Duty, EvaluatedChapter, Verdict, WaffleChart, WaffleRow
 from boucle.before.plans.law.regimes import Checklist
 from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine.figure import Figure, Table
@@ -75,6 +75,15 @@ def get_verdict_labels() -> dict[Verdict, str]:
         Verdict.UNREVIEWED: pgettext("point of the law", "awaiting review"),
         Verdict.MISSING: pgettext("point of the law", "missing"),
     }
+
+
+def format_duty_status(duty: Duty) -> str:
+    if duty.proposed_on:
+        return _("%(day)s, to be confirmed") % {"day": formatting.format_date(duty.proposed_on)}
+    if duty.done_on is None:
+        return pgettext("duty", "to do")
+    message = _("to do again (last done on %(day)s)") if duty.is_due_again else _("done on %(day)s")
+    return message % {"day": formatting.format_date(duty.done_on)}
 
 
 def _build_coverage_table(checklist: Checklist, coverage: Coverage) -> Table:

@@ -1,4 +1,4 @@
-"""Compute which legal requirements a plan's sections cover, in three queries."""
+"""Compute which legal requirements a plan's sections cover and which duties are done, in three queries."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -8,10 +8,11 @@ from typing import Any
 
 from django.db.models import BooleanField, Case, Exists, F, OuterRef, Value, When
 from django.db.models.expressions import Combinable
+from django.utils.translation import gettext as _
 
 from boucle.before.plans import queries
 from boucle.before.plans.entries import types
-from boucle.before.plans.enums import Content, MilestoneType
+from boucle.before.plans.enums import Content
 from boucle.before.plans.law import charts, checklists, engine, regimes
 from boucle.before.plans.law.engine import Answer, Coverage, DatedMilestone, Verdict
 from boucle.before.plans.law.regimes import ChecklistDiff, Version
@@ -47,7 +48,6 @@ class CoveredPoint:
     verdict: Verdict
     sections: Sequence[CoveringSection]
     discipline: str
-    missing_milestones: str  # labels of the milestones still to record
 
 
 @dataclass(frozen=True)
@@ -79,6 +79,15 @@ class ChecklistCoverage:
     figure: Figure | None = None
     counts: dict[Verdict, int] = field(default_factory=dict)
     chapters: Sequence[CoveredChapter] = ()
+    duties: Sequence[engine.Duty] = ()
+
+    @property
+    def done_count(self) -> int:
+        return sum(duty.is_done for duty in self.duties)
+
+    @property
+    def duties_headline(self) -> str:
+        return _("Duties done: %(n)s of %(all)s") % {"n": self.done_count, "all": len(self.duties)}
 
     @property
     def short(self) -> str:
@@ -100,7 +109,9 @@ def list_coverage(plan: Plan) -> list[ChecklistCoverage]:
     given: defaultdict[str, list[Answer]] = defaultdict(list)
     for (regime, code, _pk), (section, is_partial) in _list_claims(plan, chosen).items():
         given[regime].append(_build_answer(code, section, is_partial=is_partial))
-    facts = [DatedMilestone(milestone.type, milestone.on) for milestone in plan.milestones.all()]
+    facts = [
+        DatedMilestone(milestone.type, milestone.on, milestone.is_confirmed) for milestone in plan.milestones.all()
+    ]
     return [_compute_coverage(regime, given[regime.code], facts) for regime in chosen]
 
 
@@ -177,13 +188,13 @@ def _build_answer(code: str, section: Any, *, is_partial: bool) -> Answer:
     return Answer(code, cited, is_whole and section.is_approved, due_on, is_empty, section.is_unreviewed_model)
 
 
-def _compute_coverage(chosen: Regime, answers: Iterable[Answer], facts: Iterable[DatedMilestone]) -> ChecklistCoverage:
+def _compute_coverage(chosen: Regime, answers: Iterable[Answer], facts: Sequence[DatedMilestone]) -> ChecklistCoverage:
     checklist = checklists.find_checklist(chosen.code, chosen.version)
     if checklist is None:
         return ChecklistCoverage(
             chosen.code, chosen.version, checklists.get_checklist_error(chosen.code, chosen.version)
         )
-    coverage = engine.evaluate_checklist(checklist, answers, clock.today(), facts)
+    coverage = engine.evaluate_checklist(checklist, answers, clock.today())
     newer = checklists.find_newer_version(checklist.regime, chosen.version)
     return ChecklistCoverage(
         code=chosen.code,
@@ -195,6 +206,7 @@ def _compute_coverage(chosen: Regime, answers: Iterable[Answer], facts: Iterable
         figure=charts.build_coverage_chart(checklist, coverage),
         counts=dict(coverage.counts),
         chapters=_list_chapters(coverage),
+        duties=engine.evaluate_duties(checklist, facts, clock.today()),
     )
 
 
@@ -219,7 +231,6 @@ def _build_covered_point(line: engine.EvaluatedPoint) -> CoveredPoint:
         verdict=line.verdict,
         sections=[given.section for given in line.answers],
         discipline=line.point.discipline,
-        missing_milestones=", ".join(str(MilestoneType(name).label) for name in line.missing_milestones),
     )
 
 

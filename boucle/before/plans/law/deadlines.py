@@ -77,7 +77,7 @@ def list_legal_deadlines(plan: Plan, *, is_staff: bool = False) -> list[Deadline
 
 
 def compute_deadlines(chosen: Iterable[Regime], milestones: Iterable[Milestone]) -> list[Deadline]:
-    facts = [DatedMilestone(milestone.type, milestone.on) for milestone in milestones]
+    facts = [DatedMilestone(milestone.type, milestone.on, milestone.is_confirmed) for milestone in milestones]
     today = clock.today()
     clocks = [
         _build_deadline(regime, regime_clock, engine.evaluate_clock(regime_clock, facts, today))

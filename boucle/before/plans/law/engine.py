@@ -31,6 +31,7 @@ class Status(StrEnum):
 class DatedMilestone:
     type: str  # a MilestoneType value
     on: date
+    is_confirmed: bool = True
 
 
 @dataclass(frozen=True)
@@ -90,7 +91,7 @@ def add_months(day: date, months: int) -> date:
 
 
 def _list_milestone_dates(facts: Iterable[DatedMilestone], types: Sequence[str]) -> list[date]:
-    return [fact.on for fact in facts if fact.type in types]
+    return [fact.on for fact in facts if fact.type in types and fact.is_confirmed]
 
 
 class Verdict(StrEnum):
@@ -121,7 +122,6 @@ class EvaluatedPoint:
     point: Point
     verdict: Verdict
     answers: Sequence[Answer]
-    missing_milestones: Sequence[str] = ()  # one of these must still be recorded
 
 
 @dataclass(frozen=True)
@@ -148,48 +148,45 @@ class Coverage:
         return {verdict: counts[verdict] for verdict in Verdict}
 
 
-def evaluate_checklist(
-    checklist: Checklist, answers: Iterable[Answer], today: date, facts: Iterable[DatedMilestone] = ()
-) -> Coverage:
-    """Return the coverage of each point of the checklist, given the sections' claims (`answers`).
-
-    `facts` are the plan's milestones, which some points require. Claims to unknown points are ignored.
-    """
-    milestones = list(facts)
-    answers_by_code: defaultdict[str, list[Answer]] = defaultdict(list)
+def evaluate_checklist(checklist: Checklist, answers: Iterable[Answer], today: date) -> Coverage:
+    """Return what the plan contains, given the sections' claims. Claims to duties or unknown points are ignored."""
+    claims: defaultdict[str, list[Answer]] = defaultdict(list)
     for answer in answers:
-        answers_by_code[answer.code].append(answer)
-    return Coverage(
-        [
-            EvaluatedChapter(
-                chapter.code,
-                chapter.title,
-                [
-                    _evaluate_point(checklist, point, answers_by_code[point.code], today, milestones)
-                    for point in chapter.points
-                ],
-            )
-            for chapter in checklist.chapters
-        ]
-    )
+        claims[answer.code].append(answer)
+
+    def evaluate(point: Point) -> EvaluatedPoint:
+        return EvaluatedPoint(point, compute_verdict(claims[point.code], today), claims[point.code])
+
+    chapters = checklist.content_chapters
+    return Coverage([EvaluatedChapter(each.code, each.title, list(map(evaluate, each.points))) for each in chapters])
 
 
-def _evaluate_point(
-    checklist: Checklist, point: Point, answers: Sequence[Answer], today: date, facts: Sequence[DatedMilestone]
-) -> EvaluatedPoint:
-    """Return the coverage of one point.
+@dataclass(frozen=True)
+class Duty:
+    point: Point
+    done_on: date | None  # the last confirmed date
+    is_due_again: bool
+    proposed_on: date | None  # a later date that nobody has confirmed
 
-    Some points also require a milestone, such as an exercise. Such a point is only partly covered until the milestone
-    is recorded. After that, the point is late whenever its legal deadline is overdue.
-    """
-    verdict = compute_verdict(answers, today)
-    if verdict != Verdict.COVERED or not point.proved_by:
-        return EvaluatedPoint(point, verdict, answers)
-    if not _list_milestone_dates(facts, point.proved_by):
-        return EvaluatedPoint(point, Verdict.PARTIAL, answers, point.proved_by)
+    @property
+    def is_done(self) -> bool:
+        return self.done_on is not None and not self.is_due_again
+
+
+def evaluate_duties(checklist: Checklist, facts: Sequence[DatedMilestone], today: date) -> list[Duty]:
+    """Return what the town has done, starting with what is due again or awaits confirmation."""
+    duties = [_evaluate_duty(checklist, point, facts, today) for point in checklist.duties]
+    return sorted(duties, key=lambda each: (not each.is_due_again, not each.proposed_on, each.is_done))
+
+
+def _evaluate_duty(checklist: Checklist, point: Point, facts: Sequence[DatedMilestone], today: date) -> Duty:
+    done_on = max(_list_milestone_dates(facts, point.proved_by), default=None)
+    later = [fact for fact in facts if fact.on > (done_on or date.min)]
     clocks = [clock for clock in checklist.clocks if clock.basis == "law" and set(clock.done_by) & set(point.proved_by)]
     is_late = any(evaluate_clock(clock, facts, today).status == Status.LATE for clock in clocks)
-    return EvaluatedPoint(point, Verdict.LATE if is_late else verdict, answers)
+    is_due_again = bool(done_on and (is_late or _list_milestone_dates(later, point.renewed_after)))
+    proposed_on = max((fact.on for fact in later if fact.type in point.proved_by), default=None)
+    return Duty(point, done_on, is_due_again, proposed_on)
 
 
 def compute_verdict(answers: Sequence[Answer], today: date) -> Verdict:

@@ -1,6 +1,7 @@
 """Forms to choose a plan's legal checklists, tag a section with the requirements it covers, and record milestones."""
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -18,7 +19,8 @@ from boucle.foundation.core.fields import DateField
 
 ChecklistKey = tuple[str, date]
 WHOLE, PART, NO = "whole", "part", ""
-BELGIAN_MILESTONES = (MilestoneType.APPROVED, MilestoneType.MET)
+BELGIAN_MILESTONES = (MilestoneType.APPROVED, MilestoneType.MET, MilestoneType.PORTAL, MilestoneType.CALENDAR)
+FRENCH_MILESTONES = (MilestoneType.SENT, MilestoneType.DICRIM)
 COVERAGE_CHOICES = (
     (NO, pgettext_lazy("point of the law", "no")),
     (PART, pgettext_lazy("point of the law", "in part")),
@@ -62,8 +64,7 @@ def _list_version_choices(plan: Plan) -> Iterator[tuple[str, list[tuple[str, str
         yield name, versions
 
 
-class MilestoneForm(forms.Form):
-    type = forms.ChoiceField(label=gettext_lazy("What happened"), choices=[("", ""), *MilestoneType.choices])
+class DutyForm(forms.Form):
     on = DateField(label=gettext_lazy("When"))
     note = forms.CharField(
         label=gettext_lazy("Comment"),
@@ -72,10 +73,16 @@ class MilestoneForm(forms.Form):
         required=False,
     )
 
+
+class MilestoneForm(DutyForm):
+    type = forms.ChoiceField(label=gettext_lazy("What happened"), choices=[("", ""), *MilestoneType.choices])
+    field_order = ["type"]
+
     def __init__(self, *args: Any, country: str, **options: Any) -> None:
         super().__init__(*args, **options)
         widget = self.fields["type"].widget
-        widget.choices = [each for each in widget.choices if country == "BE" or each[0] not in BELGIAN_MILESTONES]
+        foreign = FRENCH_MILESTONES if country == "BE" else BELGIAN_MILESTONES
+        widget.choices = [each for each in widget.choices if each[0] not in foreign]
         self.fields["type"].error_messages["required"] = _("Describe what happened.")
         self.fields["on"].error_messages.update(
             required=_("Enter the date."), invalid=_("Enter a date in the format 2027-01-21.")
@@ -127,7 +134,7 @@ def _list_chosen_checklists(plan: Plan) -> Iterator[tuple[str, Checklist]]:
     for chosen in plan.regimes.all():
         checklist = checklists.find_checklist(chosen.code, chosen.version)
         if checklist is not None:
-            yield chosen.code, checklist
+            yield chosen.code, replace(checklist, chapters=checklist.content_chapters)
 
 
 def _get_point_field_name(regime: str, point: str) -> str:

@@ -3,7 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import pairwise
 from typing import Any
@@ -51,7 +51,8 @@ class Point:
     phase: str = ""
     discipline: str = ""  # empty unless the law names a discipline
     content: str = ""  # content type of the sections that usually cover it
-    proved_by: Sequence[str] = ()  # milestone types, one of which is needed for full coverage
+    proved_by: Sequence[str] = ()  # milestone types; with any, the point is a duty, which no section can cover
+    renewed_after: Sequence[str] = ()  # milestone types after which the duty is due again
     # If set, a list of type `content` can cover the point. One of its entries must have one of these values in each
     # field.
     listed: Mapping[str, Sequence[str]] | None = None
@@ -130,6 +131,16 @@ class Checklist:
     def points(self) -> Iterator[Point]:
         for chapter in self.chapters:
             yield from chapter.points
+
+    @property
+    def duties(self) -> list[Point]:
+        return [point for point in self.points if point.proved_by]
+
+    @property
+    def content_chapters(self) -> list[Chapter]:
+        """The chapters without their duties: what the plan must contain."""
+        kept = (replace(each, points=[point for point in each.points if not point.proved_by]) for each in self.chapters)
+        return [chapter for chapter in kept if chapter.points]
 
     @property
     def codes(self) -> frozenset[str]:
@@ -293,7 +304,8 @@ def _list_point_errors(point: Point, vocabulary: Vocabulary) -> Iterable[str]:
         (point.content, vocabulary.contents),
     )
     yield from (f"{point.code}: {word} is not known" for word, allowed in used if word and word not in allowed)
-    yield from (f"{point.code}: {word} is not known" for word in point.proved_by if word not in vocabulary.milestones)
+    milestones = (*point.proved_by, *point.renewed_after)
+    yield from (f"{point.code}: {word} is not known" for word in milestones if word not in vocabulary.milestones)
     if not point.article:
         yield f"{point.code} names no article"
 

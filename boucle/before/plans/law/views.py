@@ -12,15 +12,17 @@ from django.views.decorators.http import require_safe
 
 from boucle.before.plans import actions, queries, rules, views
 from boucle.before.plans.activation import queries as activation_queries
+from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law import charts, checklists, coverage, deadlines, regimes
 from boucle.before.plans.law.actions import adoption
 from boucle.before.plans.law.engine import Verdict
-from boucle.before.plans.law.forms import ChecklistForm, MilestoneForm, PointsForm
+from boucle.before.plans.law.forms import ChecklistForm, DutyForm, MilestoneForm, PointsForm
 from boucle.before.plans.models import Plan, Section
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import downloads, formatting, page_cache
+from boucle.foundation.core.form_pages import form_page
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
@@ -164,6 +166,28 @@ def edit_milestones(request: MemberRequest, slug: str) -> HttpResponseBase:
         "milestones": plan.milestones.all(),
     }
     return _render_law_page(request, plan, "dates", context, status=form_actions.get_form_status(form))
+
+
+@member_view("GET", "POST")
+def confirm_duty(request: MemberRequest, slug: str, code: str, point: str) -> HttpResponseBase:
+    """Confirm that a legal duty was done, with its date."""
+    plan, user = _get_managed_plan(request, slug)
+    duties = (duty for each in coverage.list_coverage(plan) if each.code == code for duty in each.duties)
+    duty = or_404(next((each for each in duties if each.point.code == point), None))
+    return form_page(
+        request,
+        DutyForm,
+        form_options={"initial": {"on": duty.proposed_on}},
+        title=checklists.localize(duty.point.title),
+        lede=plan.name,
+        submit_label=_("I confirm that it was done"),
+        save=lambda data: actions.add_milestone(
+            plan=plan, user=user, type=MilestoneType(duty.point.proved_by[0]), **data
+        ),
+        success=_("Date saved and deadlines recalculated."),
+        next_url=queries.build_law_url(plan),
+        cancel_url=queries.build_law_url(plan),
+    )
 
 
 @member_view("POST")

@@ -56,12 +56,14 @@ class Regime(models.Model):
 
 
 class Milestone(models.Model):
-    """A dated event from which a legal deadline is counted."""
+    """A dated event that fulfils a legal duty, or from which a deadline is counted."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="milestones")
     type = models.CharField(max_length=9, choices=MilestoneType.choices)
     on = models.DateField()
     note = models.CharField(max_length=300, blank=True)
+    # False if the end of an activation recorded it: only a person can say that an exercise was a real test.
+    is_confirmed = models.BooleanField(default=True, db_default=True)
     written_at = models.DateTimeField()
     written_by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
 

@@ -9,6 +9,8 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.entries.queries import CallChainLink, EntryList, EntryRow
+from boucle.before.plans.law.charts import format_duty_status
+from boucle.before.plans.law.checklists import localize
 from boucle.before.plans.law.coverage import ChecklistCoverage
 from boucle.before.plans.models import Card, Entry, Measure, Message
 from boucle.before.plans.models import Person as DirectoryEntry
@@ -196,3 +198,5 @@ def _list_coverage_blocks(covered_list: ChecklistCoverage) -> Iterator[Block]:
     table = figure.table
     head, rows = tuple(str(cell) for cell in table.head), [tuple(str(cell) for cell in row) for row in table.rows]
     yield blocks.Table(table.caption, head, tuple(rows), (False, *(True for _cell in head[1:])))
+    duties = tuple((localize(each.point.title), format_duty_status(each)) for each in covered_list.duties)
+    yield blocks.Table(covered_list.duties_headline, (_("Legal duty"), _("What has been done")), duties, (False, False))

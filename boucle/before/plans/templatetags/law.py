@@ -3,11 +3,12 @@
 from django import template
 from django.template import Context
 
-from boucle.before.plans.law import checklists, coverage, deadlines
+from boucle.before.plans.law import charts, checklists, coverage, deadlines
 from boucle.before.plans.law.regimes import BilingualText
 from boucle.before.plans.models import Plan, Section
 
 register = template.Library()
+register.filter("duty_status", charts.format_duty_status)
 
 
 @register.filter

@@ -1,13 +1,17 @@
 """Template helpers for activations: delays from the start, hazard icons and office phone numbers."""
 
+from typing import Any
+
 from django import template
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.before.plans.activation import board, rules
 from boucle.before.plans.enums import Hazard
-from boucle.before.plans.models import Person
-from boucle.foundation.core import formatting
+from boucle.before.plans.models import Activation, Person
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.situations.models import Situation
 
 register = template.Library()
 
@@ -59,3 +63,20 @@ def _format_duration(minutes: int) -> str:
 def find_service_phone(contact: Contact | None) -> str:
     person = contact and Person.objects.filter(contact=contact).first()
     return person.public_phone if person else ""
+
+
+@register.inclusion_tag("plans/active/next_inject.html", takes_context=True)
+def next_inject(context: template.Context, situation: Situation) -> dict[str, Any]:
+    activation = Activation.objects.filter(situation=situation).select_related("situation", "scenario").first()
+    if activation is None or not rules.is_playable(activation):
+        return {}
+    cues, request = board.list_cues(activation, clock.now()), context["request"]
+    waiting = [cue for cue in cues if not cue.played]
+    return {
+        "request": request,
+        "activation": activation,
+        "can_run": bool(cues) and rules.can_run(activation, request.user),
+        "cue": next(iter(waiting), None),
+        "number": len(cues) - len(waiting) + 1,
+        "total": len(cues),
+    }

@@ -184,7 +184,7 @@ def end_activation(
     """End an activation, unless it has already ended, and tell the crisis team to stand down.
 
     The open tasks whose ids are in `dropped` are dropped, and the others stay open. Raises NotAllowedError if tasks are
-    dropped without a reason. Ending an exercise or a real activation adds a milestone to the plan.
+    dropped without a reason. Ending an exercise or a real activation adds a milestone, still to be confirmed.
     """
     activation_rules.check_run(activation, user)
     locked = lock_activation(activation)
@@ -200,7 +200,12 @@ def end_activation(
     if locked.plan and locked.situation.nature in MILESTONE_NATURES and locked.started_at <= clock.now():
         day = timezone.localdate(locked.started_at)
         actions.add_milestone(
-            plan=locked.plan, user=user, type=MilestoneType.EXERCISED, on=day, note=locked.situation.name
+            plan=locked.plan,
+            user=user,
+            type=MilestoneType.EXERCISED,
+            on=day,
+            note=locked.situation.name,
+            is_confirmed=False,
         )
     return locked
 

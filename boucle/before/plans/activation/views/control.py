@@ -1,6 +1,6 @@
 """Views for an exercise's controller: play injects (fictional events) and record the players' reactions."""
 
-from django.http import HttpResponseBase
+from django.http import HttpResponseBase, HttpResponseRedirect
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -11,7 +11,7 @@ from boucle.before.plans.activation.views import activations
 from boucle.before.plans.models import Inject
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
-from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.core.shortcuts import clean_next_url, or_404
 from boucle.foundation.lifecycle.views import form_actions
 
 
@@ -39,7 +39,8 @@ def play_inject(request: MemberRequest, number: int, inject: int) -> HttpRespons
     form_actions.run_with_message(
         request, message, lambda: injects.play_inject(activation=activation, inject=row, user=user)
     )
-    return redirect(reverse("plans:conduct", args=[activation.pk]) + f"#inject-{row.pk}")
+    control_url = reverse("plans:conduct", args=[activation.pk]) + f"#inject-{row.pk}"
+    return HttpResponseRedirect(clean_next_url(request, request.POST.get("next", ""), control_url))
 
 
 @member_view("POST")

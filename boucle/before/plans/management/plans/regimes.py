@@ -108,7 +108,8 @@ def _render_changes(before: Checklist | None, now: Checklist) -> Iterator[str]:
 def _render_points(checklist: Checklist) -> Iterator[str]:
     yield "| point | in English | en français | article |\n|---|---|---|---|"
     for point in checklist.points:
-        yield f"| `{point.code}` | {point.title.en} | {point.title.fr} | {_format_article(point)} |"
+        mark = " (duty)" if point.proved_by else ""
+        yield f"| `{point.code}`{mark} | {point.title.en} | {point.title.fr} | {_format_article(point)} |"
     yield ""
 
 

@@ -1,0 +1,58 @@
+"""What was late or missed in a crisis or an exercise. Its debrief starts there."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
+
+from boucle.during.watch.enums import Origin
+from boucle.during.watch.models import Room
+from boucle.foundation.core import clock, formatting
+from boucle.foundation.tasks import engine
+from boucle.foundation.tasks.enums import TaskStatus
+from boucle.foundation.tasks.models import Task
+
+
+@dataclass(frozen=True)
+class Shortfall:
+    title: str
+    status: str
+    url: str
+    role: str = ""
+    is_from_plan: bool = False  # its title holds no personal data, so a published debrief may quote it
+
+
+def list_shortfalls(room: Room) -> list[Shortfall]:
+    """Return unread injects, missed deadlines with the longest delay first, then the other tasks that were not done."""
+    return [*_iter_unread_injects(room), *_iter_tasks(room)]
+
+
+def _iter_unread_injects(room: Room) -> Iterator[Shortfall]:
+    unread = room.messages.filter(origin=Origin.INJECT, is_unread=True).order_by("id")
+    for text, signal in unread.values_list("text", "signal"):
+        url = reverse("watch:signal", args=[room.pk, signal])
+        yield Shortfall(text.partition("\n")[0], _("inject left unread"), url)
+
+
+def _iter_tasks(room: Room) -> Iterator[Shortfall]:
+    end = room.situation.closed_at or clock.now()
+
+    def count_late_minutes(task: Task) -> int:
+        at = task.ended_at or end
+        if task.due_at is None or not engine.is_past_deadline(task, at):
+            return 0
+        return max(1, int((at - task.due_at).total_seconds() // 60))
+
+    tasks = room.situation.tasks.select_related("origin").order_by("id")
+    for task in sorted(tasks, key=count_late_minutes, reverse=True):
+        minutes = count_late_minutes(task)
+        if task.standing != TaskStatus.DONE:
+            status = pgettext("task", "not done") if minutes or not task.due_at else _("not done, and not due yet")
+        elif minutes:
+            status = _("done %(delay)s late") % {"delay": formatting.format_duration(minutes)}
+        else:
+            continue
+        is_from_plan = task.origin is not None and task.origin.kind == "section"
+        yield Shortfall(task.title, status, reverse("tasks:task", args=[task.uid]), task.role, is_from_plan)
