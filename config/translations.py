@@ -18,7 +18,7 @@ MessageId = tuple[str, str]  # (context, singular message id)
 
 MSGID_POSITIONS = {
     "_": 0, "gettext": 0, "gettext_lazy": 0, "gettext_noop": 0, "ngettext": 0, "ngettext_lazy": 0,
-    "pgettext": 1, "pgettext_lazy": 1, "npgettext": 1, "npgettext_lazy": 1,
+    "pgettext": 1, "pgettext_lazy": 1, "npgettext": 1, "npgettext_lazy": 1, "site_gettext": 0,
 }  # fmt: skip
 STRING = r"""\s*u?(?:'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*")\s*"""
 TEMPLATE_CALL = re.compile(rf"(?<![\w])(_|n?p?gettext)\(((?:{STRING},?)+)")

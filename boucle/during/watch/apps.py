@@ -75,7 +75,7 @@ def _register_people() -> None:
     from boucle.during.exchange.calls import views as calls_views
     from boucle.during.exchange.models import RegisteredPerson
     from boucle.during.watch.people import open_items
-    from boucle.during.watch.people.actions import listing, sources, status
+    from boucle.during.watch.people.actions import listing, orders, sources, status
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
 
     events.callees_added.connect(sources.add_callees)
@@ -83,6 +83,7 @@ def _register_people() -> None:
     post_save.connect(listing.update_registered, sender=RegisteredPerson)
     calls_views.CALL_PAGE_FINDERS.append(open_items.find_call_page)
     register_periodic(PeriodicTask("rounds of calls", MINUTE_SECONDS, status.expire_statuses))
+    register_periodic(PeriodicTask("earlier evacuations", MINUTE_SECONDS, orders.list_earlier_evacuations))
 
 
 def _register_background_tasks() -> None:

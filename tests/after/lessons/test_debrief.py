@@ -15,6 +15,7 @@ from boucle.during.watch import actions
 from boucle.during.watch.enums import EntryKind
 from boucle.during.watch.log.actions import entries
 from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import Nature
 from tests.factories import accounts, plan_active, tasks, watch
 
@@ -132,3 +133,15 @@ def test_the_report_judges_lateness_at_the_end_like_its_figures(activation):
         sections = report.build_report(actions.get_or_create_room(situation)).sections
     [row] = [row for section in sections for row in section.rows if row[0] == "Barrières"]
     assert "retard" not in row[3]
+
+
+def test_the_prefilled_tasks_of_an_unpublished_plan_can_be_published_and_name_nobody(activation):
+    client, url = client_for(activation.started_by), f"/room/{activation.situation_id}/debrief/"
+    planned, private = plan_active.tasks(activation)[:2]
+    Contribution.objects.filter(kind="section").update(state="proposed")
+    for task, title in ((planned, "Ouvrir la salle des fêtes"), (private, "Appeler Mme Roux au 06 39 98 00 12")):
+        activation.situation.tasks.filter(pk=task.pk).update(title=title)
+    write_debrief(client, activation.situation_id, expected=client.get(url).context["form"]["expected"].value())
+    client.post(f"{url}publish/", {"seen": client.get(f"{url}publish/").context["seen"]})
+    page = Client().get(f"/activations/{activation.pk}/debrief/").text
+    assert "Ouvrir la salle des fêtes" in page and "Roux" not in page

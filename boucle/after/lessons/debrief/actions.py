@@ -13,7 +13,6 @@ from boucle.after.lessons.steps.actions import lessons
 from boucle.before.plans.activation.actions import activations, debriefs
 from boucle.during.watch.actions import get_or_create_room
 from boucle.during.watch.models import Room
-from boucle.during.watch.reports import privacy
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
@@ -35,7 +34,7 @@ def publish_debrief(*, room: Room, user: User, seen: str) -> None:
     debrief = queries.find_debrief(room.situation)
     if debrief is None or seen != debriefs.get_debrief_version(debrief):
         raise NotAllowedError(_("The debrief has since changed: check the preview again."))
-    if privacy.list_copied_lines(room, queries.join_answers(debrief)):
+    if queries.list_confidential_lines(room, debrief):
         raise NotAllowedError(_("These lines repeat confidential crisis team texts. Reword them before publishing."))
     debriefs.set_debrief_public(activation=activation, user=user, is_open=True)
 
@@ -53,7 +52,7 @@ def create_lesson(*, situation: Situation, user: User, key: str) -> Lesson:
     )
     if debrief is None or proposal is None:
         raise NotAllowedError(_("The debrief has since changed: select the line again."))
-    copied = privacy.list_copied_lines(get_or_create_room(situation), queries.join_answers(debrief))
+    copied = queries.list_confidential_lines(get_or_create_room(situation), debrief)
     if any(line.strip(queries.BULLETS) == proposal.text for line in copied):
         raise NotAllowedError(_("This line repeats a confidential crisis team text: reword it first."))
     lesson = lessons.create_lesson(

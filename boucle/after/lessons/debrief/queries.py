@@ -7,6 +7,8 @@ from django.db.models import QuerySet
 
 from boucle.after.lessons.models import Lesson
 from boucle.before.plans.models import Debrief
+from boucle.during.watch.models import Room
+from boucle.during.watch.reports import privacy
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.models import Situation
 
@@ -27,6 +29,18 @@ def find_debrief(situation: Situation) -> Debrief | None:
 
 def join_answers(debrief: Debrief) -> str:
     return "\n".join([debrief.expected, debrief.happened, debrief.why, debrief.next])
+
+
+def list_planned_lines(situation: Situation) -> list[str]:
+    """Return a line for each of the plan's tasks, except unpublished ones that seem to hold personal data."""
+    tasks = situation.tasks.filter(origin__kind="section").order_by("id").values_list("title", "role", "origin__state")
+    lines = ((f"- {title} ({role})", state) for title, role, state in tasks)
+    return [line for line, state in lines if state == State.PUBLISHED or not privacy.find_private_details(line)]
+
+
+def list_confidential_lines(room: Room, debrief: Debrief) -> list[str]:
+    planned = list_planned_lines(room.situation)
+    return [line for line in privacy.list_copied_lines(room, join_answers(debrief)) if line not in planned]
 
 
 def select_lessons(situation: Situation) -> QuerySet[Lesson]:

@@ -50,7 +50,7 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     situation, debrief = ctx.room.situation, queries.find_debrief(ctx.room.situation)
     activation = Activation.objects.filter(situation=situation).select_related("scenario__plan", "situation").first()
     missed = shortfalls.list_shortfalls(ctx.room)
-    initial = _build_initial(missed)
+    initial = _build_initial(situation, missed)
     form = DebriefForm(form_actions.get_post_data(request), debrief=debrief, initial=initial)
     if request.method == "POST":
         accounts_rules.check_coordinate(ctx.user, situation.territory_id)
@@ -73,13 +73,14 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     return render_room(request, ctx, "lessons/debrief/debrief.html", context, status=form_actions.get_form_status(form))
 
 
-def _build_initial(missed: list[shortfalls.Shortfall]) -> dict[str, str]:
+def _build_initial(situation: Situation, missed: list[shortfalls.Shortfall]) -> dict[str, str]:
     """Prefill the debrief with the plan's tasks that went worst.
 
     The crisis log and the situation reports are never used, because a debrief may be published.
     """
-    worst = [each for each in missed if each.is_from_plan][:MAX_SHORTFALLS]
-    return {"expected": "\n".join(f"- {each.title} ({each.role})" for each in worst)}
+    planned = queries.list_planned_lines(situation)
+    lines = (f"- {each.title} ({each.role})" for each in missed if each.is_from_plan)
+    return {"expected": "\n".join([line for line in lines if line in planned][:MAX_SHORTFALLS])}
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -105,7 +106,7 @@ def publish_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
     context = {
         **build_debrief_context(debrief.activation, is_staff=False),
         "seen": debriefs.get_debrief_version(debrief),
-        "copied": privacy.list_copied_lines(ctx.room, answers),
+        "copied": queries.list_confidential_lines(ctx.room, debrief),
         "private_details": list(dict.fromkeys(details)),
     }
     return render_room(request, ctx, "lessons/debrief/publish.html", context)

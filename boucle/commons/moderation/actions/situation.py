@@ -11,11 +11,11 @@ from uuid import UUID
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import Phase
@@ -66,7 +66,7 @@ def open_situation(
     is_replay = form_key is not None and Situation.objects.filter(form_key=form_key).exists()
     situation = activate(territory=territory, by=by, guests=guests, form_key=form_key, **fields)
     if not is_replay:
-        text = _("“%(name)s” is open.") % {"name": situation.name}
+        text = site_gettext("“%(name)s” is open.") % {"name": situation.name}
         action_recorded.send(sender=None, situation=situation, text=text, user=by)
     return situation
 
@@ -91,7 +91,7 @@ def update_texts(
     accounts_rules.check_coordinate(by, situation.territory_id)
     updated = situations_actions.update_texts(situation=situation, seen=seen, **fields)
     if (updated.banner, updated.instructions) != (situation.banner, situation.instructions):
-        text = " ".join([_("Public instructions changed:"), updated.banner, *updated.instructions])
+        text = " ".join([site_gettext("Public instructions changed:"), updated.banner, *updated.instructions])
         action_recorded.send(sender=None, situation=updated, text=text, user=by)
     return updated
 

@@ -19,6 +19,7 @@ from boucle.during.exchange.models.calls import MAX_UNANSWERED
 from boucle.during.exchange.queries.callees import URGENT_CALLEE, select_other_open_calls
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones, text
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations import queries as situations_queries
@@ -59,7 +60,7 @@ def start_campaign(
     )
     add_callees(campaign=campaign, people=people)
     if campaign.situation is not None:
-        entry = _("Welfare calls “%(name)s”: %(count)d people to reach.") % {
+        entry = site_gettext("Welfare calls “%(name)s”: %(count)d people to reach.") % {
             "name": name,
             "count": campaign.callees.count(),
         }
@@ -244,7 +245,7 @@ def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
     locked.counts, locked.ended_at = counts, clock.now()
     locked.save(update_fields=["counts", "ended_at", "handed_to"])
     if locked.situation is not None:
-        entry = _("Welfare calls “%(name)s” ended: %(safe)d of %(total)d people are safe or taken care of.")
+        entry = site_gettext("Welfare calls “%(name)s” ended: %(safe)d of %(total)d people are safe or taken care of.")
         entry %= {
             "name": locked.name,
             "safe": sum(counts[each] for each in SAFE_OUTCOMES),

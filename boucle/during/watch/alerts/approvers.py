@@ -13,6 +13,7 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.models import OutgoingEmail
 
@@ -59,6 +60,7 @@ def clean_reason(reason: str) -> str:
     return core_text.clean_line(reason)[:MAX_REASON_LENGTH]
 
 
+@site_language()
 def log_override(
     *, room: Room, user: User, role: str, text: str, reason: str, settles: LogEntry | None = None
 ) -> LogEntry:

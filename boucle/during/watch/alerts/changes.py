@@ -1,6 +1,7 @@
 """Find what has changed on the ground since an alert was written: a road has reopened, or a shelter has closed."""
 
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from django.db.models import Q
@@ -16,12 +17,12 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-SHELTER, FULL_SHELTER = "shelter", "full shelter"
+SHELTER, FULL_SHELTER, EVACUATED_SHELTER = "shelter", "full shelter", "evacuated shelter"
 
 
 @dataclass(frozen=True)
 class Change:
-    kind: str  # a ZoneKind, SHELTER or FULL_SHELTER
+    kind: str  # a ZoneKind, or one of the three above
     name: str
     at: datetime
     instead: str = ""  # a shelter that has room
@@ -30,6 +31,7 @@ class Change:
         template = {
             SHELTER: _("Since %(day)s at %(time)s, this shelter is closed: %(name)s."),
             FULL_SHELTER: _("This shelter is now full: %(name)s."),
+            EVACUATED_SHELTER: _("This shelter is being evacuated: %(name)s. Do not go there."),
             ZoneKind.ROAD: _("Since %(day)s at %(time)s, this road is open again: %(name)s."),
             ZoneKind.FLOOD: _("Since %(day)s at %(time)s, this zone is no longer reported as flooded: %(name)s."),
             ZoneKind.EVACUATED: _("Since %(day)s at %(time)s, the evacuation of this zone has ended: %(name)s."),
@@ -39,11 +41,18 @@ class Change:
         return f"{change} {_('Go to: %(shelter)s.') % {'shelter': self.instead}}" if self.instead else change
 
 
-def list_changes(alert: PublicAlert) -> list[Change]:
-    """Return the changes to show next to a published alert, whose own text cannot be edited."""
+def list_changes(alert: PublicAlert, steps: Sequence[str] = ()) -> list[Change]:
+    """Return the changes to show next to a published alert, whose own text cannot be edited.
+
+    They name one shelter to go to instead, unless the `steps` shown beside them already do.
+    """
     if alert.type == CapMessageType.CANCEL or not getattr(alert, "may_be_outdated", True):  # set by `list_shown`
         return []
-    return [each for each in _get_changes(alert.room.situation.territory, alert) if each.at <= clock.now()]
+    territory = alert.room.situation.territory
+    found = [each for each in _get_changes(territory, alert) if each.at <= clock.now()]
+    if shelters := [at for at, each in enumerate(found) if each.kind not in ZoneKind.values]:
+        found[shelters[-1]] = replace(found[shelters[-1]], instead=named_shelters.find_replacement(territory, steps))
+    return found
 
 
 def list_named_places(alert: PublicAlert, zone: Zone) -> list[str]:
@@ -60,13 +69,11 @@ def list_named_places(alert: PublicAlert, zone: Zone) -> list[str]:
 def _get_changes(territory: Territory, alert: PublicAlert) -> tuple[Change, ...]:
     shelters = [
         Change(
-            SHELTER if each.closed_at else FULL_SHELTER,
+            SHELTER if each.closed_at else EVACUATED_SHELTER if each.is_evacuated else FULL_SHELTER,
             each.name,
             each.closed_at or each.opened_at,
-            named_shelters.find_open_shelter(territory),
         )
-        for each in named_shelters.list_named(alert)
-        if each.closed_at or each.is_full
+        for each in named_shelters.list_unavailable(alert)
     ]
     closures = [*_list_zone_closures(territory, alert), *_list_road_notices(territory, alert)]
     in_force = {(kind, _build_key(name)) for kind, name, end in closures if end is None or end > clock.now()}

@@ -15,12 +15,11 @@ from boucle.during.watch.alerts import changes, named_shelters, queries
 from boucle.during.watch.alerts.engine import areas, paste_texts, phrases
 from boucle.during.watch.enums import CapMessageType, CapStatus
 from boucle.during.watch.models import PublicAlert
-from boucle.during.watch.shelters.queries import list_closures
+from boucle.during.watch.shelters.queries import list_real_shelters
 from boucle.foundation.core import clock
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.sms import links
 from boucle.foundation.sms import queries as sms_queries
-from boucle.foundation.territories.models import Territory
 
 MAX_NAMED_COMMUNES = 8
 
@@ -129,16 +128,24 @@ class LocalizedAlert:
         return queries.is_evacuation(self.alert)
 
     @cached_property
-    def changes(self) -> list[changes.Change]:
+    def banner_changes(self) -> list[changes.Change]:
         return changes.list_changes(self.alert)
+
+    @cached_property
+    def changes(self) -> list[changes.Change]:
+        return changes.list_changes(self.alert, self.first.steps)
 
 
 def localize_for_public(alert: PublicAlert) -> LocalizedAlert:
     return LocalizedAlert(alert, is_lapsed=alert.has_expired)
 
 
+def _use_language(language: str) -> translation.override:
+    return translation.override(language if language in dict(settings.LANGUAGES) else "en")
+
+
 def _format_lapse(alert: PublicAlert, language: str) -> str:
-    with translation.override(language if language in dict(settings.LANGUAGES) else "en"):
+    with _use_language(language):
         text = _("Last instruction, given on %(day)s at %(time)s, not yet renewed or lifted")
     given = timezone.localtime(alert.sent_at)
     return text % {"day": f"{given:%d/%m}", "time": f"{given:%H:%M}"}
@@ -148,9 +155,6 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
     place = alert.room.situation.territory
     is_over = alert.type == CapMessageType.CANCEL
     is_real = alert.status == CapStatus.ACTUAL
-    closures = list_closures(place) if is_real and not is_over else ()
-    # Ignore shelters that closed before the alert was written: the alert may be announcing their closure.
-    closed_names = [name for name, closed_at in closures if closed_at >= alert.written_at]
     end, today = timezone.localtime(alert.expires_at), clock.today()
     return [
         AlertText(
@@ -158,7 +162,7 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
             event=text["event"],
             headline=text["headline"],
             description=text.get("description", ""),
-            steps=list(dict.fromkeys(_correct_steps(text["steps"], text["language"], closed_names, place))),
+            steps=_correct_steps(alert, text["steps"], text["language"]) if is_real and not is_over else text["steps"],
             until="" if is_over else phrases.format_expiry(end, today, text["language"]),
             speaker=place.name,
             address=settings.ORIGIN.rstrip("/") + reverse("watch:public_alerts", args=[place.slug]),
@@ -183,24 +187,34 @@ def _list_exclusions(alert: PublicAlert, language: str) -> list[str]:
     return [phrases.get_phrase("except", language).format(place=names)] if names else []
 
 
-def _correct_steps(steps: Sequence[str], language: str, closed_names: Sequence[str], place: Territory) -> list[str]:
-    """Mark each instruction that names a closed shelter, after one that names an open shelter if there is one.
+def _correct_steps(alert: PublicAlert, steps: Sequence[str], language: str) -> list[str]:
+    """Mark each instruction that names a closed or evacuated shelter, after one that names another if there is one.
 
     The published alert itself never changes.
     """
-    corrected = []
+    place, corrected = alert.room.situation.territory, []
+    shelters = list_real_shelters(place)
+    # Ignore shelters that closed before the alert was written: the alert may be announcing their closure.
+    lost = [each for each in shelters if (each.closed_at >= alert.written_at if each.closed_at else each.is_evacuated)]
     for step in steps:
-        name = next((each for each in closed_names if each in step), None)
-        if name is None:
+        named = named_shelters.search(named_shelters.normalize(step), shelters) if lost else []
+        # A one-word name, such as École, is also a common word in instructions that still hold.
+        shelter = next((each for each in named if each in lost and (" " in each.name or each.name in step)), None)
+        if shelter is None:
             corrected.append(step)
             continue
         label = phrases.get_phrase("shelter", language)
-        start = tokenize(f"{label} {name}")  # of the preset instruction, which the new one replaces
-        if other := named_shelters.find_open_shelter(place):
+        start = tokenize(f"{label} {shelter.name}")  # of the preset instruction, which another shelter's replaces
+        if other := named_shelters.find_replacement(place, steps):
             corrected.append(phrases.join_with_colon(label, other, language))
-        if not (other and tokenize(step)[: len(start)] == start):
-            corrected.append(f"{_('NO LONGER VALID, %(name)s has closed:') % {'name': name}} « {step} »")
-    return corrected
+        if not (named_shelters.find_replacement(place) and tokenize(step)[: len(start)] == start):
+            with _use_language(language):
+                closed, evacuated = (
+                    _("NO LONGER VALID, %(name)s has closed:"),
+                    _("DO NOT GO TO %(name)s, which is being evacuated. The instruction was:"),
+                )
+            corrected.append(f"{(closed if shelter.closed_at else evacuated) % {'name': shelter.name}} « {step} »")
+    return list(dict.fromkeys(corrected))
 
 
 def summarize(alert: PublicAlert) -> str:

@@ -12,6 +12,7 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from boucle.during.watch.alerts.engine import areas, phrases, responses
 from boucle.during.watch.enums import CapMessageType, CapSeverity, CapStatus, Topic, ZoneKind
 from boucle.during.watch.models import LogEntry, Notice, PublicAlert, Room, Shelter, Zone
+from boucle.during.watch.shelters.queries import match_evacuated
 from boucle.during.watch.sources.queries import list_warnings
 from boucle.foundation.core import clock, tiles
 from boucle.foundation.core.text import fold
@@ -167,13 +168,13 @@ def find_first_version(alert: PublicAlert) -> PublicAlert:
 def _match_possibly_outdated() -> Q:
     """Match the alerts that may be out of date, as a cheap filter before `changes.list_changes`.
 
-    An alert matches if any shelter is full. It also matches if any shelter, zone or road closure has an end time after
-    the start of the crisis.
+    An alert matches if any shelter is full or evacuated. It also matches if any shelter, zone or road
+    closure has an end time after the start of the crisis.
     """
     start = OuterRef("room__situation__activated_at")
     is_full = Q(is_declared_full=True) | Q(occupancy__gte=F("capacity"))
     return (
-        Q(Exists(Shelter.objects.filter(Q(closed_at__gte=start) | Q(is_full, closed_at=None))))
+        Q(Exists(Shelter.objects.filter(Q(closed_at__gte=start) | Q(is_full | Q(match_evacuated()), closed_at=None))))
         | Q(Exists(Zone.objects.filter(ended_at__gte=start)))
         | Q(Exists(Notice.objects.filter(topic=Topic.ROAD, until__gte=start)))
     )

@@ -144,8 +144,11 @@ def _list_people_facts(room: Room) -> list[Fact]:
     tally, page = people_queries.count_parties(room.situation), reverse("watch:people", args=[room.pk])
     declared = room.reports.exclude(signed_at=None).aggregate(most=Max("evacuated"))["most"]
     evacuated = max(declared or 0, count_evacuated(room, tally) or 0)
-    facts = [Fact(_("People evacuated"), evacuated, "", page)] if evacuated else []
+    unit = "" if evacuated == declared else _("or more")
+    facts = [Fact(_("People evacuated"), evacuated, unit, page)] if evacuated else []
     facts += [Fact(label, tally.count(name), "", page) for name, label in CASUALTY_LABELS.items() if tally.rows.total()]
+    if peak := people_queries.count_peak_missing(room.situation):
+        facts.append(Fact(_("Most people missing at one time"), peak, "", page))
     safe, total, _oldest_at = people_queries.count_registered(room.situation)
     if total:
         facts.append(Fact(_("Vulnerable people to call"), total, "", page))

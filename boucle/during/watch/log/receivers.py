@@ -11,6 +11,7 @@ from boucle.during.watch.enums import Priority
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Signal
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.enums import TaskStatus
@@ -36,6 +37,7 @@ def log_action(*, situation: Situation, text: str, user: User | None, **kwargs: 
         entries.create_entry(room=room, draft=entries.EntryDraft(text, sender=str(user or "")))
 
 
+@site_language()
 def log_task_step(*, task: Task, source: str, user: User | None, note: str, **kwargs: Any) -> None:
     """Log a task's new status or assignee. `source` is its previous status.
 

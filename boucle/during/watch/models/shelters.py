@@ -33,6 +33,8 @@ class Shelter(models.Model):
     closed_at = models.DateTimeField(null=True, blank=True)
     form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
 
+    is_evacuated: bool  # inside an evacuated zone; set by `with_evacuation`
+
     class Meta:
         ordering = ["id"]
 

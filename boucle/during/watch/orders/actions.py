@@ -16,6 +16,7 @@ from boucle.during.watch.models import MunicipalOrder, Room
 from boucle.during.watch.orders import wording
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import queries as messages_queries
 
@@ -67,6 +68,7 @@ def issue_order(*, room: Room, user: User, role: str, draft: OrderDraft) -> Muni
     return order
 
 
+@site_language()
 def _log_order(order: MunicipalOrder, user: User, role: str, reason: str) -> None:
     text = _("Order no. %(reference)s issued for signature. %(kind)s: %(subject)s.")
     text %= {"reference": order.reference, "kind": order.get_kind_display(), "subject": order.subject.rstrip(".")}

@@ -35,7 +35,13 @@ class Row:
         return f"{self.label} ({party.place})" if party.place and party.current == party.status else self.label
 
     @property
+    def is_in_evacuated_shelter(self) -> bool:
+        return (self.party.status, self.party.source) == (PartyStatus.TO_WARN, StatusSource.SHELTER)
+
+    @property
     def label(self) -> str:
+        if self.is_in_evacuated_shelter:
+            return _("In a shelter to evacuate")
         party = self.party
         is_order = party.instruction and party.source in ("", StatusSource.ORDER)
         if party.current == PartyStatus.TO_WARN and (party.since or party.status_at) and not is_order:

@@ -2,9 +2,10 @@
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import accumulate
 from typing import Any, Protocol
 
 # A status with a gravity lasts until somebody who has seen it replaces it. A call for help outranks a reported death,
@@ -104,3 +105,16 @@ def split_site(expected: int, status: str, counts: Mapping[str, int] | None) -> 
     shares = Counter({"missing": missing, "arrived": arrived, "left": left - arrived})
     shares["warned" if status == "missing" else status] += expected - missing - left
     return +shares
+
+
+def find_peak_missing(histories: Iterable[tuple[int, Sequence[Update]]]) -> int:
+    """Return the most people missing at one time, given each party's (headcount, updates)."""
+    changes: Counter[datetime] = Counter()
+    for headcount, updates in histories:
+        before = 0
+        for at in sorted({each.at for each in updates}):
+            state = resolve((each for each in updates if each.at <= at), None)
+            missing = split_site(headcount, state.current.status, state.counts)["missing"] if state.current else 0
+            changes[at] += missing - before
+            before = missing
+    return max(accumulate((changes[at] for at in sorted(changes)), initial=0))

@@ -1,6 +1,6 @@
 """Select, search and count the parties of a crisis."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -92,6 +92,14 @@ def rank(parties: QuerySet[Party]) -> QuerySet[Party]:
     return parties.order_by(is_plain_address, by_status, is_elsewhere, "-is_fragile", "street", "number", "id")
 
 
+def list_ranked(situation: Situation, parties: QuerySet[Party], start: int, stop: int) -> list[Party]:
+    """Return a slice of `rank(parties)`. Plain addresses are many and come last, so they are sorted only if needed."""
+    listed = Party.objects.filter(situation=situation).order_by().values("pk")
+    first = listed.filter(IS_NAMED).union(listed.filter(IS_ADDRESS, status__in=engine.GRAVE), all=True)
+    found = list(rank(parties.filter(pk__in=first))[start:stop])
+    return found if len(found) == stop - start else list(rank(parties)[start:stop])
+
+
 def count_parties(situation: Situation) -> Tally:
     tally, parties = Tally(), select_parties(situation).filter(IS_NAMED).order_by()
     # Addresses are many, but never expire or merge, so the index alone counts them.
@@ -160,8 +168,23 @@ def count_registered(situation: Situation) -> tuple[int, int, datetime | None]:
     return counts["safe"], counts["total"], counts["oldest"]
 
 
+def count_peak_missing(situation: Situation) -> int:
+    """Return the largest number of people who were missing at the same time."""
+    updates = StatusUpdate.objects.filter(party__situation=situation).annotate(
+        root=Coalesce("party__merged_into", "party")
+    )
+    roots = Party.objects.in_bulk(set(updates.filter(status=PartyStatus.MISSING).values_list("root", flat=True)))
+    histories = defaultdict(list)
+    for update in updates.filter(root__in=list(roots)):
+        if (roots[update.root].kind, update.source) != (PartyKind.SITE, StatusSource.SHELTER):
+            histories[update.root].append(update)
+    return engine.find_peak_missing((root.headcount or 1, histories[pk]) for pk, root in roots.items())
+
+
 def select_to_call(situation: Situation) -> QuerySet[Party]:
-    return select_parties(situation).filter(IS_NAMED, Q(current=PartyStatus.TO_WARN)).exclude(phones="")
+    waiting = select_parties(situation).filter(IS_NAMED, Q(current=PartyStatus.TO_WARN)).exclude(phones="")
+    # A call does not move the occupants of an evacuated shelter: its own entry is the emergency.
+    return waiting.exclude(status=PartyStatus.TO_WARN, source=StatusSource.SHELTER)
 
 
 def search(situation: Situation, query: str) -> QuerySet[Party]:

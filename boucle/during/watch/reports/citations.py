@@ -9,8 +9,10 @@ from boucle.during.watch.enums import VerificationLevel
 from boucle.during.watch.models import Check, LogEntry, Room, SituationReport
 from boucle.during.watch.reports import privacy, sections
 from boucle.during.watch.verification.queries import DECIDED_LEVELS
+from boucle.foundation.core.languages import site_gettext, site_language
 
 
+@site_language()
 def get_quotable_text(entry: LogEntry) -> str:
     """Return the text of a log entry that a report may quote, or "" if the entry contains personal data.
 
@@ -54,7 +56,7 @@ def mark_outdated(room: Room, text: str) -> str:
     undone = Check.objects.filter(signal=OuterRef("signal"), source__in=DECIDED_LEVELS, at__gt=OuterRef("written_at"))
     rows = room.entries.filter(Q(strike__isnull=False) | Exists(undone), number__in=cited)
     outdated = set(rows.values_list("number", flat=True))
-    warning = _("called into question since, do not rely on it")
+    warning = site_gettext("called into question since, do not rely on it")
     return sections.CITATION.sub(
         lambda found: f"{found[0]} [{warning}]" if int(found["number"]) in outdated and not found["note"] else found[0],
         text,

@@ -2,7 +2,7 @@
 
 import math
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import urlencode
@@ -314,10 +314,20 @@ def _build_signal_figures(room: Room) -> Iterator[Figure]:
 
 
 def _build_fact_figures(room: Room) -> Iterator[Figure]:
-    for fact in registry.list_facts(room.situation):
+    """Yield the other packages' statistics. They are read once in each language, because not all labels are lazy."""
+    found = {}
+    for code, _name in settings.LANGUAGES:
+        with translation.override(code):
+            facts = registry.list_facts(room.situation)
+            found[code] = [replace(each, what=str(each.what), unit=str(each.unit)) for each in facts]
+    main = found[settings.LANGUAGE_CODE[:2]]
+    # If a statistic appeared between two readings, their labels no longer line up.
+    found = {code: facts if len(facts) == len(main) else main for code, facts in found.items()}
+    for at, fact in enumerate(main):
         if fact.figure is not None:
-            label = _translate_all(fact.what)
-            yield _build_figure(f"more.{label['en']}"[:120], fact.what, fact.figure, fact.address, fact.unit)
+            label = {code: facts[at].what for code, facts in found.items()}
+            unit = {code: facts[at].unit for code, facts in found.items() if fact.unit}
+            yield Figure(f"more.{label['en']}"[:120], "more", label, fact.figure, fact.address, unit)
 
 
 def load_figures(report: SituationReport) -> list[Figure]:
@@ -331,10 +341,15 @@ def serialize_figures(figures: Iterable[Figure]) -> list[dict[str, Any]]:
 def compare_figures(report: SituationReport, last: SituationReport | None) -> list[ComparedFigure]:
     before = {figure.name: figure for figure in load_figures(last)} if last else {}
     rows = [
-        ComparedFigure(figure, _subtract(figure, before.get(figure.name)) if last else None)
+        ComparedFigure(figure, _subtract(figure, _find_earlier(figure, before)) if last else None)
         for figure in load_figures(report)
     ]
     return [row for row in rows if row.figure.value or row.difference or row.figure.group != "topics"]
+
+
+def _find_earlier(figure: Figure, before: dict[str, Figure]) -> Figure | None:
+    """Reports of earlier releases name some statistics by their French label."""
+    return before.get(figure.name) or before.get(f"{figure.group}.{figure.label.get('fr')}"[:120])
 
 
 def _subtract(figure: Figure, before: Figure | None) -> float | None:

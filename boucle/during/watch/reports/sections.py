@@ -13,6 +13,7 @@ from boucle.during.watch.enums import EntryKind
 from boucle.during.watch.models import LogEntry, SituationReport
 from boucle.during.watch.reports import engine
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.languages import site_language
 
 MAX_TEXT_LENGTH = 4000
 CITATION = re.compile(r"\((?:line|ligne) (?P<number>[0-9]{1,9})\)(?P<note> \[)?")
@@ -104,6 +105,7 @@ def choose_section(entry: LogEntry) -> str:
     return "decided" if entry.kind == EntryKind.DECISION else "changed"
 
 
+@site_language()
 def quote_entry(entry: LogEntry, text: str) -> str:
     values = {"who": entry.sender, "what": core_text.clean_line(text), "number": entry.number}
     start = f"- {timezone.localtime(entry.happened_at):%d/%m %H:%M} – "

@@ -15,6 +15,7 @@ from boucle.during.watch.resources import queries
 from boucle.during.watch.resources.queries import Stock
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.tasks.models import Task
 
@@ -41,7 +42,7 @@ def add_resource(*, room: Room, user: User, name: str, quantity: int | None, is_
             _("“%(name)s” is already listed. If this is another one, name it differently.") % {"name": name}
         )
     Resource.objects.create(room=room, name=name, quantity=quantity, is_team=is_team, form_key=key)
-    line = _("Resource added: %(name)s") % {"name": f"{name} ({quantity})" if quantity else name}
+    line = site_gettext("Resource added: %(name)s") % {"name": f"{name} ({quantity})" if quantity else name}
     entries.create_entry(room=room, draft=entries.EntryDraft(line), user=user)
 
 
@@ -86,7 +87,8 @@ def commit(*, room: Room, user: User, stock: Stock, draft: CommitmentDraft) -> l
     commitment = Commitment.objects.create(
         resource=stock.resource, room=room, place=place, since=clock.now(), form_key=key, **fields
     )
-    line = f"{stock.source.name} – {queries.describe(commitment, room)}"
+    with site_language():
+        line = f"{stock.source.name} – {queries.describe(commitment, room)}"
     entries.create_entry(room=room, draft=entries.EntryDraft(line), user=user)
     return [
         each
@@ -113,7 +115,7 @@ def repair(*, room: Room, user: User, stock: Stock) -> None:
         released_at=now,
         form_key=stock.repair_key,
     )
-    line = _("Back in service: %(name)s") % {"name": stock.source.name}
+    line = site_gettext("Back in service: %(name)s") % {"name": stock.source.name}
     entries.create_entry(room=room, draft=entries.EntryDraft(line), user=user)
 
 
@@ -140,10 +142,10 @@ def release(*, room: Room, user: User, commitment: Commitment, is_broken: bool =
     if is_broken:
         changed, state = (
             current.filter(is_out_of_service=False).update(is_out_of_service=True),
-            _("Out of service: %(count)d"),
+            site_gettext("Out of service: %(count)d"),
         )
     else:
-        changed, state = current.update(released_at=clock.now()), _("Available again: %(count)d")
+        changed, state = current.update(released_at=clock.now()), site_gettext("Available again: %(count)d")
     line = f"{commitment.resource.name} – {state % {'count': commitment.quantity}}"
     for each in rooms if changed else ():
         entries.create_entry(room=each, draft=entries.EntryDraft(line, sender=str(user), is_follow_up=True))

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import timedelta
 from typing import Any
 from uuid import UUID, uuid5
 
@@ -70,7 +70,7 @@ def list_public_shelters(territory: Territory) -> list[PublicShelter]:
 
     Full shelters come last. Otherwise, the territory's own shelters come before those of other territories.
     """
-    shelters = select_real_shelters(territory).filter(~_match_evacuated(), closed_at=None).select_related("fiche")
+    shelters = select_real_shelters(territory).filter(~match_evacuated(), closed_at=None).select_related("fiche")
     return [
         PublicShelter(
             name=each.name,
@@ -87,14 +87,8 @@ def list_public_shelters(territory: Territory) -> list[PublicShelter]:
 
 
 @cache_by_revision
-def list_closures(territory: Territory) -> tuple[tuple[str, datetime], ...]:
-    """Return the name and closing time of the territory's closed shelters, except those of exercises.
-
-    A shelter is left out if an open one has the same name.
-    """
-    rows = list(select_real_shelters(territory).values_list("name", "closed_at"))
-    still_open = {name for name, closed_at in rows if not closed_at}
-    return tuple((name, closed_at) for name, closed_at in rows if closed_at and name not in still_open)
+def list_real_shelters(territory: Territory) -> tuple[Shelter, ...]:
+    return tuple(with_evacuation(select_real_shelters(territory)))
 
 
 def select_shelters(room: Room) -> QuerySet[Shelter]:
@@ -107,10 +101,19 @@ def select_shelters(room: Room) -> QuerySet[Shelter]:
 
 def list_available(room: Room) -> list[Shelter]:
     """Return the shelters to which people may be sent."""
-    return [each for each in select_shelters(room).filter(~_match_evacuated(), closed_at=None) if not each.is_full]
+    return [each for each in select_shelters(room).filter(~match_evacuated(), closed_at=None) if not each.is_full]
 
 
-def _match_evacuated() -> Exists:
+def with_evacuation(shelters: QuerySet[Shelter]) -> QuerySet[Shelter]:
+    annotations = {"is_evacuated": match_evacuated()}
+    return shelters.annotate(**annotations)
+
+
+def is_evacuated(shelter: Shelter) -> bool:
+    return Shelter.objects.filter(match_evacuated(), pk=shelter.pk).exists()
+
+
+def match_evacuated() -> Exists:
     key = Concat(Value("shelter:"), Cast(OuterRef("pk"), CharField()))
     running = Situation.objects.filter(closed_at=None)
     return Exists(Party.objects.filter(situation__in=running, key=key, instruction=Instruction.LEAVE))
@@ -146,8 +149,8 @@ def is_same_place(shelter: Shelter, refuge: Refuge) -> bool:
 
 
 def list_alternatives(shelter: Shelter) -> list[Shelter]:
-    """Return the other open shelters, starting with those that have free places."""
-    others = select_shelters(shelter.room).filter(closed_at=None).exclude(pk=shelter.pk)
+    """Return the other open shelters outside evacuated zones, starting with those that have free places."""
+    others = select_shelters(shelter.room).filter(~match_evacuated(), closed_at=None).exclude(pk=shelter.pk)
     return sorted(others, key=lambda each: each.is_full)
 
 

@@ -22,6 +22,7 @@ from boucle.during.watch.verification.notices import contradictions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 
@@ -249,12 +250,12 @@ def _set_level(
     signal.rung = level
     signal.save(update_fields=["rung", "holder", "held_until"])
     template = {
-        VerificationLevel.REPORTED: _("No longer being checked: “%(title)s”."),
-        VerificationLevel.CHECKING: _("Being checked: “%(title)s”."),
-        VerificationLevel.CONFIRMED: _("Confirmed, first reported as a rumour: “%(title)s”.")
+        VerificationLevel.REPORTED: site_gettext("No longer being checked: “%(title)s”."),
+        VerificationLevel.CHECKING: site_gettext("Being checked: “%(title)s”."),
+        VerificationLevel.CONFIRMED: site_gettext("Confirmed, first reported as a rumour: “%(title)s”.")
         if engine.is_hearsay(signal.title)
-        else _("Confirmed: “%(title)s”."),
-        VerificationLevel.DENIED: _("Denied: “%(title)s”."),
+        else site_gettext("Confirmed: “%(title)s”."),
+        VerificationLevel.DENIED: site_gettext("Denied: “%(title)s”."),
     }[level]
     text = f"{template % {'title': signal.title}} {note}".strip()
     entries.create_entry(room=signal.room, draft=EntryDraft(text, signal=signal), user=user, role=role)

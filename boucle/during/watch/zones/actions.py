@@ -29,6 +29,7 @@ from boucle.during.watch.zones import engine, follow_up
 from boucle.during.watch.zones.impact import Impact
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.actions.situation import invalidate_pages
 
@@ -55,7 +56,8 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
     rules.check_operate(room, user)
     if actions.lock_room(room).situation.is_closed:
         raise NotAllowedError(_("This situation is closed."))
-    title = _("%(kind)s: %(where)s") % {"kind": capfirst(draft.kind.label), "where": draft.where}
+    with site_language():
+        title = _("%(kind)s: %(where)s") % {"kind": capfirst(draft.kind.label), "where": draft.where}
     same = room.zones.filter(ended_at=None, kind=draft.kind, is_drawn=False, service=draft.service)
     zone = room.zones.filter(uid=draft.uid).first() or next(
         (each for each in same if not draft.is_drawn and each.streets == draft.streets), None
@@ -108,7 +110,7 @@ def publish_zone(*, zone: Zone, user: User, role: str = "") -> None:
         content["territory"] = (communes[0] if len(communes) == 1 else territory).code
     notices_actions.publish_zone_notice(zone=zone, user=user, content=content, point=point)
     verification_actions.reopen_denials_of_zone(zone)
-    _log_publication(zone, _("Notice published: “%(title)s”.") % {"title": zone.title}, user, role)
+    _log_publication(zone, site_gettext("Notice published: “%(title)s”.") % {"title": zone.title}, user, role)
 
 
 @transaction.atomic
@@ -122,8 +124,10 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
     if zone.notice is not None:
         rules.check_publish(zone.room, user)
     is_held = zone.kind == ZoneKind.EVACUATED and orders.order_return(zone=zone)
-    text = _("End published: “%(title)s”.") if zone.notice else _("Ended: “%(title)s”.")
-    text = (_("Ended, but another zone still holds all or part of it: “%(title)s”.") if is_held else text) % vars(zone)
+    text = site_gettext("End published: “%(title)s”.") if zone.notice else site_gettext("Ended: “%(title)s”.")
+    text = (
+        site_gettext("Ended, but another zone still holds all or part of it: “%(title)s”.") if is_held else text
+    ) % vars(zone)
     if zone.notice is not None:
         notices_actions.archive_as_over(notice=zone.notice, user=user, is_certain=not is_held)
         _log_publication(zone, text, user, role)
@@ -184,6 +188,6 @@ def _lock_open_zone(zone: Zone) -> Room:
 
 def _log_publication(zone: Zone, text: str, user: User, role: str) -> None:
     draft = entries.EntryDraft(
-        text, direction=Direction.OUT, channel=Channel.WEB, recipient=_("the population"), is_follow_up=True
+        text, direction=Direction.OUT, channel=Channel.WEB, recipient=site_gettext("the population"), is_follow_up=True
     )
     entries.create_entry(room=zone.room, draft=draft, user=user, role=role)

@@ -12,6 +12,7 @@ from boucle.during.watch.enums import ZoneKind
 from boucle.during.watch.zones import engine
 from boucle.during.watch.zones.impact import Impact
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.tasks.actions import TaskDraft
 from boucle.foundation.territories.enums import Level
 
@@ -20,6 +21,7 @@ MAX_SERVICE_TASKS = 20
 ALERT_STEPS = {ZoneKind.ROAD: ["avoid"], ZoneKind.FLOOD: ["upstairs", "car"], ZoneKind.EVACUATED: ["leave"]}
 
 
+@site_language()
 def get_loggable_name(service: Service) -> str:
     """Return the name to use for a service in the log and in tasks.
 
@@ -28,6 +30,7 @@ def get_loggable_name(service: Service) -> str:
     return f"{service.get_kind_display()} ({service.pk})" if service.must_be_private else service.name
 
 
+@site_language()
 def list_task_drafts(impact: Impact, role: str) -> list[TaskDraft]:
     """Return the tasks suggested for a zone.
 

@@ -1,16 +1,22 @@
 """Zones that grow, crises that overlap, and shelters that outlive them."""
 
 from dataclasses import replace
+from datetime import timedelta
 from uuid import uuid4
 
 import pytest
+from django.db import transaction
 from django.test import Client
 from django.urls import reverse
+from django.utils import translation
 
+from boucle.after.lessons.debrief import report
 from boucle.during.watch import actions
 from boucle.during.watch.closure.queries import load_open_inventory
-from boucle.during.watch.models import Household, Shelter
+from boucle.during.watch.models import Household, Party, Shelter
 from boucle.during.watch.people import queries
+from boucle.during.watch.people.actions import orders
+from boucle.during.watch.reports import figures
 from boucle.during.watch.shelters.actions import opening, register
 from boucle.during.watch.shelters.queries import list_public_shelters
 from boucle.during.watch.zones import actions as zones_actions
@@ -18,6 +24,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 from tests.during.watch.people.test_evacuation import give_streets, say
 from tests.during.watch.people.town import check_in, evacuate, find, tally, url
+from tests.during.watch.test_alerts import send
 from tests.factories import situations
 from tests.roles import read_main
 
@@ -100,12 +107,12 @@ def test_the_return_lists_who_is_not_home_yet_until_the_crisis_closes(crew, mayo
 
 
 @pytest.mark.parametrize("whom", ["", "all"])
-def test_a_round_does_not_undo_an_evacuation(crew, mayor, whom):
+def test_a_round_asks_for_news_of_evacuees_without_undoing_the_evacuation(crew, mayor, whom):
     evacuate(crew)
     say(mayor, find(crew, "Aimé"), "left", place="chez sa fille")
     mayor.post(reverse("watch:round", args=[crew.room.pk]), {"is_for_all": whom})
     party = find(crew, "Aimé")
-    assert (party.status, party.place, tally(crew).evacuated) == ("to_warn" if whom else "left", "chez sa fille", 1)
+    assert (party.status, party.place, tally(crew).evacuated) == ("to_warn", "chez sa fille", 1)
 
 
 def test_a_second_crisis_starts_from_what_the_first_knows_and_a_site_is_not_its_households(crew, storm, mayor):
@@ -136,3 +143,68 @@ def test_a_corrected_address_proposes_the_site_but_a_neighbours_does_not(crew, m
     draft = register.HouseholdDraft("Famille Morvan", 5, address="2 route de Grimaud")
     register.update_household(household=Household.objects.get(), user=crew.mayor, draft=draft)
     assert find(crew, "Morvan").similar_to == find(crew, "Camping")
+
+
+@pytest.mark.parametrize(
+    ("street", "name", "address", "crises"),
+    [
+        ("chemin de la Court", "Morvan", "1 chemin de la Court", 2),
+        ("rue des Tilleuls", "Morvan", "1 chemin de la Court", 1),
+        ("rue des Tilleuls", "Paul Blanc", "1 chemin de la Court", 2),
+        ("rue des Tilleuls", "Morvan", "derrière le stade", 2),
+    ],
+)
+def test_a_residents_news_reaches_each_crisis_that_it_may_concern(crew, storm, client, street, name, address, crises):
+    evacuate(crew)
+    evacuate(storm, street)
+    page = reverse("watch:declare", args=["bron"])
+    key = client.get(page).context["form"]["key"].value()
+    for _attempt in range(2):
+        client.post(page, {"key": key, "status": "transport", "name": name, "address": address})
+    assert [each.status for each in Party.objects.filter(key__startswith="self:")] == ["transport"] * crises
+
+
+def test_a_zone_evacuated_before_the_upgrade_is_listed_once(crew):
+    crew.room.zones.create(uid=uuid4(), kind="evacuated", streets=["chemin de la Court"], created_at=clock.now())
+    assert [orders.list_earlier_evacuations() for _run in range(2)] == [1, 0]
+    assert (find(crew, "Félix").status, tally(crew).total) == ("transport", 64)
+
+
+def test_the_after_action_report_gives_a_lower_bound_and_the_peak_of_missing_people(crew, mayor):
+    evacuate(crew)
+    mayor.post(url(find(crew, "Camping")), {"expected": 12, "left": 9, "arrived": 0, "missing": 3})
+    for minutes, (name, new) in enumerate(
+        [(name, new) for name in ("Aimé", "Félix") for new in ("missing", "left")], 1
+    ):
+        with clock.freeze(clock.now() + timedelta(minutes=minutes)):
+            say(mayor, find(crew, name), new)
+    rows = dict(report.build_report(crew.room).sections[1].rows)
+    assert rows["Personnes évacuées"] == f"11 {translation.gettext('or more')}"
+    assert rows["Maximum de personnes disparues en même temps"] == "4"
+
+
+def test_an_english_session_stores_the_same_log_and_figures_as_a_french_one(crew):
+    def work(language):
+        with translation.override(language), transaction.atomic():
+            zone = evacuate(crew)
+            zones_actions.publish_zone(zone=zone, user=crew.mayor)
+            check_in(crew, "Morvan")
+            send(crew)
+            orders.start_round(room=crew.room, user=crew.mayor)
+            opening.close_shelter(shelter=Shelter.objects.get(), user=crew.mayor, departing=1)
+            zones_actions.end_zone(zone=zone, user=crew.mayor)
+            found = figures.compute_figures(crew.room, crew.mayor, clock.now(), clock.now())
+            stored = [*crew.room.entries.values_list("text", "recipient"), *((each.label, each.unit) for each in found)]
+            transaction.set_rollback(True)
+        return stored
+
+    french = work("fr")
+    assert [each for each in work("en") if each not in french] == []
+
+
+def test_pages_follow_the_rank_across_people_and_addresses(crew, mayor):
+    evacuate(crew)
+    say(mayor, find(crew, "3 Chemin"), "help")
+    parties = queries.select_parties(crew.room.situation)
+    pages = [queries.list_ranked(crew.room.situation, parties, start, start + 3) for start in (0, 3, 6)]
+    assert [party for page in pages for party in page] == list(queries.rank(parties))

@@ -1,4 +1,5 @@
 """Whatever happens, everybody is counted exactly once, and nobody is safe on news older than the last order or round.
+Nor is anybody safe in a shelter that lies inside an evacuated zone.
 
 The model below knows only who exists, who is linked to whom, and when each was last asked and heard of.
 """
@@ -19,7 +20,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests.during.watch.people import town
 
-STREETS = ("chemin de la Court", "route de Grimaud", "rue des Tilleuls")
+STREETS = ("chemin de la Court", "route de Grimaud", "rue des Tilleuls", "place Haute")  # the shelter is in the last
 STEPS = 35
 
 
@@ -48,7 +49,7 @@ class Crisis:
         is_for_all = self.rng.random() < 0.5
         orders.start_round(room=self.crew.room, user=self.crew.mayor, is_for_all=is_for_all)
         parties = Party.objects.filter(merged_into=None)
-        self.ask(parties if is_for_all else parties.filter(kind="person").exclude(instruction="leave"))
+        self.ask(parties if is_for_all else parties.filter(kind="person"))
 
     def report(self):
         """Somebody says something, perhaps from an old page, perhaps on a phone that sends it hours later."""
@@ -99,11 +100,13 @@ class Crisis:
         assert sum(tally.rows[tab] for tab in ("open", "known", "casualties")) == len(rows) - len(self.groups)
         counted = tally.safe + tally.open_people + tally.to_tell + sum(tally.people[each] for each in engine.CASUALTIES)
         assert 0 <= tally.total - counted <= tally.people["warned"] and tally.open_people >= 0
-        total = 0
+        total, is_shelter_inside = 0, any(STREETS[-1] in zone.streets for zone in Zone.objects.filter(ended_at=None))
         for root in (row for row in rows if row.pk not in self.groups):
             group = [row for row in rows if self.groups.get(row.pk, row.pk) == root.pk]
             total += max(sum(row.size for row in group if row.stay), 0 if root.stay else root.size)
-            if root.current in engine.SAFE and not any(row.stay and not row.stay.left_at for row in group):
+            if any(row.stay and not row.stay.left_at for row in group):
+                assert not (is_shelter_inside and root.current in engine.SAFE)
+            elif root.current in engine.SAFE:
                 heard = max(self.heard[row.pk] for row in group if row.pk in self.heard)
                 assert all(heard >= self.asked.get(row.pk, heard) for row in group)
                 assert root.kind != "person" or root.is_evacuating or clock.now() - heard < timedelta(hours=24)

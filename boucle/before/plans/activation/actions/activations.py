@@ -18,6 +18,7 @@ from boucle.before.plans.models import Activation, Measure, Recipient, Scenario
 from boucle.commons.moderation.actions import situation as moderation_situation
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -111,6 +112,7 @@ def activate_cell(
     return activation
 
 
+@site_language()
 def _format_activation(activation: Activation, tasks: list[Task]) -> str:
     if activation.scenario is None:
         return _("Crisis team activated, without a scenario.")
@@ -167,7 +169,7 @@ def set_reached(*, recipient: Recipient, user: User, is_reached: bool) -> None:
         **({} if is_reached else {"answer": "", "arrives_at": None}),
     )
     if is_changed and is_reached:
-        text = _("Call-out: %(person)s reached by phone.") % {"person": recipient}
+        text = site_gettext("Call-out: %(person)s reached by phone.") % {"person": recipient}
         action_recorded.send(sender=None, situation=recipient.activation.situation, text=text, user=user)
 
 

@@ -16,6 +16,7 @@ from boucle.before.plans.activation.recipients import ListedPerson, identify
 from boucle.before.plans.enums import CallOutAnswer
 from boucle.before.plans.models import Activation, Recipient
 from boucle.foundation.core import clock, identity, phones, text, tokens
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.situations.events import action_recorded
@@ -250,8 +251,12 @@ def record_answer(*, recipient: Recipient, is_coming: bool, minutes: int | None 
         reply="",
     )
     if recipient.answer != (CallOutAnswer.COMING if is_coming else CallOutAnswer.UNAVAILABLE):
-        entry = _("Call-out: %(person)s is coming.") if is_coming else _("Call-out: %(person)s is unavailable.")
-        entry = _("Call-out: %(person)s is on site.") if is_coming and minutes == 0 else entry
+        entry = (
+            site_gettext("Call-out: %(person)s is coming.")
+            if is_coming
+            else site_gettext("Call-out: %(person)s is unavailable.")
+        )
+        entry = site_gettext("Call-out: %(person)s is on site.") if is_coming and minutes == 0 else entry
         situation = recipient.activation.situation
         action_recorded.send(sender=None, situation=situation, text=entry % {"person": recipient}, user=None)
     if is_coming:

@@ -37,6 +37,7 @@ from boucle.during.watch.workspace.actions import evidence
 from boucle.during.watch.workspace.engine import Act
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.situations.actions import situation
@@ -196,6 +197,7 @@ def _request_approval(alert: PublicAlert) -> PublicAlert:
     return alert
 
 
+@site_language()
 def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
     """Log that the alert was published, and resolve the reminders about the alert that it replaces.
 
@@ -312,7 +314,7 @@ def _check_is_latest(followed: PublicAlert) -> None:
 
 def _check_shelters(alert: PublicAlert, accepted_ids: Collection[int]) -> None:
     if names := [each.name for each in named_shelters.list_unavailable(alert) if each.pk not in accepted_ids]:
-        error = _("Not published: this alert names a shelter that is full or closed (%(names)s). Read it again.")
+        error = _("Not published: this alert names a shelter that is unavailable (%(names)s). Read it again.")
         raise NotAllowedError(error % {"names": ", ".join(names)})
 
 

@@ -15,11 +15,13 @@ from boucle.during.watch.closure import queries
 from boucle.during.watch.closure.actions import retention
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Room
+from boucle.during.watch.people.actions import occupants
 from boucle.during.watch.shelters.actions import opening
 from boucle.during.watch.verification.notices import actions as notices_actions
 from boucle.during.watch.zones import actions as zones_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import actions as tasks_actions
 
@@ -46,7 +48,8 @@ def close_situation(*, situation: Situation, user: User, choices: ClosingChoices
     entries.create_entry(
         room=room, draft=entries.EntryDraft(_format_closing_entry(queries.load_open_inventory(room))), user=user
     )
-    closed = close.close_situation(situation=situation, by=user, hand_over=with_matched_offers(situation, choices))
+    with occupants.follow_shelters(room):
+        closed = close.close_situation(situation=situation, by=user, hand_over=with_matched_offers(situation, choices))
     notices_actions.archive_denials(situation=closed)
     retention.update_retention_holds()
     return closed
@@ -59,9 +62,10 @@ def reopen_situation(*, situation: Situation, user: User) -> Situation:
     room = actions.lock_room(actions.get_or_create_room(situation))
     if not room.situation.is_closed:
         return room.situation
-    reopened = reopen.reopen_situation(situation=situation, by=user)
+    with occupants.follow_shelters(room):
+        reopened = reopen.reopen_situation(situation=situation, by=user)
     activations.resume_activation(situation=reopened)
-    entries.create_entry(room=room, draft=entries.EntryDraft(_("The situation is reopened.")), user=user)
+    entries.create_entry(room=room, draft=entries.EntryDraft(site_gettext("The situation is reopened.")), user=user)
     return reopened
 
 
@@ -91,7 +95,7 @@ def without_settled_questions(inventory: queries.Inventory, choices: ClosingChoi
 
 
 def _end_chosen_items(room: Room, user: User, choices: ClosingChoices) -> None:
-    inventory, reason = queries.load_open_inventory(room), _("Closing of the situation")
+    inventory, reason = queries.load_open_inventory(room), site_gettext("Closing of the situation")
     for alert in inventory.alerts:
         if alert.pk in choices.alert_ids:
             publication.cancel_alert(alert=alert, user=user, reason=reason)
@@ -110,6 +114,7 @@ def _end_chosen_items(room: Room, user: User, choices: ClosingChoices) -> None:
         activations.end_activation(activation=inventory.activation, user=user)
 
 
+@site_language()
 def _format_closing_entry(inventory: queries.Inventory) -> str:
     counts = [(group.label, group.count) for group in inventory.groups]
     counts.append((_("Alerts in force"), sum(not alert.has_expired for alert in inventory.alerts)))

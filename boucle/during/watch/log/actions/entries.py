@@ -16,6 +16,7 @@ from boucle.during.watch.models import LogEntry, LogFile, Room, Signal
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.core.attachments import Attachment
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 
@@ -46,7 +47,7 @@ class EntryDraft:
 
 def build_internal_draft(text: str, **fields: Any) -> EntryDraft:
     """Build an entry meant only for the crisis team. Such entries are never suggested for situation reports."""
-    return EntryDraft(text, recipient=_("the crisis team"), **fields)
+    return EntryDraft(text, recipient=site_gettext("the crisis team"), **fields)
 
 
 @transaction.atomic

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from django.db import connection, transaction
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.enums import NEVER_OPEN_STAKES, StakeType
@@ -11,17 +11,18 @@ from boucle.before.plans.models import Stake
 from boucle.during.exchange.calls import actions as calls_actions
 from boucle.during.exchange.models import Callee, RegisteredPerson
 from boucle.during.watch import actions, rules
-from boucle.during.watch.enums import Instruction, PartyKind, PartyStatus, StatusSource
+from boucle.during.watch.enums import Instruction, PartyKind, PartyStatus, StatusSource, ZoneKind
 from boucle.during.watch.log.actions import entries
-from boucle.during.watch.models import DoorTeam, Party, Room, StatusUpdate, Zone
+from boucle.during.watch.models import DoorTeam, Party, Room, Shelter, StatusUpdate, Zone
 from boucle.during.watch.people import addresses, engine, queries
-from boucle.during.watch.people.actions import listing, status
+from boucle.during.watch.people.actions import listing, occupants, status
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters.queries import select_shelters
 from boucle.during.watch.zones.impact import Impact
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.core.actions import bulk_update, insert_rows
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.queries import match_within
 
@@ -34,9 +35,40 @@ ADDRESS_COLUMNS = ("key", "address", "street", "number", "lat", "lon")
 def order_evacuation(*, zone: Zone) -> None:
     """List the zone's addresses, people and sites as to warn. Those already told to leave keep their status."""
     room, impact = actions.lock_room(zone.room), Impact(zone)
-    situation = room.situation
-    again = _list_addresses(zone, impact)
-    index, found = addresses.StreetIndex.load(situation), _build_named_parties(room, impact)
+    with occupants.follow_shelters(room):
+        again = _list_addresses(zone, impact)
+        _order_parties(zone, _build_named_parties(room, impact), again)
+
+
+def list_earlier_evacuations() -> int:
+    """List the zones that a release without the list of people evacuated, and return their number."""
+    doors = Party.objects.filter(queries.IS_ADDRESS, situation=OuterRef("room"), key__startswith="address:")
+    zones = Zone.objects.filter(~Exists(doors), kind=ZoneKind.EVACUATED, ended_at=None, room__situation__closed_at=None)
+    if not zones.exists():
+        return 0
+    with transaction.atomic():  # a crisis with one zone listed is not looked at again
+        for zone in zones:
+            order_evacuation(zone=zone)
+    return len(zones)
+
+
+@transaction.atomic
+def place_shelter(*, shelter: Shelter, user: User) -> None:
+    """Apply the orders in force to a shelter that has just opened or moved."""
+    lists = [shelter.room.situation, *queries.select_overlapping(shelter.room.situation)]
+    zones = [zone for each in lists for zone in addresses.select_evacuated_zones(each)]
+    holders = [zone for zone in zones if shelter in _list_shelters(Impact(zone))]
+    for zone in holders:
+        with occupants.follow_shelters(zone.room):
+            _order_parties(zone, [(_build_shelter(zone.room, shelter), True)], [])
+    if zones and not holders:
+        for party in Party.objects.filter(situation__in=lists, key=f"shelter:{shelter.pk}").exclude(instruction=""):
+            remove_from_zone(party=party, user=user)
+
+
+def _order_parties(zone: Zone, found: list[tuple[Party, bool]], again: list[int]) -> None:
+    situation = zone.room.situation
+    index = addresses.StreetIndex.load(situation)
     for draft, _cannot_leave in found:
         index.place(draft)
     stored = listing.add_parties(situation=situation, drafts=[draft for draft, _cannot_leave in found])
@@ -56,7 +88,7 @@ def order_evacuation(*, zone: Zone) -> None:
         status.ask_again(parties=parties, source=StatusSource.ORDER)
     _inherit_news(zone)
     waiting = Party.objects.filter(pk__in=stranded, status=PartyStatus.TO_WARN)
-    note = _("Presumed unable to leave alone.")
+    note = site_gettext("Presumed unable to leave alone.")
     presumed = {"status": PartyStatus.TRANSPORT, "source": StatusSource.ORDER, "at": clock.now()}
     status.add_updates([StatusUpdate(party=party, note=note, **presumed) for party in waiting])
     status.announce(situation.pk)
@@ -76,7 +108,7 @@ def _inherit_news(zone: Zone) -> None:
             Party.objects.filter(pk=party.pk).update(size=twin.size, since=twin.since)
             source = StatusSource.STAFF if twin.source in ("", StatusSource.SHELTER) else twin.source
             known = {"status": twin.status, "at": twin.status_at, "place": twin.place, "counts": twin.counts}
-            note = _("Known from the crisis “%(name)s”.") % {"name": twin.situation.name}
+            note = site_gettext("Known from the crisis “%(name)s”.") % {"name": twin.situation.name}
             updates.append(StatusUpdate(party=party, source=source, note=note, **known))
     status.add_updates(updates)
 
@@ -108,12 +140,7 @@ def _build_named_parties(room: Room, impact: Impact) -> list[tuple[Party, bool]]
         for site in sites
         if (site.people or site.variety in OCCUPIED_SITES) and (is_real or site.variety not in NEVER_OPEN_STAKES)
     ]
-    # Its occupants are listed already. The entry makes staff move them, and stops others from being sent there.
-    for shelter in select_shelters(room).filter(closed_at=None):
-        if impact.contains_place(shelter.address, shelter.territory_id, shelter.lat, shelter.lon):
-            remarks = _("This shelter is inside the zone. Close it, and transfer its occupants.")
-            identity = listing.describe(situation, shelter.name, [shelter.phone], shelter.address, remarks)
-            found.append((Party(key=f"shelter:{shelter.pk}", kind=PartyKind.ADDRESS, size=0, **identity), True))
+    found += [(_build_shelter(room, shelter), True) for shelter in _list_shelters(impact)]
     if not is_real:  # an exercise names no real person
         return found
     for people, is_unlocated in ((impact.people.inside, False), (impact.people.unlocated, True)):
@@ -123,6 +150,18 @@ def _build_named_parties(room: Room, impact: Impact) -> list[tuple[Party, bool]]
             found.append((draft, _cannot_leave_alone(draft) or not person.phones))
     subscribers = (listing.build_subscriber(situation, each) for each in impact.list_subscribers_inside())
     return found + [(each, _cannot_leave_alone(each)) for each in subscribers if each.name or each.phones]
+
+
+def _list_shelters(impact: Impact) -> list[Shelter]:
+    shelters = select_shelters(impact.zone.room).filter(closed_at=None)
+    return [each for each in shelters if impact.contains_place(each.address, each.territory_id, each.lat, each.lon)]
+
+
+def _build_shelter(room: Room, shelter: Shelter) -> Party:
+    """Its occupants are listed already. The entry makes staff move them, and stops others from being sent there."""
+    remarks = site_gettext("This shelter is inside the zone. Close it, and transfer its occupants.")
+    identity = listing.describe(room.situation, shelter.name, [shelter.phone], shelter.address, remarks)
+    return Party(key=f"shelter:{shelter.pk}", kind=PartyKind.ADDRESS, size=0, **identity)
 
 
 def _build_site(room: Room, site: Stake, *, is_unlocated: bool) -> Party:
@@ -151,7 +190,8 @@ def order_return(*, zone: Zone) -> bool:
     lists = [situation, *queries.select_overlapping(situation)]
     others = [other for each in lists for other in addresses.select_evacuated_zones(each) if other != zone]
     held = [_pass_parties(zone, other) for other in others]
-    zone.parties.update(instruction=Instruction.RETURN)
+    with occupants.follow_shelters(zone.room):
+        zone.parties.update(instruction=Instruction.RETURN)
     lapsed = Q(status=PartyStatus.REFUSES) | Q(status=PartyStatus.TRANSPORT, source=StatusSource.ORDER)
     lifted = {"status": PartyStatus.TO_WARN, "source": StatusSource.ORDER, "at": now}
     parties = zone.parties.filter(merged_into=None)
@@ -165,6 +205,7 @@ def order_return(*, zone: Zone) -> bool:
 def _pass_parties(zone: Zone, other: Zone) -> int:
     impact, territory = Impact(other), zone.room.situation.territory
     keys = {f"address:{house.address}" for house in impact.list_houses()}
+    keys |= {f"shelter:{shelter.pk}" for shelter in _list_shelters(impact)}
     held = [
         party
         for party in zone.parties.all()
@@ -179,9 +220,12 @@ def _pass_parties(zone: Zone, other: Zone) -> int:
 @transaction.atomic
 def remove_from_zone(*, party: Party, user: User) -> None:
     """Record that a party's address is outside the zone, so that the order does not concern it."""
-    Party.objects.filter(queries.match_group(party)).update(zone=None, instruction="", is_unlocated=False, street="")
+    with occupants.follow_shelters(party.situation.room):
+        Party.objects.filter(queries.match_group(party)).update(
+            zone=None, instruction="", is_unlocated=False, street=""
+        )
     update = StatusUpdate(party=party, source=StatusSource.STAFF, user=user, at=clock.now())
-    update.note = _("The address is outside the zone.")
+    update.note = site_gettext("The address is outside the zone.")
     if (party.status, party.source) == (PartyStatus.TRANSPORT, StatusSource.ORDER):
         update.status, update.seen_at = PartyStatus.TO_WARN, party.status_at
     status.add_updates([update])
@@ -196,9 +240,9 @@ def start_round(
     situation = _lock_open_room(room).situation
     Room.objects.filter(pk=room.pk).update(round_hours=hours or room.round_hours)
     parties = queries.select_parties(situation)
-    # Those who have evacuated are not at home, which is where the register's calls and visits go.
-    at_home = parties.filter(kind=PartyKind.PERSON).exclude(instruction=Instruction.LEAVE)
-    status.ask_again(parties=parties if is_for_all else at_home, source=StatusSource.ROUND)
+    status.ask_again(
+        parties=parties if is_for_all else parties.filter(kind=PartyKind.PERSON), source=StatusSource.ROUND
+    )
     running = Callee.objects.filter(campaign__situation=situation, campaign__ended_at=None)
     register = RegisteredPerson.objects.filter(match_within([situation.territory_id], "territory"))
     people = [] if is_exercise(room) else list(register.exclude(contact__in=running.values("contact")))
@@ -214,7 +258,9 @@ def start_round(
     elif not parties.exists():
         raise NotAllowedError(_("Nobody is on the list, and the register of vulnerable people is empty."))
     else:
-        entries.create_entry(room=room, draft=entries.EntryDraft(_("New round of calls and visits.")), user=user)
+        entries.create_entry(
+            room=room, draft=entries.EntryDraft(site_gettext("New round of calls and visits.")), user=user
+        )
 
 
 @transaction.atomic
@@ -229,7 +275,7 @@ def assign_streets(*, room: Room, user: User, name: str, streets: Sequence[str])
         each.save(update_fields=["streets"])
     team.streets, team.link_key = sorted([*team.streets, *streets]), team.link_key or ids.generate_secret()
     team.save()
-    entry = _("Door to door, %(team)s: %(streets)s.") % {"team": team.name, "streets": ", ".join(streets)}
+    entry = site_gettext("Door to door, %(team)s: %(streets)s.") % {"team": team.name, "streets": ", ".join(streets)}
     entries.create_entry(room=room, draft=entries.EntryDraft(entry[:2000], is_follow_up=True), user=user)
     return team
 

@@ -17,6 +17,7 @@ from boucle.during.watch.people.actions import calls, listing, status
 from boucle.during.watch.shelters.actions import register
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.danger import detector
 from boucle.foundation.situations.models import Situation
 
@@ -74,6 +75,7 @@ def _find_seen_at(party: Party, report: Report) -> datetime | None:
     return None if party.status in ("missing", *engine.CASUALTIES) else report.seen_at  # an empty house ends neither
 
 
+@site_language()
 def _record_on_list(root: Party, report: Report) -> Party:
     report = replace(report, seen_at=_find_seen_at(root, report))
     if report.team and report.status in engine.OUT and root.counts and root.counts["left"] < root.headcount:
@@ -118,13 +120,26 @@ def add_party(*, situation: Situation, draft: PartyDraft, report: Report, form_k
     """List a party that staff or a resident describes. A form that is sent twice counts once."""
     origin = "self" if report.source == StatusSource.SELF else "staff"
     key = f"{origin}:{uuid5(form_key, f'{draft} {report.status} {report.place} {report.note}')}"
-    identity = listing.describe(situation, draft.name, [draft.phone], draft.address, "")
-    new = Party(key=key, kind=draft.kind, size=draft.size, **identity)
-    if zone := addresses.find_evacuated_zone(situation, draft.address):
-        new.zone, new.instruction = zone, Instruction.LEAVE
-        addresses.StreetIndex.load(situation).place(new)
+    new = _build_party(situation, draft, key)
     [party] = listing.add_parties(situation=situation, drafts=[new])
-    return record(party=party, report=report) if party is new else party
+    if party is not new:
+        return party
+    # Residents do not choose a crisis. Tell each one that evacuates their address, may do so, or seems to list them.
+    for other in queries.select_overlapping(situation).order_by("pk") if origin == "self" else ():
+        [twin] = listing.add_parties(situation=other, drafts=[_build_party(other, draft, key)])
+        may_be_inside = not party.zone_id and addresses.select_evacuated_zones(other).exists()
+        if not (twin.zone_id or may_be_inside or twin.similar_to_id or twin.status_at):
+            twin.delete()
+    return record(party=party, report=report)
+
+
+def _build_party(situation: Situation, draft: PartyDraft, key: str) -> Party:
+    identity = listing.describe(situation, draft.name, [draft.phone], draft.address, "")
+    party = Party(key=key, kind=draft.kind, size=draft.size, **identity)
+    if zone := addresses.find_evacuated_zone(situation, draft.address):
+        party.zone, party.instruction = zone, Instruction.LEAVE
+        addresses.StreetIndex.load(situation).place(party)
+    return party
 
 
 def link_request(*, party: Party, need: Need, user: User) -> Party:

@@ -5,7 +5,6 @@ from itertools import pairwise
 from typing import Any
 
 from django.db import transaction
-from django.utils.translation import gettext as _
 
 from boucle.during.exchange.enums import Outcome
 from boucle.during.exchange.models import Callee, Campaign
@@ -15,6 +14,7 @@ from boucle.during.watch.people import engine, queries
 from boucle.during.watch.people.actions import calls, listing, status
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 
@@ -146,7 +146,7 @@ def _build_stay_update(party: Party, stay: Household, *, is_first: bool) -> Stat
         update.at = stay.arrived_at if is_first else clock.acted_at()
     else:
         update.status, update.at = PartyStatus.LEFT, stay.left_at
-        update.note = _("Checked out of %(shelter)s.") % {"shelter": stay.shelter.name}
+        update.note = site_gettext("Checked out of %(shelter)s.") % {"shelter": stay.shelter.name}
     return update
 
 

@@ -10,9 +10,10 @@ from django.db.models import Q, QuerySet
 
 from boucle.during.exchange.calls import actions as calls_actions
 from boucle.during.watch.enums import Instruction, PartyKind, PartyStatus, StatusSource
-from boucle.during.watch.models import Party, Room, StatusUpdate
+from boucle.during.watch.models import Party, Room, Shelter, StatusUpdate
 from boucle.during.watch.models.people import COMPUTED
 from boucle.during.watch.people import engine
+from boucle.during.watch.shelters.queries import match_evacuated
 from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_insert, bulk_update
 from boucle.foundation.live import actions as live_actions
@@ -59,9 +60,14 @@ def _refresh_chunk(ids: list[int]) -> list[Party]:
             updates[row.merged_into_id or row.pk].append(update)
     rooms = Room.objects.filter(pk__in={row.situation_id for row in rows.values()})
     hours = dict(rooms.values_list("pk", "round_hours"))
+    occupied = {row.stay.shelter_id for row in rows.values() if row.stay}
+    evacuated = (
+        dict(Shelter.objects.filter(match_evacuated(), pk__in=occupied).values_list("pk", "name")) if occupied else {}
+    )
     for pk in root_ids:
         root = rows[pk]
         _compute(root, groups[pk], updates[pk], hours.get(root.situation_id, DEFAULT_ROUND_HOURS))
+        _discount_occupants(root, groups[pk], evacuated)
         for row in groups[pk]:
             for name in COMPUTED:
                 setattr(row, name, getattr(root, name))
@@ -97,6 +103,20 @@ def _compute(root: Party, group: list[Party], updates: list[StatusUpdate], hours
         shares = engine.split_site(root.headcount, root.status, root.counts)
         out = sum(shares[status] for status in (*engine.OUT, "hospital")) if root.is_evacuating else 0
         root.evacuated = max(out, sum(stay.size for stay in stays), root.headcount if stays and not is_site else 0)
+
+
+def _discount_occupants(root: Party, group: list[Party], evacuated: dict[int, str]) -> None:
+    """Whatever else is said of them, those whom an evacuated shelter's register still lists are not safe."""
+    stays = (row.stay for row in group if row.stay and row.stay.shelter_id in evacuated)
+    present = [stay for stay in stays if stay.left_at is None and not stay.is_superseded]
+    if not present:
+        return
+    if root.counts:
+        count = sum(stay.size for stay in present)
+        root.counts = {**root.counts, **{name: max(0, root.counts[name] - count) for name in engine.OUT}}
+    if root.status not in engine.GRAVITY:
+        root.status, root.source, root.expires_at = PartyStatus.TO_WARN, StatusSource.SHELTER, None
+        root.place = evacuated[present[0].shelter_id]
 
 
 def _count_site(site: Party, sheltered: int) -> None:

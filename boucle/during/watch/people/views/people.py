@@ -78,12 +78,13 @@ def _build_page(request: HttpRequest, ctx: RoomContext, tally: queries.Tally) ->
     tab, street = request.GET.get("show", ""), request.GET.get("street", "").replace("\x00", "")
     tab = tab if tab in queries.TABS else "open" if tally.rows["open"] else "known"
     parties = queries.select_parties(ctx.room.situation)
-    paginator = Paginator(queries.rank(parties.filter(queries.TABS[tab])), PAGE_SIZE)
-    if street:
-        paginator = Paginator(queries.rank(parties.filter(street=street)), PAGE_SIZE)
-    else:
+    parties = parties.filter(street=street) if street else parties.filter(queries.TABS[tab])
+    paginator = Paginator(parties, PAGE_SIZE)
+    if not street:
         paginator.count = tally.rows[tab]  # already counted
-    return {"tab": "" if street else tab, "street": street, "page": paginator.get_page(request.GET.get("page"))}
+    page = paginator.get_page(request.GET.get("page"))
+    page.object_list = queries.list_ranked(ctx.room.situation, parties, (page.number - 1) * PAGE_SIZE, page.end_index())
+    return {"tab": "" if street else tab, "street": street, "page": page}
 
 
 @require_POST

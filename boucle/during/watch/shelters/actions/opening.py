@@ -11,6 +11,7 @@ from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.during.watch import actions, rules
 from boucle.during.watch.alerts.actions import outdated
 from boucle.during.watch.models import Household, Room, Shelter
+from boucle.during.watch.people.actions import orders
 from boucle.during.watch.people.actions import sources as people_sources
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters import queries
@@ -19,6 +20,7 @@ from boucle.during.watch.workspace.actions import evidence
 from boucle.during.watch.workspace.engine import Act
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import queries as territories_queries
@@ -93,7 +95,8 @@ def _save_and_publish(shelter: Shelter, user: User) -> Shelter:
     shelter.phone = shelter.phone or find_help_phone(shelter.territory)[:30]
     shelter.opened_at = clock.now()
     shelter.save()
-    opened = _("Shelter opened.")
+    orders.place_shelter(shelter=shelter, user=user)
+    opened = site_gettext("Shelter opened.")
     _publish_and_log(shelter, opened, user)
     evidence.add_task_evidence(
         situation_id=shelter.room_id, act=Act.SHELTER, text=f"{shelter.name} – {opened}", name=shelter.name
@@ -142,7 +145,13 @@ def update_shelter(*, shelter: Shelter, user: User, draft: ShelterDraft, point: 
     if any(getattr(locked, name) != before[name] for name in (*vars(draft), "lat", "lon")):
         _assign_commune(locked)
         locked.save()
-        _publish_and_log(locked, _("Details updated.") + (f" {_('Shelter full')}." if locked.is_full else ""), user)
+        if any(getattr(locked, name) != before[name] for name in ("address", "lat", "lon")):
+            orders.place_shelter(shelter=locked, user=user)
+        _publish_and_log(
+            locked,
+            site_gettext("Details updated.") + (f" {site_gettext('Shelter full')}." if locked.is_full else ""),
+            user,
+        )
 
 
 @transaction.atomic
@@ -158,7 +167,7 @@ def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destinati
     locked = register.lock_shelter(shelter)
     if locked.closed_at is not None and not locked.occupancy:
         return
-    present, sentences = locked.households.filter(left_at=None), [_("Shelter closed") + "."]
+    present, sentences = locked.households.filter(left_at=None), [site_gettext("Shelter closed") + "."]
     moved = list(present.values_list("pk", flat=True))
     if locked.occupancy and destination is not None:
         target = register.lock_shelter(destination)
@@ -166,13 +175,13 @@ def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destinati
             raise NotAllowedError(_("The other shelter has just closed: choose again."))
         present.update(shelter=target)
         values = {"count": locked.occupancy, "from": locked.name, "to": target.name}
-        sentences.append(_("People transferred from %(from)s to %(to)s: %(count)d.") % values)
+        sentences.append(site_gettext("People transferred from %(from)s to %(to)s: %(count)d.") % values)
         register.recount(target, sentences[-1], user)
     elif locked.occupancy:
         if departing != locked.occupancy:
             raise NotAllowedError(_("The register still lists people here: say where they went."))
         present.update(left_at=clock.now())
-        sentences.append(_("People who left: %(count)d.") % {"count": departing})
+        sentences.append(site_gettext("People who left: %(count)d.") % {"count": departing})
     stays = Household.objects.filter(pk__in=moved).select_related("shelter")
     people_sources.sync_stays(situation=locked.room.situation, stays=list(stays), user=user)
     people_sources.close_shelter(shelter=locked, user=user)
@@ -194,7 +203,8 @@ def reopen_shelter(*, shelter: Shelter, user: User) -> Shelter:
         locked.link_key = ""
     locked.closed_at, locked.is_declared_full = None, False
     locked.save()
-    _publish_and_log(locked, _("Shelter opened."), user)
+    orders.place_shelter(shelter=locked, user=user)
+    _publish_and_log(locked, site_gettext("Shelter opened."), user)
     return locked
 
 
@@ -206,4 +216,8 @@ def set_check_in_link(*, shelter: Shelter, user: User, is_enabled: bool) -> None
     if bool(locked.link_key) != is_enabled:
         locked.link_key = ids.generate_secret() if is_enabled else ""
         locked.save(update_fields=["link_key"])
-        register.log(locked, _("Check-in link created.") if is_enabled else _("Check-in link disabled."), user)
+        register.log(
+            locked,
+            site_gettext("Check-in link created.") if is_enabled else site_gettext("Check-in link disabled."),
+            user,
+        )

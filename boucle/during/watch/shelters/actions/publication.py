@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from boucle.during.initiatives.enums import InitiativeType, Side
 from boucle.during.watch.models import Shelter
 from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.shelters import queries
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.actions import managed
@@ -22,8 +23,8 @@ def sync_fiche(shelter: Shelter) -> None:
     if is_exercise(shelter.room):
         return
     with translation.override(settings.LANGUAGE_CODE):
-        content, note = _build_content(shelter), _("Shelter closed")
-    if shelter.closed_at is not None:
+        content, note = _build_content(shelter), _("Shelter closed") if shelter.closed_at else _("Shelter to evacuate")
+    if shelter.closed_at is not None or queries.is_evacuated(shelter):
         if shelter.fiche is not None and shelter.fiche.is_public:
             lifecycle_actions.archive(contribution=shelter.fiche, by=lifecycle_rules.SYSTEM, note=note)
     elif shelter.fiche is None:

@@ -25,6 +25,7 @@ from boucle.during.watch.shelters.actions import publication
 from boucle.during.watch.signals.actions import ingest, triage
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Purpose
@@ -71,6 +72,7 @@ def log(shelter: Shelter, text: str, user: User | None, *, is_published: bool = 
     entries.create_entry(room=shelter.room, draft=draft)
 
 
+@site_language()
 def recount(shelter: Shelter, text: str, user: User | None) -> None:
     """Update a locked shelter's occupancy and public pages, and log `text` with the new occupancy."""
     was_full = shelter.is_full
@@ -105,7 +107,7 @@ def check_in(
         saved.append(household)
     if count := sum(household.size for household in saved):
         people_sources.sync_stays(situation=locked.room.situation, stays=saved, user=user)
-        recount(locked, _("People checked in: %(count)d.") % {"count": count}, user)
+        recount(locked, site_gettext("People checked in: %(count)d.") % {"count": count}, user)
     return locked
 
 
@@ -141,7 +143,7 @@ def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID) -> None:
         contact.keep_until = max(shelter.room.situation.end_review_on, clock.today()) + erasure.NAME_RETENTION
         contact.save(update_fields=["keep_until"])
     message = ingest.MessageDraft(
-        text=f"{draft.needs or _('Somebody may be in danger.')}\n({shelter.name})",
+        text=f"{draft.needs or site_gettext('Somebody may be in danger.')}\n({shelter.name})",
         origin=Origin.FIELD,
         external_id=queries.build_message_id(key),
         place=draft.address[:200],
@@ -167,7 +169,7 @@ def update_household(*, household: Household, user: User | None, draft: Househol
     _copy_draft_fields(locked, draft)
     locked.save()
     people_sources.sync_stays(situation=locked.shelter.room.situation, stays=[locked], user=user)
-    recount(locked.shelter, _("Register corrected."), user)
+    recount(locked.shelter, site_gettext("Register corrected."), user)
 
 
 @transaction.atomic
@@ -178,7 +180,9 @@ def set_presence(*, household: Household, user: User | None, is_present: bool) -
         locked.left_at = None if is_present else max(clock.acted_at(), locked.arrived_at)
         locked.save(update_fields=["left_at"])
         people_sources.sync_stays(situation=locked.shelter.room.situation, stays=[locked], user=user)
-        text = _("People checked in: %(count)d.") if is_present else _("People who left: %(count)d.")
+        text = (
+            site_gettext("People checked in: %(count)d.") if is_present else site_gettext("People who left: %(count)d.")
+        )
         recount(locked.shelter, text % {"count": locked.size}, user)
 
 
@@ -188,7 +192,7 @@ def mark_needs_met(*, household: Household, user: User | None) -> None:
     if locked.needs_met_at is None:
         locked.needs_met_at = clock.now()
         locked.save(update_fields=["needs_met_at"])
-        log(locked.shelter, _("The needs of a household are met."), user)
+        log(locked.shelter, site_gettext("The needs of a household are met."), user)
         if user is not None:  # only a member of the crisis cell may end an emergency
             _end_signal(locked, user)
 
@@ -201,7 +205,7 @@ def _end_signal(household: Household, user: User) -> None:
     signals = household.shelter.room.signals.filter(messages__external_id=queries.build_note_message_id(household))
     signal = signals.first()
     if signal is not None and signal.messages.count() == 1 and not signal.tasks.open().exists():
-        triage.end_signal(signal=signal, user=user, outcome=_("The needs of a household are met."))
+        triage.end_signal(signal=signal, user=user, outcome=site_gettext("The needs of a household are met."))
 
 
 @transaction.atomic
@@ -216,9 +220,9 @@ def resolve_duplicate(*, household: Household, user: User | None, is_same: bool)
         return
     if not is_same:
         locked.save()
-        log(locked.shelter, _("Two similar entries are different households."), user)
+        log(locked.shelter, site_gettext("Two similar entries are different households."), user)
         return
-    text = _("A household registered twice now counts once.")
+    text = site_gettext("A household registered twice now counts once.")
     # A past stay was entered from paper after the current one.
     if locked.left_at is not None and earlier.left_at is None:
         locked, earlier = earlier, locked

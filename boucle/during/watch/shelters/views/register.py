@@ -126,7 +126,10 @@ def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) ->
         "search": search,
         "page": page,
         "doubts": doubts,
-        "alternatives": queries.list_alternatives(shelter) if shelter.is_full or shelter.closed_at else [],
+        "is_evacuated": (is_evacuated := not shelter.closed_at and queries.is_evacuated(shelter)),
+        "alternatives": queries.list_alternatives(shelter)
+        if is_evacuated or shelter.is_full or shelter.closed_at
+        else [],
     }
 
 

@@ -63,6 +63,9 @@ def shelter_list(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def _flash_opening(request: HttpRequest, shelter: Shelter, is_new: bool) -> None:
+    if queries.is_evacuated(shelter):
+        messages.warning(request, _("“%(name)s” is inside an evacuated zone, so it is not published.") % vars(shelter))
+        return
     if not is_new:
         text = _("“%(name)s” was already open.")
     elif is_exercise(shelter.room):

@@ -19,6 +19,7 @@ from boucle.during.watch.verification.notices.content import DATETIME_FIELDS, PL
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Origin, Reason, State
 from boucle.foundation.lifecycle.models import Contribution
@@ -50,11 +51,11 @@ def publish_notice(*, signal: Signal, user: User, content: dict[str, Any], role:
     current = find_correctable_notice(locked)
     if current is not None:
         _correct_notice(current, cleaned, user)
-        notice, template = current, _("Correction published: “%(title)s”.")
+        notice, template = current, site_gettext("Correction published: “%(title)s”.")
     else:
         notice, template = (
             Notice.objects.get(pk=_create_notice(locked, cleaned, user).pk),
-            _("Notice published: “%(title)s”."),
+            site_gettext("Notice published: “%(title)s”."),
         )
     _log_and_broadcast(locked.room, locked, template % {"title": cleaned["title"]}, user, role)
     return notice
@@ -134,7 +135,9 @@ def end_notice(*, notice: Notice, user: User, role: str = "") -> Notice:
     if row.state != State.PUBLISHED:
         raise NotAllowedError(_("This information is no longer shown: it has ended or been withdrawn."))
     archive_as_over(notice=notice, user=user)
-    _log_and_broadcast(locked.room, locked, _("End published: “%(title)s”.") % {"title": row.title}, user, role)
+    _log_and_broadcast(
+        locked.room, locked, site_gettext("End published: “%(title)s”.") % {"title": row.title}, user, role
+    )
     return notice
 
 
@@ -176,7 +179,7 @@ def retract_notices(*, signal: Signal, user: User, role: str = "") -> int:
     for row in rows:
         lifecycle_actions.archive(contribution=row, by=Principal(user=user), reason=Reason.UNVERIFIABLE)
         _log_and_broadcast(
-            signal.room, signal, _("Publicly withdrawn: “%(title)s”.") % {"title": row.title}, user, role
+            signal.room, signal, site_gettext("Publicly withdrawn: “%(title)s”.") % {"title": row.title}, user, role
         )
     return len(rows)
 
@@ -205,12 +208,14 @@ def archive_denials(*, situation: Situation) -> None:
     """
     denials = Contribution.objects.filter(situation=situation, state=State.PUBLISHED, notice__is_denial=True)
     for row in denials.filter(Q(notice__signal=None) | Q(notice__signal__rung=VerificationLevel.DENIED)):
-        lifecycle_actions.archive(contribution=row, by=SYSTEM, note=_("The situation is closed."))
+        lifecycle_actions.archive(contribution=row, by=SYSTEM, note=site_gettext("The situation is closed."))
 
 
 def _log_and_broadcast(room: Room, signal: Signal, text: str, user: User, role: str) -> None:
     direction = Direction.INSIDE if queries.is_exercise(room) else Direction.OUT
-    draft = EntryDraft(text, signal=signal, direction=direction, channel=Channel.WEB, recipient=_("the population"))
+    draft = EntryDraft(
+        text, signal=signal, direction=direction, channel=Channel.WEB, recipient=site_gettext("the population")
+    )
     entries.create_entry(room=room, draft=draft, user=user, role=role)
     live_actions.broadcast(room.channel, what="notice", id=signal.pk)
 

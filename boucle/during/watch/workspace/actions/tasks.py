@@ -11,6 +11,7 @@ from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Room
 from boucle.during.watch.workspace import queries
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -35,7 +36,9 @@ def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: st
     if same := next((each for each in refused if draft.place in ("", each.place)), None):
         return reassign_task(room=room, task=same, draft=draft, user=user)
     task = tasks_actions.create_task(territory=situation.territory, draft=draft, by=user, situation=situation)
-    text = _("Task assigned: %(title)s") % {"title": f"{task.title} ({task.place})" if task.place else task.title}
+    text = site_gettext("Task assigned: %(title)s") % {
+        "title": f"{task.title} ({task.place})" if task.place else task.title
+    }
     entries.create_entry(room=room, draft=entries.EntryDraft(text, recipient=task.role), user=user, role=role)
     notify_role(room=room, task=task)
     return task
