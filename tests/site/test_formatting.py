@@ -157,3 +157,12 @@ def test_numbers_are_rounded_not_truncated(
     for language, expected in (("fr", french), ("en", english)):
         with translation.override(language):
             assert " ".join(format_value(value).split()) == expected
+
+
+@pytest.mark.parametrize(("language", "text"), [("fr", "1er janvier 2027 à 0 h 30"), ("en", "1 January 2027 at 00:30")])
+def test_messages_give_the_local_time_and_the_day_before_the_month(language: str, text: str) -> None:
+    with translation.override(language):
+        assert formatting.format_datetime(datetime(2026, 12, 31, 23, 30, tzinfo=UTC)) == text
+        assert (formatting.format_compact_date(NOW), formatting.format_compact_time(NOW)) == ("19/01", "10:40")
+        assert formatting.format_compact_datetime(NOW) == "19/01 10:40"
+        assert formatting.format_compact_datetime(NOW, with_year=True) == "19/01/2027 10:40"

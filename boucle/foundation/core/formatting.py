@@ -30,11 +30,11 @@ def format_date(value: datetime | date | None) -> str:
     return _apply_pattern(value, "{} F Y")
 
 
-def format_short_date(value: datetime | date | None) -> str:
+def format_short_date(value: datetime | date | None, today: date | None = None) -> str:
     """Format a date as `19 janvier`, adding the year if it is not the current one."""
     if value is None:
         return ""
-    return _apply_pattern(value, "{} F" if _to_local(value).year == clock.today().year else "{} F Y")
+    return _apply_pattern(value, "{} F" if _to_local(value).year == (today or clock.today()).year else "{} F Y")
 
 
 def format_time(value: datetime | None) -> str:
@@ -44,13 +44,33 @@ def format_time(value: datetime | None) -> str:
     local_value = _to_local(value)
     assert isinstance(local_value, datetime)
     if not _is_french():
-        return f"{local_value:%H:%M}"
+        return format_compact_time(value)
     return f"{local_value.hour}{NBSP}h" + (f"{NBSP}{local_value.minute:02}" if local_value.minute else "")
 
 
 def format_long_datetime(value: datetime | None) -> str:
     """Format a datetime as `mardi 19 janvier 2027, 10 h 40`."""
     return f"{format_long_date(value)}, {format_time(value)}" if value else ""
+
+
+def format_datetime(value: datetime) -> str:
+    """Format a datetime as `19 janvier 2027 à 10 h 40`, with plain spaces, for the text of a message."""
+    return _("%(day)s at %(time)s") % {"day": format_date(value), "time": format_time(value).replace(NBSP, " ")}
+
+
+def format_compact_date(value: datetime | date) -> str:
+    """Format a date as `19/01` in every language, where space is short: an SMS, a log line, a chart's axis."""
+    return f"{_to_local(value):%d/%m}"
+
+
+def format_compact_time(value: datetime) -> str:
+    """Format a time as `10:40` in every language."""
+    return f"{_to_local(value):%H:%M}"
+
+
+def format_compact_datetime(value: datetime, *, with_year: bool = False) -> str:
+    """Format a datetime as `19/01 10:40` or `19/01/2027 10:40` in every language."""
+    return _to_local(value).strftime("%d/%m/%Y %H:%M" if with_year else "%d/%m %H:%M")
 
 
 def format_numeric_datetime(value: datetime) -> str:

@@ -5,9 +5,7 @@ from datetime import datetime, timedelta
 
 from django.db.models import Count, Max, Min, QuerySet
 from django.urls import reverse
-from django.utils import formats, timezone
 from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
 
 from boucle.foundation.core import clock, text, tokens
 from boucle.foundation.lifecycle import registry as lifecycle_registry
@@ -133,10 +131,3 @@ def build_list_path(subscription: Subscription) -> str:
     kind = min(lifecycle_registry.KINDS.values(), key=lambda each: each.number)
     query = f"?theme={subscription.theme.slug}" if subscription.theme else ""
     return reverse(f"{kind.url_name.split(':')[0]}:list", args=[home.slug]) + query
-
-
-def format_datetime(timestamp: datetime) -> str:
-    local = timezone.localtime(timestamp)
-    pattern = pgettext("time in a letter", "H:i") if local.minute else pgettext("whole hour in a letter", "H:i")
-    parts = {"day": formats.date_format(local, "DATE_FORMAT"), "time": formats.time_format(local, pattern)}
-    return _("%(day)s at %(time)s") % parts

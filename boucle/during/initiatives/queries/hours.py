@@ -4,16 +4,15 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
-from django.utils import formats, timezone
+from django.utils import timezone
 from django.utils.dates import WEEKDAYS
 from django.utils.text import Truncator, capfirst
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.during.initiatives.engine import hours as initiatives_hours
 from boucle.during.initiatives.engine import semantics
 from boucle.during.initiatives.models import Initiative
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.files.cells.weekly_hours import MINUTES_PER_DAY, Span
 
 MAX_WEEKDAY_DAYS = 7  # beyond this, a date is clearer than a weekday
@@ -58,9 +57,13 @@ def get_open_badge(initiative: Initiative, at: datetime | None = None) -> OpenBa
 def build_schedule_badge(schedule: Schedule, when: datetime) -> OpenBadge | None:
     local = timezone.localtime(when).replace(tzinfo=None)
     if schedule.ends_on and schedule.ends_on < local.date():
-        return _build_badge("closed", _("Ended on %(day)s") % {"day": _format_day(schedule.ends_on, local.date())})
+        return _build_badge(
+            "closed", _("Ended on %(day)s") % {"day": formatting.format_short_date(schedule.ends_on, local.date())}
+        )
     if schedule.starts_on and schedule.starts_on > local.date():
-        return _build_badge("soon", _("Starts on %(day)s") % {"day": _format_day(schedule.starts_on, local.date())})
+        return _build_badge(
+            "soon", _("Starts on %(day)s") % {"day": formatting.format_short_date(schedule.starts_on, local.date())}
+        )
     if not schedule.hours:
         return None
     status = _build_state_badge(
@@ -124,13 +127,7 @@ def _format_relative_day(when: datetime, local: datetime) -> str:
         return _("tomorrow")
     if days < MAX_WEEKDAY_DAYS:
         return str(WEEKDAYS[when.weekday()]).lower()
-    return _("on %(day)s") % {"day": _format_day(when.date(), local.date())}
-
-
-def _format_day(day: date, today: date) -> str:
-    words = formats.date_format(day, "j F" if day.year == today.year else "j F Y")
-    is_french = (get_language() or "").startswith("fr")
-    return words.replace("1 ", "1er ", 1) if is_french and day.day == 1 else words
+    return _("on %(day)s") % {"day": formatting.format_short_date(when.date(), local.date())}
 
 
 def _format_time(when: datetime) -> str:
@@ -160,7 +157,10 @@ def build_week_table(hours: str, day: date, country: str = "FR") -> list[DayRow]
     for n, spans in enumerate(week):
         words = _format_day_spans(usual[n])
         if spans != usual[n]:
-            holiday = {"day": _format_day(monday + timedelta(days=n), day), "hours": _format_day_spans(spans).lower()}
+            holiday = {
+                "day": formatting.format_short_date(monday + timedelta(days=n), day),
+                "hours": _format_day_spans(spans).lower(),
+            }
             words += " " + _("(%(day)s, a public holiday: %(hours)s)") % holiday
         has_times = any(each.span != (0, MINUTES_PER_DAY) for each in spans)
         rows.append(DayRow(capfirst(str(WEEKDAYS[n])), words, n == day.weekday(), has_times))

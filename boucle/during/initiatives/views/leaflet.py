@@ -7,7 +7,6 @@ from typing import Any
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.urls import reverse
-from django.utils import formats
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
@@ -15,7 +14,7 @@ from django.views.decorators.http import require_safe
 from boucle.commons.search.lists import pagination, parser
 from boucle.during.initiatives.models import Initiative
 from boucle.during.initiatives.queries import fields, hours, listing
-from boucle.foundation.core import clock, downloads, page_cache
+from boucle.foundation.core import clock, downloads, formatting, page_cache
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports as documents_exports
 from boucle.foundation.lifecycle.models import Contribution
@@ -55,7 +54,7 @@ def build_leaflet_response(title: str, chapters: Chapters, path: str, notes: Seq
         "title": title,
         "language": (get_language() or "fr")[:2],
         "notes": notes,
-        "footer": footer % {"day": formats.date_format(clock.today()), "url": settings.ORIGIN.rstrip("/") + path},
+        "footer": footer % {"day": formatting.format_date(clock.today()), "url": settings.ORIGIN.rstrip("/") + path},
         "chapters": [{"title": name, "entries": [_serialize_entry(each) for each in rows]} for name, rows in chapters],
     }
     response = HttpResponse(documents_exports.render_pdf(TYPST_TEMPLATE, content), content_type="application/pdf")

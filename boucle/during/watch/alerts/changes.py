@@ -5,14 +5,13 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from django.db.models import Q
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.alerts import named_shelters
 from boucle.during.watch.enums import CapMessageType, Topic, ZoneKind
 from boucle.during.watch.models import Notice, PublicAlert, Zone
 from boucle.during.watch.zones import engine
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
@@ -36,8 +35,8 @@ class Change:
             ZoneKind.FLOOD: _("Since %(day)s at %(time)s, this zone is no longer reported as flooded: %(name)s."),
             ZoneKind.EVACUATED: _("Since %(day)s at %(time)s, the evacuation of this zone has ended: %(name)s."),
         }[self.kind]
-        local = timezone.localtime(self.at)
-        change = template % {"day": f"{local:%d/%m}", "time": f"{local:%H:%M}", "name": self.name}
+        day, time = formatting.format_compact_date(self.at), formatting.format_compact_time(self.at)
+        change = template % {"day": day, "time": time, "name": self.name}
         return f"{change} {_('Go to: %(shelter)s.') % {'shelter': self.instead}}" if self.instead else change
 
 

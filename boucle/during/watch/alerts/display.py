@@ -16,7 +16,7 @@ from boucle.during.watch.alerts.engine import areas, paste_texts, phrases
 from boucle.during.watch.enums import CapMessageType, CapStatus
 from boucle.during.watch.models import PublicAlert
 from boucle.during.watch.shelters.queries import list_real_shelters
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.sms import links
 from boucle.foundation.sms import queries as sms_queries
@@ -148,7 +148,7 @@ def _format_lapse(alert: PublicAlert, language: str) -> str:
     with _use_language(language):
         text = _("Last instruction, given on %(day)s at %(time)s, not yet renewed or lifted")
     given = timezone.localtime(alert.sent_at)
-    return text % {"day": f"{given:%d/%m}", "time": f"{given:%H:%M}"}
+    return text % {"day": formatting.format_compact_date(given), "time": formatting.format_compact_time(given)}
 
 
 def build_alert_texts(alert: PublicAlert) -> list[AlertText]:

@@ -5,7 +5,6 @@ from typing import Any
 
 from django.db.models import Max, Q
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -18,6 +17,7 @@ from boucle.during.watch.reports.figures import CASUALTY_LABELS, format_number
 from boucle.during.watch.reports.people import count_evacuated
 from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.during.watch.signals import queue
+from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine.bars import BarChart, Series
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.ranges import Range, RangeChart
@@ -69,8 +69,8 @@ def _build_delays_figure(measured: list[delays.Delay]) -> Figure:
 
 def _build_activity_figure(timestamps: list[datetime]) -> Figure:
     minutes, bars = delays.build_histogram(timestamps)
-    time_format = "%H:%M" if minutes < 720 else "%d/%m"
-    labels = [timezone.localtime(at).strftime(time_format) for at, _count in bars]
+    format_label = formatting.format_compact_time if minutes < 720 else formatting.format_compact_date
+    labels = [format_label(at) for at, _count in bars]
     counts = [count for _at, count in bars]
     return Figure(
         key="lines",

@@ -15,10 +15,9 @@ from boucle.during.watch.log.handover import queries as handover_queries
 from boucle.during.watch.models import MunicipalOrder, Room
 from boucle.during.watch.orders import wording
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.messages import queries as messages_queries
 
 
 @dataclass(frozen=True)
@@ -73,7 +72,7 @@ def _log_order(order: MunicipalOrder, user: User, role: str, reason: str) -> Non
     text = _("Order no. %(reference)s issued for signature. %(kind)s: %(subject)s.")
     text %= {"reference": order.reference, "kind": order.get_kind_display(), "subject": order.subject.rstrip(".")}
     if order.ends_at:
-        text += " " + _("Ends on %(when)s.") % {"when": messages_queries.format_datetime(order.ends_at)}
+        text += " " + _("Ends on %(when)s.") % {"when": formatting.format_datetime(order.ends_at)}
     settled = None
     if order.repeals is not None:
         text += " " + _("It lifts order no. %(reference)s.") % {"reference": order.repeals.reference}

@@ -3,13 +3,14 @@
 import re
 from pathlib import Path
 
-from django.utils import formats, timezone, translation
+from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.enums import OrderKind
 from boucle.during.watch.models import MunicipalOrder
 from boucle.during.watch.orders import wording
 from boucle.during.watch.queries import is_exercise
+from boucle.foundation.core import formatting
 from boucle.foundation.documents import exports
 
 TEMPLATE = Path(__file__).parents[1] / "templates" / "watch" / "orders" / "order.typ"
@@ -30,7 +31,7 @@ def render_order_pdf(order: MunicipalOrder) -> bytes:
             "reference": order.reference,
             "title": order.title,
             "paragraphs": split_paragraphs(order),
-            "date": formats.date_format(timezone.localtime(order.issued_at), r"j F Y, à G \h i"),
+            "date": formatting.format_datetime(order.issued_at),
             "signatory": order.signatory,
             "is_notified": order.kind == OrderKind.REQUISITION,
             "trial": _("THIS IS AN EXERCISE. None of it is real.") if is_exercise(order.room) else "",

@@ -7,11 +7,12 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from django.utils import formats, timezone, translation
+from django.utils import translation
 
 from boucle.before.plans.interview import model_text
 from boucle.during.watch.models import MunicipalOrder
 from boucle.during.watch.orders import queries
+from boucle.foundation.core import formatting
 from boucle.foundation.territories.models import Territory
 
 MODELS_PATH = Path(__file__).parents[1] / "data" / "orders.toml"
@@ -33,7 +34,7 @@ def build_text(territory: Territory, kind: str, data: Mapping[str, Any], repeals
     values["repealed"], values["until"] = repeals.reference if repeals else "", "jusqu’à nouvel ordre"
     if ends_at := data.get("ends_at"):
         with translation.override(LANGUAGE):
-            values["until"] = "jusqu’au " + formats.date_format(timezone.localtime(ends_at), r"j F Y à G \h i")
+            values["until"] = "jusqu’au " + formatting.format_datetime(ends_at)
     articles = [each.format_map(values) for each in model["articles"] if _is_filled(each, values)]
     articles += [country["execution"], country["appeal"]]
     return "\n".join(

@@ -5,13 +5,13 @@ from collections.abc import Mapping
 from dataclasses import asdict, dataclass
 from typing import Any
 
-from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.during.watch.enums import EntryKind
 from boucle.during.watch.models import LogEntry, SituationReport
 from boucle.during.watch.reports import engine
+from boucle.foundation.core import formatting
 from boucle.foundation.core import text as core_text
 from boucle.foundation.core.languages import site_language
 
@@ -108,7 +108,7 @@ def choose_section(entry: LogEntry) -> str:
 @site_language()
 def quote_entry(entry: LogEntry, text: str) -> str:
     values = {"who": entry.sender, "what": core_text.clean_line(text), "number": entry.number}
-    start = f"- {timezone.localtime(entry.happened_at):%d/%m %H:%M} – "
+    start = f"- {formatting.format_compact_datetime(entry.happened_at)} – "
     if entry.kind == EntryKind.DECISION and entry.sender:
         return start + _("%(who)s: %(what)s (line %(number)d)") % values
     return start + _("%(what)s (line %(number)d)") % values

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection
 
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.models import Signal
@@ -14,6 +13,7 @@ from boucle.during.watch.verification.queries import (
     map_messages_to_sources,
 )
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import formatting
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
@@ -21,7 +21,7 @@ def _format_claim(signal: Signal) -> str:
     assert signal.held_until is not None, "the database refuses a claim without an end"
     return _("%(name)s is checking this until %(time)s.") % {
         "name": get_claimant_name(signal),
-        "time": f"{timezone.localtime(signal.held_until):%H:%M}",
+        "time": formatting.format_time(signal.held_until),
     }
 
 

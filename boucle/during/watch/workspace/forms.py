@@ -5,7 +5,6 @@ from typing import Any
 from uuid import UUID, uuid4
 
 from django import forms
-from django.utils import formats
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
@@ -13,7 +12,7 @@ from boucle.before.plans.activation.forms import NATURE_HELP_TEXTS
 from boucle.before.plans.models import Scenario
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.during.watch.workspace.actions.start import CrisisDraft
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.core.fields import DateTimeField, FlagField, IdField, LineField, PhoneField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.situations import queries as situations_queries
@@ -117,7 +116,7 @@ class StartForm(KeyedForm):
 
     def build_draft(self) -> CrisisDraft:
         data, event = self.cleaned_data, self.events.get(self.cleaned_data["event"])
-        default_name = f"{str(event or _('Crisis'))[:100]}, {formats.date_format(clock.today(), 'j F')}"
+        default_name = f"{str(event or _('Crisis'))[:100]}, {formatting.format_short_date(clock.today())}"
         return CrisisDraft(
             name=data["name"] or default_name,
             nature=data["nature"],

@@ -6,12 +6,12 @@ from typing import Any
 from django.conf import settings
 from django.db.models import Q
 from django.urls import reverse
-from django.utils import formats, timezone, translation
+from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.messages.actions.enqueue import enqueue_email
 from boucle.foundation.messages.actions.notifier import Addressee, notify
 from boucle.foundation.messages.enums import Template
@@ -70,7 +70,7 @@ def notify_gateway_problem(*, problem: str, **kwargs: Any) -> None:
     for user in User.objects.filter(Q(is_staff=True) | Q(scopes__post=Post.COORDINATOR), is_active=True).distinct():
         context = {
             "cause": reason,
-            "as_of": formats.date_format(timezone.localtime(clock.now()), "d/m H:i"),
+            "as_of": formatting.format_compact_datetime(clock.now()),
             "path": reverse("sms:status"),
         }
         enqueue_email(template=Template.SMS_GATEWAY, dedupe=f"{prefix}{user.pk}", user=user, context=context)

@@ -5,10 +5,11 @@ from typing import Any
 
 from django.conf import settings
 from django.urls import reverse
-from django.utils import formats, timezone, translation
+from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import formatting
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.actions.notifier import Email, cancel_notifications, notify
 from boucle.foundation.messages.enums import Template
@@ -101,8 +102,8 @@ def _notify(task: Task, to: User | Contact, key: str, text: str, extra: dict[str
 def build_task_context(task: Task) -> dict[str, Any]:
     is_exercise = task.situation is not None and task.situation.nature not in PUBLIC_NATURES
     with translation.override(settings.LANGUAGE_CODE):
-        due_at = timezone.localtime(task.due_at) if task.due_at else None
-        due = f"{formats.date_format(due_at, 'j F')}, {formats.date_format(due_at, 'H:i')}" if due_at else ""
+        due_at = task.due_at
+        due = f"{formatting.format_short_date(due_at)}, {formatting.format_compact_time(due_at)}" if due_at else ""
     return {
         "title": task.title,
         "role": task.role,

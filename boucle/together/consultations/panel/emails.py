@@ -9,10 +9,10 @@ from django.urls import reverse
 from django.utils import translation
 
 from boucle.foundation.core import clock
+from boucle.foundation.core.formatting import format_datetime
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
-from boucle.foundation.messages.queries import format_datetime
 from boucle.together.consultations.ballots.actions import participants
 from boucle.together.consultations.enums import ConsentStep, Method
 from boucle.together.consultations.models import Consultation, Panellist, Round

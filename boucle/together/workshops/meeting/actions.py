@@ -10,9 +10,9 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.formatting import format_datetime
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.queries import format_datetime
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import DateAnswer
 from boucle.together.workshops.models import Availability, Participant, ProposedDate, Workshop

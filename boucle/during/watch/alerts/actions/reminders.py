@@ -3,14 +3,13 @@
 from uuid import uuid5
 
 from django.db.models import Exists
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.alerts import queries
 from boucle.during.watch.enums import CapMessageType, EntryKind, Priority
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import LogEntry, PublicAlert
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.situations.actions import situation
 
@@ -31,10 +30,9 @@ def _log_renewal_reminder(alert: PublicAlert) -> bool:
     uid = queries.build_reminder_uid(alert)
     if LogEntry.objects.filter(uid=uid).exists():
         return False
-    end = timezone.localtime(alert.expires_at)
     text = _("Expiry of the alert “%(what)s”: %(time)s. Renew it or end it.") % {
         "what": alert.texts[0]["headline"],
-        "time": f"{end:%d/%m %H:%M}",
+        "time": formatting.format_compact_datetime(alert.expires_at),
     }
     draft = entries.EntryDraft(
         text, uid=uid, kind=EntryKind.QUESTION, priority=Priority.URGENT, due_at=alert.expires_at, sender="Boucle"

@@ -1,11 +1,9 @@
 """The state of a crisis in a few lines, for whoever takes over."""
 
 from dataclasses import dataclass
-from datetime import datetime
 from typing import NamedTuple
 
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.alerts import display
@@ -17,8 +15,7 @@ from boucle.during.watch.orders import queries as orders_queries
 from boucle.during.watch.reports import figures
 from boucle.during.watch.reports import queries as reports_queries
 from boucle.during.watch.shelters import queries as shelters_queries
-
-TIME_FORMAT = "%d/%m %H:%M"
+from boucle.foundation.core import formatting
 
 
 class Line(NamedTuple):
@@ -61,15 +58,13 @@ def load_briefing(room: Room, handover: Handover) -> Briefing:
     )
 
 
-def format_time(at: datetime) -> str:
-    return timezone.localtime(at).strftime(TIME_FORMAT)
-
-
 def _list_in_force(room: Room, handover: Handover) -> list[Line]:
     alerts = [each for each in handover.alerts if each.type != CapMessageType.CANCEL]
     lines = [_describe_alert(each) for each in sorted(alerts, key=alerts_queries.rank)]
     for order in orders_queries.select_in_force(room):
-        until = _("until %(when)s") % {"when": format_time(order.ends_at)} if order.ends_at else ""
+        until = (
+            _("until %(when)s") % {"when": formatting.format_compact_datetime(order.ends_at)} if order.ends_at else ""
+        )
         detail = " · ".join(filter(None, [order.subject, until]))
         url = reverse("watch:order", args=[room.pk, order.pk])
         lines.append(Line(f"{order.get_kind_display()} {order.reference}", detail, url, "file-text"))
@@ -81,7 +76,7 @@ def _list_in_force(room: Room, handover: Handover) -> list[Line]:
 
 def _describe_alert(alert: PublicAlert) -> Line:
     end = _("Expired on %(when)s, not lifted.") if alert.has_expired else _("Ends on %(when)s.")
-    detail = f"{end % {'when': format_time(alert.expires_at)}} {display.summarize(alert)}"
+    detail = f"{end % {'when': formatting.format_compact_datetime(alert.expires_at)}} {display.summarize(alert)}"
     return Line(alert.texts[0]["headline"], detail, reverse("watch:alert", args=[alert.room_id, alert.pk]), "megaphone")
 
 
@@ -91,7 +86,9 @@ def _describe_report(room: Room, last: SituationReport | None) -> Line:
         return Line(_("No situation report is signed yet"), "", url, "scroll-text")
     title = _("Situation report %(number)s, signed on %(when)s") % {
         "number": last.number,
-        "when": format_time(last.signed_at),
+        "when": formatting.format_compact_datetime(last.signed_at),
     }
-    following = _("Next report: %(when)s") % {"when": format_time(last.next_at)} if last.next_at else ""
+    following = (
+        _("Next report: %(when)s") % {"when": formatting.format_compact_datetime(last.next_at)} if last.next_at else ""
+    )
     return Line(title, following, url, "scroll-text")

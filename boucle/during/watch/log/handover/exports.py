@@ -9,10 +9,11 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.log.handover import queries
-from boucle.during.watch.log.handover.briefing import Briefing, Line, format_time
+from boucle.during.watch.log.handover.briefing import Briefing, Line
 from boucle.during.watch.models import LogEntry, Room
 from boucle.during.watch.open_items import ranking
 from boucle.during.watch.queries import is_exercise
+from boucle.foundation.core import formatting
 from boucle.foundation.documents import exports
 
 TEMPLATE = Path(__file__).parents[2] / "templates" / "watch" / "handover" / "handover.typ"
@@ -24,7 +25,7 @@ def render_handover_pdf(room: Room, handover: queries.Handover, briefing: Briefi
     content = {
         "language": (get_language() or "fr")[:2],
         "title": f"{_('Handover')} · {situation.name}",
-        "subtitle": f"{situation.territory.name} · {format_time(handover.now)}",
+        "subtitle": f"{situation.territory.name} · {formatting.format_compact_datetime(handover.now)}",
         "trial": _("THIS IS AN EXERCISE. None of it is real.") if is_exercise(room) else "",
         "people": [(each.label, each.value) for each in briefing.people],
         "summary": _("Open: %(open)s.") % {"open": handover.summary},
@@ -73,15 +74,22 @@ def _shorten(text: str, length: int) -> str:
 
 def _describe_item(row: ranking.RankedItem) -> Line:
     item = row.item
-    due = _("due %(when)s") % {"when": format_time(item.due_at)} if item.due_at else format_time(item.since)
+    due = (
+        _("due %(when)s") % {"when": formatting.format_compact_datetime(item.due_at)}
+        if item.due_at
+        else formatting.format_compact_datetime(item.since)
+    )
     elsewhere = _("attached to another crisis") if row.is_elsewhere else ""
     parts = [row.group.label, item.status, item.owner or _("unassigned"), due, elsewhere]
     return Line(str(item.title), " · ".join(str(each) for each in parts if each))
 
 
 def _describe_entry(entry: LogEntry) -> Line:
-    due = _("due %(when)s") % {"when": format_time(entry.due_at)} if entry.due_at else ""
+    due = _("due %(when)s") % {"when": formatting.format_compact_datetime(entry.due_at)} if entry.due_at else ""
     number = _("entry %(number)s") % {"number": entry.number}
     return Line(
-        entry.text, " · ".join(filter(None, [entry.get_kind_display(), due, number, format_time(entry.happened_at)]))
+        entry.text,
+        " · ".join(
+            filter(None, [entry.get_kind_display(), due, number, formatting.format_compact_datetime(entry.happened_at)])
+        ),
     )

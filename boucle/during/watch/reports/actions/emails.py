@@ -16,9 +16,9 @@ from boucle.during.watch.reports import figures, sections
 from boucle.during.watch.reports import queries as reports_queries
 from boucle.during.watch.reports.actions import readers
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import formatting
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 
@@ -95,8 +95,8 @@ def _build_email_context(report: SituationReport) -> dict[str, object]:
         "situation": situation.name,
         "place": situation.territory.name,
         "is_trial": queries.is_exercise(report.room),
-        "moment": messages_queries.format_datetime(report.to_at),
-        "next": messages_queries.format_datetime(report.next_at) if report.next_at else "",
+        "moment": formatting.format_datetime(report.to_at),
+        "next": formatting.format_datetime(report.next_at) if report.next_at else "",
         "sections": [
             {"title": str(section.title), "text": markdown_to_text(section_texts[section.name].text)}
             for section in sections.SECTIONS

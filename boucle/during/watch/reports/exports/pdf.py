@@ -14,9 +14,9 @@ from boucle.during.watch.models import SituationReport
 from boucle.during.watch.reports import citations, figures, sections
 from boucle.during.watch.reports import queries as reports_queries
 from boucle.during.watch.reports.exports import edxl
+from boucle.foundation.core import formatting
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
-from boucle.foundation.messages import queries as messages_queries
 
 TEMPLATE = Path(__file__).parents[2] / "templates" / "watch" / "reports" / "report.typ"
 
@@ -59,7 +59,7 @@ def export_pdf(report: SituationReport) -> bytes:
 
 def _build_header_lines(report: SituationReport) -> list[str]:
     room = report.room
-    lines = [_("Figures of %(when)s") % {"when": messages_queries.format_datetime(report.to_at)}]
+    lines = [_("Figures of %(when)s") % {"when": formatting.format_datetime(report.to_at)}]
     writer = reports_queries.format_member(room, report.written_by, report.written_at)
     if report.signed_by is not None and report.signed_at is not None:
         signer = reports_queries.format_member(room, report.signed_by, report.signed_at)
@@ -69,7 +69,7 @@ def _build_header_lines(report: SituationReport) -> list[str]:
     else:
         lines.append(_("Written by %(writer)s, not yet signed") % {"writer": writer})
     if report.next_at:
-        lines.append(_("Next report: %(when)s") % {"when": messages_queries.format_datetime(report.next_at)})
+        lines.append(_("Next report: %(when)s") % {"when": formatting.format_datetime(report.next_at)})
     return lines
 
 

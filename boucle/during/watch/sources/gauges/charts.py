@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.models import Trigger
 from boucle.during.watch.models import GaugeReading
 from boucle.during.watch.sources.gauges import queries
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.figures.engine import shapes
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.lines import LineChart, Mark
@@ -42,21 +42,20 @@ def build_height_chart(readings: Sequence[GaugeReading], thresholds: Sequence[Tr
         table=Table(
             caption=_("Last measurement of each hour"),
             head=(_("When"), _("Water height")),
-            rows=[(_format_time(each.measured_at), _format_metres(each.metres)) for each in reversed(hourly.values())],
+            rows=[
+                (formatting.format_compact_datetime(each.measured_at), _format_metres(each.metres))
+                for each in reversed(hourly.values())
+            ],
         ),
     )
 
 
 def _format_reading(reading: GaugeReading) -> dict[str, str]:
-    return {"height": _format_metres(reading.metres), "when": _format_time(reading.measured_at)}
+    return {"height": _format_metres(reading.metres), "when": formatting.format_compact_datetime(reading.measured_at)}
 
 
 def _format_metres(metres: float) -> str:
     return f"{formats.number_format(round(metres, 2), 2)}\u00a0m"
-
-
-def _format_time(at: datetime) -> str:
-    return formats.date_format(timezone.localtime(at), "d/m, H:i")
 
 
 def _compute_x_fraction(at: datetime) -> float:
@@ -83,4 +82,4 @@ def _list_ticks(values: Sequence[float]) -> list[Mark]:
 def _list_midnights() -> list[Mark]:
     days = [clock.today() - timedelta(days=back) for back in range(queries.CHART_PERIOD.days)]
     midnights = [datetime.combine(day, time(), timezone.get_current_timezone()) for day in days]
-    return [(_compute_x_fraction(at), formats.date_format(at, "d/m")) for at in midnights]
+    return [(_compute_x_fraction(at), formatting.format_compact_date(at)) for at in midnights]

@@ -5,13 +5,13 @@ Staff must decide on each proposal to activate a scenario, and acknowledge each 
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import timedelta
 from functools import partial
 from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
-from django.utils import formats, timezone
+from django.utils import formats
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.enums import Phenomenon
@@ -23,6 +23,7 @@ from boucle.during.watch.sources import queries as sources_queries
 from boucle.during.watch.sources.engine import awareness, vigilance
 from boucle.during.watch.sources.gauges import queries as gauges_queries
 from boucle.during.watch.sources.proposals import on_call
+from boucle.foundation.core import formatting
 from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import queries as territories_queries
@@ -76,7 +77,12 @@ def build_match(warning: ExternalAlert, phenomenon: str = "") -> Match:
     """
     content = sources_queries.localize_alert(warning)
     cause = ("~" if warning.is_uncertain else "") + (phenomenon or " ".join(warning.phenomena) or content.headline)
-    parts = [content.headline[:160], content.area[:100], content.sender[:60], _format_time(content.begins_at)]
+    parts = [
+        content.headline[:160],
+        content.area[:100],
+        content.sender[:60],
+        formatting.format_compact_datetime(content.begins_at),
+    ]
     return Match(cause[:120], LEVELS.get(warning.severity, 0), " · ".join(filter(None, parts)))
 
 
@@ -91,11 +97,11 @@ def match_gauge(trigger: Trigger) -> list[Match] | None:
     if peak.height_mm < (trigger.height_mm or 0):
         return []
     height = formats.number_format(peak.metres, 2)
-    return [Match(trigger.station, 0, f"{trigger} · {height}\u00a0m · {_format_time(peak.measured_at)}")]
-
-
-def _format_time(at: datetime) -> str:
-    return formats.date_format(timezone.localtime(at), "d/m H:i")
+    return [
+        Match(
+            trigger.station, 0, f"{trigger} · {height}\u00a0m · {formatting.format_compact_datetime(peak.measured_at)}"
+        )
+    ]
 
 
 def list_triggers(scenario: Scenario) -> list[tuple[Trigger, bool]]:

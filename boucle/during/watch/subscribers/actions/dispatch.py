@@ -7,7 +7,6 @@ from django.conf import settings
 from django.db import transaction
 from django.db.models import Q
 from django.urls import reverse
-from django.utils import timezone
 
 from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.alerts.display import AlertText
@@ -24,7 +23,7 @@ from boucle.during.watch.subscribers.audience import (
     load_subscribers,
 )
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, wakeup
+from boucle.foundation.core import clock, formatting, wakeup
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -173,7 +172,8 @@ def _build_email(alert: PublicAlert, text: AlertText, recipient: Recipient) -> O
 
 
 def _build_email_context(alert: PublicAlert, text: AlertText) -> dict[str, str]:
-    published = timezone.localtime(alert.sent_at).strftime("%d/%m/%Y %H:%M")  # an email may be read days later
+    # An email may be read days later.
+    published = formatting.format_compact_datetime(alert.sent_at or clock.now(), with_year=True)
     steps = [f"- {step}" for step in text.steps]
     lines = [f"{text.headline} ({published})", ", ".join(text.streets), text.until, *steps, text.description]
     return {

@@ -5,14 +5,13 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from django.db.models import BooleanField, ExpressionWrapper, Q, QuerySet
-from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.commons.maps.queries import static_map
 from boucle.during.watch.enums import Topic
 from boucle.during.watch.models import Notice
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.lifecycle.enums import Reason, State, Verb
 from boucle.foundation.lifecycle.models import Transition
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -147,12 +146,11 @@ def build_share_text(notice: Notice, url: str, *, is_exercise: bool) -> str:
     """
     row = notice.contribution
     assert row.verified_at is not None, "a public notice was checked"
-    checked = timezone.localtime(row.verified_at)
     lines = [
         _("FALSE: “%(rumour)s”") % {"rumour": notice.said} if notice.is_denial else "",
         _("TRUE: %(title)s") % {"title": row.title},
         _("Checked on %(day)s, %(place)s.")
-        % {"place": row.territory.name, "day": formats.date_format(checked, "j F Y, H:i")},
+        % {"place": row.territory.name, "day": formatting.format_datetime(row.verified_at)},
         url,
     ]
     parts = [line for line in lines if line]

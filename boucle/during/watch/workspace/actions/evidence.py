@@ -2,12 +2,11 @@
 
 from typing import Any
 
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.models import Campaign
 from boucle.during.watch.workspace import engine
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 
@@ -19,7 +18,7 @@ def add_task_evidence(*, situation_id: int, act: engine.Act, text: str, name: st
     """
     for task in Task.objects.open().filter(situation=situation_id, is_rescue=False):
         if engine.matches(act, task.title, name):
-            tasks_actions.add_evidence(task=task, evidence=f"{text} ({timezone.localtime(clock.now()):%H:%M})")
+            tasks_actions.add_evidence(task=task, evidence=f"{text} ({formatting.format_compact_time(clock.now())})")
 
 
 def add_calls_evidence(*, campaign: Campaign, **kwargs: Any) -> None:
