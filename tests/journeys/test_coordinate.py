@@ -85,9 +85,10 @@ def unblock(page: Page, place: Territory, stuck: Contribution, somebody: User) -
 def close(page: Page, place: Territory, made: Situation) -> None:
     page.goto(f"/t/{place.slug}/situations/{made.slug}/")
     page.get_by_role("link", name="Préparer la clôture").click()
-    for box in page.get_by_label("Il reste :").all():
+    themes = page.get_by_role("group", name="tout le thème")
+    for box in themes.get_by_role("checkbox").all():
         box.uncheck()
-    page.get_by_label("Il reste : Manger et faire ses courses").check()
+    themes.get_by_label("Manger et faire ses courses").check()
     page.get_by_role("button", name="Voir le récapitulatif").click()
     expect(page.get_by_role("main")).to_contain_text("Fiches archivées")
     assert not Situation.objects.get(pk=made.pk).is_closed

@@ -189,6 +189,19 @@ def test_the_interface_is_described_for_machines_and_people(bron: Territory, cli
     assert "/api/v1/fiches" in page.content.decode()
 
 
+@pytest.mark.parametrize(
+    ("query", "text"),
+    [
+        ("view=unknown", "GET /api/v1/fiches"),
+        ("view=conventions", "Idempotency-Key"),
+        ("view=proposals&kind=unknown&page=x", "<code>title</code>"),
+        ("view=columns", 'href="?view=columns&amp;page=2"'),
+    ],
+)
+def test_the_documentation_has_a_tab_for_each_subject(bron: Territory, client: Client, query: str, text: str) -> None:
+    assert text in client.get(f"/api/?{query}").text
+
+
 def test_an_unknown_url_returns_problem_json(bron: Territory, client: Client) -> None:
     answer = client.get("/api/v1/nothing")
     assert (answer.status_code, answer["Content-Type"]) == (404, "application/problem+json")

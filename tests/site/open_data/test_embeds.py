@@ -45,6 +45,8 @@ def test_the_lines_of_the_page_work_on_another_site(flood, page, live_server, se
     for path in ("embed/alerts", "embed/list", "data"):
         page.goto(f"/t/{flood.town.slug}/{path}/")
         assert_accessible(page, dark=False)
+    page.get_by_role("link", name="outils").click()
+    expect(page.get_by_role("main")).to_contain_text("iframe")
     lines = "".join(page.locator("code", has_text="iframe").all_inner_texts())
 
     class TownSite(BaseHTTPRequestHandler):

@@ -1,13 +1,24 @@
 """API documentation views."""
 
+from collections.abc import Collection, Sequence
 from typing import Any
 
+from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_safe
 
 from boucle.commons.opendata.api import openapi_schema
 from boucle.commons.opendata.exports import columns, json_page
+
+VIEWS = {
+    "endpoints": _("Endpoints"),
+    "conventions": _("Conventions"),
+    "proposals": _("Fields of a proposal"),
+    "columns": _("Columns of a fiche"),
+}
+PAGE_SIZE = 20
 
 
 @require_safe
@@ -28,9 +39,22 @@ def api_docs(request: HttpRequest) -> HttpResponse:
         for verb, content in verbs.items()
     ]
     schemas = {name: content for name, content in schema["components"]["schemas"].items() if "Proposal_" in name}
-    proposals = [(name.removeprefix("Proposal_"), _list_schema_fields(content)) for name, content in schemas.items()]
-    context = {"operations": operations, "proposals": proposals, "columns": columns.list_columns()}
+    proposals = {name.removeprefix("Proposal_"): content for name, content in schemas.items()}
+    view, kind = _choose(request.GET.get("view", ""), VIEWS), _choose(request.GET.get("kind", ""), proposals)
+    rows: Sequence[Any] = _list_schema_fields(proposals[kind]) if view == "proposals" else columns.list_columns()
+    context = {
+        "views": [(key, label, key == view) for key, label in VIEWS.items()],
+        "view": view,
+        "operations": operations,
+        "kinds": list(proposals),
+        "kind": kind,
+        "page": Paginator(rows, PAGE_SIZE, orphans=5).get_page(request.GET.get("page")),
+    }
     return render(request, "opendata/api.html", context)
+
+
+def _choose(asked: str, choices: Collection[str]) -> str:
+    return asked if asked in choices else next(iter(choices))
 
 
 def _build_operation_context(path: str, verb: str, content: dict[str, Any]) -> dict[str, Any]:
@@ -58,5 +82,5 @@ def _list_schema_fields(schema: dict[str, Any]) -> list[dict[str, Any]]:
             "values": content.get("enum") or content.get("items", {}).get("enum", []),
             "is_required": name in schema["required"],
         }
-        for name, content in schema["properties"].items()
+        for name, content in sorted(schema["properties"].items(), key=lambda pair: pair[0] not in schema["required"])
     ]

@@ -37,6 +37,7 @@ def dataset_list(request: HttpRequest, slug: str) -> HttpResponse:
         listed.append((dataset, summary, formats))
     context = {
         "datasets": listed,
+        "shows_tools": request.GET.get("view") == "tools",
         "licence_url": LICENCE_URL,
         "ogc_url": build_url("open_data:ogc"),
         "catalogue_url": f"{build_url('open_data:catalogue', 'jsonld')}?territory={slug}",
