@@ -9,9 +9,9 @@ from django.contrib.messages.storage.cookie import CookieStorage
 from django.core.exceptions import ValidationError
 from django.template import Context, Template, engines
 
+from boucle.before.plans import hazards
+from boucle.foundation.core import icons
 from boucle.foundation.lifecycle.views.form_actions import form_page
-from boucle.site.registry import hazards
-from boucle.site.templatetags import icons
 from tests.factories import accounts
 from tests.roles import read_main, read_page
 

@@ -11,9 +11,10 @@ from django.urls import resolve, reverse
 from django.utils import translation
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import icons
 from boucle.foundation.situations.models import Theme
 from boucle.site.registry import navigation, staff_menu
-from boucle.site.templatetags import boucle, components, icons
+from boucle.site.templatetags import boucle, components
 from config import translations
 from tests import whitespace
 from tests.factories import accounts, contributions, library

@@ -20,6 +20,7 @@ STOP_WORDS = frozenset(
     " ses si son sont sous suis sur t ta te tes toi ton tous tout toute toutes tres tu un"
     " une vers vos votre vous y".split()
 )
+NOT_XML = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")  # XML 1.0, production 2
 
 
 def clean(value: str) -> str:

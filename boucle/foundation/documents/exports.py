@@ -1,4 +1,4 @@
-"""Render PDFs and PNG images from Typst templates and JSON data, offline, with Typst's bundled fonts."""
+"""Render PDFs and PNG images from Typst templates and JSON data, offline, with bundled fonts."""
 
 import shutil
 import tempfile
@@ -11,6 +11,7 @@ import orjson
 import typst
 
 BASE_TEMPLATE = Path(__file__).parent / "templates" / "documents" / "base.typ"
+FONTS_DIR = Path(__file__).parent / "data" / "fonts"  # the interface's font: Typst cannot read its WOFF2 file
 
 
 def render_pdf(template: Path, content: Mapping[str, Any], files: Mapping[str, bytes] | None = None) -> bytes:
@@ -45,4 +46,4 @@ def _compile(
 @lru_cache(maxsize=1)
 def _load_fonts() -> typst.Fonts:
     # Only the bundled fonts, so that the output is identical on every machine.
-    return typst.Fonts(include_system_fonts=False)
+    return typst.Fonts(include_system_fonts=False, font_paths=[str(FONTS_DIR)])

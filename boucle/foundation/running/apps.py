@@ -13,9 +13,11 @@ class RunningConfig(AppConfig):
         from django.core.signals import got_request_exception
 
         from boucle.foundation.core import counters
+        from boucle.foundation.documents.registry import logo_getters
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.running.actions import failures, servers, settings, statistics
         from boucle.foundation.running.backups import retention
+        from boucle.foundation.running.queries import stored_settings
         from boucle.foundation.territories.events import territory_opened
 
         registry.register_periodic(
@@ -25,6 +27,7 @@ class RunningConfig(AppConfig):
         registry.register_periodic(
             registry.PeriodicTask("servers", servers.POLL_SECONDS, servers.sync_with_other_servers)
         )
+        logo_getters[:] = [stored_settings.load_logo]
         territory_opened.connect(settings.save_time_zone, dispatch_uid="time_zone")
         counters.register(failures.FAILURES_COUNTER, failures.save_failure_counts)
         got_request_exception.connect(failures.record_failure, dispatch_uid="failures")

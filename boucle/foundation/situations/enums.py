@@ -27,6 +27,8 @@ class Hazard(models.TextChoices):
     SHEDDING = "shedding", _("load shedding, power cut")
     FLOOD = "flood", _("flood")
     STORM = "storm", _("storm")
+    COAST = "coast", _("coastal flooding")
+    CYCLONE = "cyclone", _("tropical cyclone")
     SNOW = "snow", _("snow and ice")
     HEAT = "heat", _("heat wave")
     DROUGHT = "drought", _("drought, water shortage")

@@ -7,13 +7,14 @@ from django.utils.safestring import SafeString
 
 from boucle.commons.search.lists import projection
 from boucle.during.watch.shelters.queries import PublicShelter, list_public_shelters
+from boucle.foundation.core import icons
 from boucle.foundation.core.navigation import NavLink
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
 from boucle.site.registry import navigation
-from boucle.site.templatetags import components, icons
+from boucle.site.templatetags import components
 
 register = template.Library()
 

@@ -20,8 +20,8 @@ from django.utils.html import conditional_escape, format_html, format_html_join,
 from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core.icons import render_icon
 from boucle.foundation.core.navigation import NavLink
-from boucle.site.templatetags.icons import render_icon
 
 register = template.Library()
 

@@ -7,6 +7,7 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_safe
 
 from boucle.after.library.notebooks.queries import list_notebooks
+from boucle.before.plans import hazards
 from boucle.commons.search.counts import queries as counts_queries
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.during.initiatives.queries import listing
@@ -22,7 +23,6 @@ from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from boucle.site import queries
-from boucle.site.registry import hazards
 
 LATEST_COUNT = 3  # how many fiches and how many verified notices the home page shows
 MAX_CONFIRMED = 6

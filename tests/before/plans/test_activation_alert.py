@@ -87,7 +87,7 @@ def test_a_pack_contains_the_contacts_and_resources_of_its_role() -> None:
     printed = [
         {part.title: repr(part.blocks) for part in documents.build_pack_document(whole, each).parts} for each in packed
     ]
-    assert "Officier de garde" in printed[0]["Qui appeler"] and "garde@example.org" in printed[0]["Qui appeler"]
+    assert "Officier de garde" in printed[0]["Qui appeler"] and "garde@example.org" in printed[0]["Annuaire"]
     assert "Groupe n° 2" in printed[1]["Moyens disponibles"]
 
 

@@ -53,7 +53,7 @@ def answer(client: Client, place: Territory, step: str, **data: Any) -> Any:
     return client.post(f"/t/{place.slug}/plans/interview/?step={step}", SELECTS | data)
 
 
-def draft_plan(country: str) -> Plan:
+def draft_plan(country: str, **equipment: str) -> Plan:
     place, user = open_town(country)
     client = plan_pages.client_for(user)
     KnownRisk.objects.create(territory=place, code="13", label="Séisme", hazard="quake")
@@ -69,7 +69,7 @@ def draft_plan(country: str) -> Plan:
         deputy=f"member{user.pk}",
     )
     answer(client, place, "places", meeting="Salle du conseil", shelter1_name="Gymnase")
-    answer(client, place, "equipment", channels=["door"], stock1="20")
+    answer(client, place, "equipment", channels=["door"], stock1="20", **equipment)
     return Plan.objects.get(slug=answer(client, place, "contacts")["Location"].split("/")[2])
 
 
@@ -116,7 +116,7 @@ def test_a_french_draft_is_private_with_a_dicrim_and_no_belgian_role(pcs: Plan) 
     assert Person.objects.get(stands_in_for__isnull=False).stands_in_for.function == "Maire"
     client, reference = plan_pages.client_for(pcs.created_by), pcs.sections.get(content="cards").contribution.reference
     assert not re.search(r"\bD4\b", client.get(f"/s/{reference}/write/").text)  # a random token may hold it
-    assert [sms.measure_message(message.text).texts for message in Message.objects.all()] == [1] * 12
+    assert [sms.measure_message(message.text).texts for message in Message.objects.all()] == [1] * 16
 
 
 def test_model_text_is_marked_and_counts_only_once_reviewed(pcs: Plan) -> None:
@@ -261,7 +261,7 @@ def test_the_interview_completes_an_imported_plan_without_asking_twice() -> None
     assert "Compléter le plan" not in client.get(f"/plans/{plan.slug}/").text
     whole = content.load_plan_content(plan, is_staff=True)
     paper = documents.build_pack_document(whole, packs.build_pack(whole, "Maire"))
-    assert paper.qr_address.endswith(f"?next={paper.url}")
+    assert paper.qr_address.endswith(f"?next=/plans/{plan.slug}/")
     assert "06 39 98 00 02" in [each.contact.phone for each in whole.iter_entries() if getattr(each, "rank", 0) == 2]
 
 

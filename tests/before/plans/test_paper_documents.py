@@ -11,9 +11,11 @@ from pytest_django import DjangoAssertNumQueries
 
 from boucle.before.plans.enums import Content, Discipline
 from boucle.before.plans.models import Card, Plan, Section
-from boucle.before.plans.printing import blocks, documents, packs
 from boucle.before.plans.printing import content as printing_content
+from boucle.before.plans.printing import documents, packs
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.foundation.documents import blocks
+from boucle.foundation.documents import pdf as documents_pdf
 from boucle.foundation.lifecycle.models import ContactReading
 from config.translations import insert_no_break_spaces
 from tests import scenes
@@ -133,7 +135,7 @@ def test_user_input_is_never_executed(client: Client, plan: Plan) -> None:
     plan_entries.entry(get_section(plan, Content.CARDS), title=HOSTILE, steps=[HOSTILE], trigger=HOSTILE, is_open=True)
     printed = client.get(f"/plans/{plan.slug}/plan.pdf")
     assert printed.content.startswith(b"%PDF-")
-    result = blocks.build_typst_data(
+    result = documents_pdf.build_typst_data(
         documents.build_plan_document(printing_content.load_plan_content(plan, is_staff=False))
     )["paper"]["parts"]
     assert [part["title"] for part in result if part["title"].startswith("#")] == [HOSTILE]
@@ -147,7 +149,7 @@ def test_any_markdown_text_can_be_typeset(plan: Plan, text: str) -> None:
     whole = printing_content.load_plan_content(plan, is_staff=False)
     placed = printing_content.find_section(whole, section)
     assert placed is not None
-    assert blocks.render_pdf(documents.build_section_document(whole, placed)).startswith(b"%PDF-")
+    assert documents_pdf.render_pdf(documents.build_section_document(whole, placed)).startswith(b"%PDF-")
 
 
 def test_numbers_are_the_same_for_everybody_drafts_counted(plan: Plan) -> None:
@@ -181,7 +183,7 @@ def test_a_pack_lists_measures_in_chronological_order(plan: Plan) -> None:
     made = packs.build_pack(whole, "LOGISTIQUE")
     assert made is not None
     result = documents.build_pack_document(whole, made)
-    first = result.parts[1].blocks[0]  # after the action cards
+    first = next(part for part in result.parts if part.title == "Actions, dans l’ordre").blocks[0]
     assert isinstance(first, blocks.Table) and first.caption
     assert [row[1] for row in first.rows] == [
         "Amener et essayer le groupe n° 2",
@@ -220,14 +222,15 @@ def test_document_labels_are_in_the_language_of_the_reader(plan: Plan) -> None:
     assert public.audience == "Version publique"
     assert staff.audience == insert_no_break_spaces("Pour la cellule de crise : ne pas publier")
     with translation.override("en"):
-        assert blocks.build_typst_data(public)["words"]["contents"] == "Contents"
-        assert public.audience == "Public version"
+        assert documents_pdf.build_typst_data(public)["words"]["contents"] == "Contents"
+        english = documents.build_plan_document(printing_content.load_plan_content(plan, is_staff=False))
+        assert english.audience == "Public version"
 
 
 def test_the_full_plan_includes_its_legal_coverage(plan: Plan) -> None:
     last = documents.build_plan_document(printing_content.load_plan_content(plan, is_staff=False)).parts[-1]
     assert last.title == "Obligations légales"
-    assert [block.kind for block in last.blocks] == ["prose", "table"]
+    assert [block.kind for block in last.blocks] == ["prose", "table", "table"]
 
 
 def test_a_plan_without_sections_can_be_typeset(client: Client) -> None:

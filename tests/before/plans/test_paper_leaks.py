@@ -5,9 +5,10 @@ import pytest
 from django.test import Client
 
 from boucle.before.plans.models import Plan
-from boucle.before.plans.printing import blocks, content, documents, packs
-from boucle.before.plans.printing.blocks import Paper
+from boucle.before.plans.printing import content, documents, packs
 from boucle.before.plans.printing.content import PlanContent
+from boucle.foundation.documents import pdf as documents_pdf
+from boucle.foundation.documents.blocks import Document
 from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
 from tests.before.plans.test_entries_leaks import SECRET, SHOWN, create_marked_sections
@@ -24,7 +25,7 @@ def plan() -> Plan:
     return made
 
 
-def list_documents(whole: PlanContent) -> list[Paper]:
+def list_documents(whole: PlanContent) -> list[Document]:
     """List every document this reader can request, including the packs of private roles."""
     made = [packs.build_pack(whole, role) for role in [*whole.roles, "d1", "d2", "d3", "d4", "d5", "command"]]
     sheets = [documents.build_section_document(whole, placed) for placed in whole.sections]
@@ -43,8 +44,8 @@ def list_documents(whole: PlanContent) -> list[Paper]:
     ]
 
 
-def serialize_typst_input(document: Paper) -> str:
-    return orjson.dumps(blocks.build_typst_data(document)).decode()
+def serialize_typst_input(document: Document) -> str:
+    return orjson.dumps(documents_pdf.build_typst_data(document)).decode()
 
 
 def test_no_public_document_contains_private_text(plan: Plan) -> None:

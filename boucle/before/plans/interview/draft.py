@@ -5,6 +5,7 @@ from typing import Any
 from django.utils import translation
 
 from boucle.before.plans.enums import Channel, Content, Hazard, StakeType
+from boucle.before.plans.hazards import ADVICE
 from boucle.before.plans.interview import model_text, queries
 from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.foundation.core import sms
@@ -45,6 +46,10 @@ class Draft:
         missing = ", ".join(name for name, phone in self.services.items() if not phone)
         with translation.override("fr"):
             channel_names = ", ".join(str(Channel(code).label) for code in channels)
+            advice = [
+                " ".join([f"**{hazard['name']}.**", *map(str, ADVICE[code].steps)])
+                for code, hazard in self._named_hazards.items()
+            ]
         risks, references = self.answers["risks"], model_text.load(self.territory.country)["references"]
         local = risks["local"] and f"{LOCAL_RISKS} {risks['local']}"
         post = self.imported.find_section(terms["post_topic"])
@@ -57,7 +62,7 @@ class Draft:
             "local_risks": local,
             "past_events": local or f"{LOCAL_RISKS} [à compléter : dates et secteurs, ou « aucun événement connu »]",
             "hazards": ", ".join(hazard["name"].lower() for hazard in hazards),
-            "advice": "\n\n".join(f"**{hazard['name']}.** {hazard['advice']}" for hazard in hazards),
+            "advice": "\n\n".join(advice),
             "channels": "\n".join(f"- {rules[code]}" for code in channels),
             "channel_names": channel_names,
         }
@@ -137,7 +142,10 @@ class Draft:
             for index, (name, variety, _pattern) in enumerate(self.shared["equipment"])
             if (quantity := data.get(f"stock{index}"))
         ]
-        return own + [row | {"quantity": None} for row in queries.list_rows(data, "means").values()]
+        return own + [
+            {"quantity": None, "contact": {"phone": row.pop("phone", "")}} | row
+            for row in queries.list_rows(data, "means").values()
+        ]
 
     def _list_shelters(self) -> list[Row]:
         return [

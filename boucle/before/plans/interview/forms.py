@@ -250,6 +250,7 @@ class EquipmentForm(StepForm):
             columns = {
                 "name": _build_line(_("Equipment or service")),
                 "holder": _build_line(_("Company or organisation"), 120),
+                "phone": PhoneField(label=_("Telephone of the service"), required=False),
                 "variety": _build_select(_("Category"), MeansType.choices, MeansType.MACHINE),
                 "ownership": _build_select(_("Owner"), Ownership.choices, ownership),
             }

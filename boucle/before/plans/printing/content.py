@@ -18,6 +18,7 @@ from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Card, Entry, Measure, Person, Plan, Section, StaffText
 from boucle.before.plans.queries import REMOVED_STATES
 from boucle.before.plans.sections import engine as sections_engine
+from boucle.before.plans.sections.command_posts import CommandPost, find_command_posts
 from boucle.foundation.core import phones
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.enums import State
@@ -70,6 +71,19 @@ class PlanContent:
     @cached_property
     def cards(self) -> list[Card]:
         return [entry for entry in self.iter_entries() if isinstance(entry, Card)]
+
+    @cached_property
+    def command_posts(self) -> list[CommandPost]:
+        return find_command_posts(f"{each.section.contribution.text}\n{each.staff_text}" for each in self.sections)
+
+    @property
+    def people(self) -> list[entries_queries.EntryRow]:
+        rows = (row for each in self.sections if each.entry_list for row in each.entry_list.rows)
+        return [row for row in rows if isinstance(row.entry, Person)]
+
+    @property
+    def chain(self) -> list[entries_queries.CallChainLink]:
+        return [link for each in self.sections if each.entry_list for link in each.entry_list.chain]
 
     @property
     def has_directory(self) -> bool:

@@ -1,10 +1,13 @@
 """Build printable documents: whole plan, role pack, action card, section, directory and blank debrief."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import replace
+from datetime import datetime
 from itertools import groupby
 from typing import Any
+from urllib.parse import quote
 
+from django.conf import settings
 from django.urls import reverse
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
@@ -14,45 +17,49 @@ from boucle.before.plans import queries
 from boucle.before.plans.activation.board import ActivationStats
 from boucle.before.plans.enums import Content
 from boucle.before.plans.law import coverage
-from boucle.before.plans.models import Activation, Card, Entry, Plan
-from boucle.before.plans.printing import blocks
+from boucle.before.plans.models import Activation, Card, Plan
+from boucle.before.plans.printing import annexes, first_page
 from boucle.before.plans.printing import parts as printing_parts
-from boucle.before.plans.printing.blocks import Lines, Markdown, Paper, Part, Table
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.printing.packs import PackTask, RolePack
-from boucle.before.plans.zones import drawing
 from boucle.foundation.core import formatting
+from boucle.foundation.documents import blocks
+from boucle.foundation.documents.blocks import Document, Lines, Markdown, Part, Table
 
 EMPTY_ROWS = 5
 
 
-def build_plan_document(whole_plan: PlanContent) -> Paper:
+def build_plan_document(whole_plan: PlanContent, *, has_forms: bool = True) -> Document:
     introduction = Part(_("Purpose"), blocks=(blocks.Prose(Markdown(whole_plan.plan.introduction)),))
     sections = [printing_parts.build_section_part(numbered) for numbered in whole_plan.sections]
     if whole_plan.revised_at is None:  # the cover and every footer already say that the whole plan is a draft
         sections = [replace(part, is_draft=False) for part in sections]
     parts = (
         *([introduction] if whole_plan.plan.introduction else []),
+        *annexes.list_chart_parts(whole_plan),
         *sections,
-        *_list_map_parts(whole_plan, whole_plan.iter_entries()),
+        *annexes.list_map_parts(whole_plan, whole_plan.iter_entries()),
         *printing_parts.list_coverage_parts(coverage.list_coverage(whole_plan.plan)),
+        *(annexes.list_form_parts(whole_plan) if has_forms and whole_plan.is_staff else ()),
     )
-    return Paper("plan", title=whole_plan.plan.name, parts=parts, **_get_plan_metadata(whole_plan))
+    return Document(layout="plan", title=whole_plan.plan.name, parts=parts, **_get_plan_metadata(whole_plan))
 
 
-def _list_map_parts(whole_plan: PlanContent, entries: Iterable[Entry]) -> Iterator[Part]:
-    zones = drawing.list_zones(whole_plan.plan, is_staff=whole_plan.is_staff)
-    if drawn := drawing.build_map(whole_plan.plan, zones, entries):
-        image = blocks.Map(drawn.svg, _("Map of the zones and places listed in the legend"))
-        head = (pgettext("entry", "Name"), pgettext("entry", "Kind"))
-        legend = Table(_("Map legend"), head, [(f"{mark} · {name}", kind) for mark, name, kind in drawn.legend])
-        yield Part(_("Map and hazard zones"), blocks=(image, legend))
+def _get_metadata(plan: Plan, *, is_staff: bool, at: datetime | None, url: str = "") -> dict[str, Any]:
+    url = url or queries.build_plan_url(plan)
+    return {
+        "header": plan.name,
+        "place": plan.territory.name,
+        "audience": _("For the crisis staff: do not publish") if is_staff else _("Public version"),
+        "address": settings.ORIGIN + url,
+        # A staff copy leads to the sign-in page, because visitors get a 404.
+        "qr_address": settings.ORIGIN + (f"{reverse(settings.LOGIN_URL)}?next={quote(url)}" if is_staff else url),
+        "state": _("Plan as of %(day)s") % {"day": formatting.format_date(at)} if at else _("Plan in preparation"),
+    }
 
 
 def _get_plan_metadata(whole_plan: PlanContent, url: str = "") -> dict[str, Any]:
-    metadata = blocks.get_document_metadata(
-        whole_plan.plan, is_staff=whole_plan.is_staff, at=whole_plan.revised_at, url=url
-    )
+    metadata = _get_metadata(whole_plan.plan, is_staff=whole_plan.is_staff, at=whole_plan.revised_at, url=url)
     if any(numbered.section.is_unreviewed_model for numbered in whole_plan.sections):
         metadata["state"] = _("Draft plan with unreviewed model text")
     elif any(numbered.section.has_blanks for numbered in whole_plan.sections):
@@ -60,59 +67,52 @@ def _get_plan_metadata(whole_plan: PlanContent, url: str = "") -> dict[str, Any]
     return metadata
 
 
-def build_section_document(whole_plan: PlanContent, numbered: NumberedSection) -> Paper:
+def build_section_document(whole_plan: PlanContent, numbered: NumberedSection) -> Document:
     part = printing_parts.build_section_part(numbered)
     url = queries.build_section_url(numbered.section.contribution.reference)
-    return Paper(
-        "pages",
+    return Document(
         title=f"{part.number} {part.title}",
         parts=(Part("", marks=part.marks, facts=part.facts, blocks=part.blocks, is_draft=part.is_draft),),
         **_get_plan_metadata(whole_plan, url),
     )
 
 
-def build_card_document(whole_plan: PlanContent, numbered: NumberedSection, card: Card) -> Paper:
+def build_card_document(whole_plan: PlanContent, numbered: NumberedSection, card: Card) -> Document:
     part = Part("", number=numbered.number, blocks=(printing_parts.build_card_block(card),))
     url = queries.build_section_url(numbered.section.contribution.reference)
-    return Paper("card", title=card.title, parts=(part,), **_get_plan_metadata(whole_plan, url))
+    return Document(layout="card", title=card.title, parts=(part,), **_get_plan_metadata(whole_plan, url))
 
 
-def build_pack_document(whole_plan: PlanContent, pack: RolePack) -> Paper:
-    lede = _("The action cards and measures given to this role. The plan’s free text is not repeated here.")
-    return Paper(
-        "pages",
+def build_pack_document(whole_plan: PlanContent, pack: RolePack) -> Document:
+    return Document(
         title=pack.role,
         parts=tuple(_list_pack_parts(whole_plan, pack)),
-        lede=lede,
         **_get_plan_metadata(whole_plan),
     )
 
 
 def _list_pack_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
-    if pack.cards:
+    yield from first_page.list_parts(whole_plan, pack)
+    if len(pack.cards) > 1 or any(len(card.steps) > first_page.MAX_STEPS for card in pack.cards):
         yield Part(_("Action cards"), blocks=tuple(printing_parts.build_card_block(card) for card in pack.cards))
     yield Part(_("What to do, in order"), blocks=tuple(_list_task_tables(pack)))
     if pack.messages:
         yield Part(_("Message templates"), blocks=tuple(printing_parts.list_message_blocks(pack.messages)))
-    yield from _list_contact_parts(whole_plan, pack)
+    yield from _list_contact_parts(pack)
     if pack.lists:
         yield Part(_("Available resources"), blocks=tuple(printing_parts.list_all_entry_blocks(pack.lists)))
     entries = [row.entry for numbered in pack.lists if numbered.entry_list for row in numbered.entry_list.rows]
-    yield from _list_map_parts(whole_plan, entries)
+    yield from annexes.list_map_parts(whole_plan, entries)
     if pack.sections:
         yield Part(_("Location in the plan"), blocks=(_build_sources_table(pack),))
 
 
-def _list_contact_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
-    if pack.people:
-        yield Part(_("Whom to call"), blocks=(printing_parts.build_people_block(pack.people),))
-    if pack.chain:
-        yield Part(_("If nobody answers: the call order"), blocks=(printing_parts.build_call_chain_block(pack.chain),))
-    if pack.other_people:
-        yield Part(_("Other useful numbers"), blocks=(printing_parts.build_people_block(pack.other_people),))
-    if not whole_plan.is_staff:
-        notice = _("Telephone numbers are not public: they are in the crisis team’s version of this pack.")
-        yield Part(_("Whom to call"), blocks=(blocks.Prose(Markdown(notice)),))
+def _list_contact_parts(pack: RolePack) -> Iterator[Part]:
+    in_chain = {row.entry.pk for link in pack.chain for row in link.rows}
+    others = [row for row in (*pack.people, *pack.other_people) if row.entry.pk not in in_chain]
+    if pack.chain or others:
+        chain = printing_parts.build_call_chain_block(pack.chain).chain
+        yield Part(_("Directory"), blocks=(blocks.Directory(chain, printing_parts.build_people_block(others).others),))
 
 
 def _list_task_tables(pack: RolePack) -> Iterator[blocks.Prose | Table]:
@@ -143,7 +143,7 @@ def _build_sources_table(pack: RolePack) -> blocks.Table:
     return blocks.Table("", (_("Number"), _("Section"), _("Held by"))[:width], [row[:width] for row in rows])
 
 
-def build_directory_document(whole_plan: PlanContent) -> Paper:
+def build_directory_document(whole_plan: PlanContent) -> Document:
     lists = [
         numbered
         for numbered in whole_plan.sections
@@ -159,17 +159,15 @@ def build_directory_document(whole_plan: PlanContent) -> Paper:
         if numbered.entry_list
     )
     lede = _("Test the numbers twice a year: they change often.")
-    return Paper("pages", title=_("Directory"), parts=parts, lede=lede, **_get_plan_metadata(whole_plan))
+    return Document(title=_("Directory"), parts=parts, lede=lede, **_get_plan_metadata(whole_plan))
 
 
-def build_blank_debrief(plan: Plan, activation: Activation, figures: ActivationStats) -> Paper:
-    metadata = blocks.get_document_metadata(
-        plan, is_staff=True, at=None, url=reverse("plans:debrief", args=[activation.pk])
-    )
+def build_blank_debrief(plan: Plan, activation: Activation, figures: ActivationStats) -> Document:
+    metadata = _get_metadata(plan, is_staff=True, at=None, url=reverse("plans:debrief", args=[activation.pk]))
     metadata["state"] = formatting.format_date(activation.started_at)
     title = _("Debrief of “%(name)s”") % {"name": activation.situation.name}
     lede = _("Half a day: three and a half hours, with fewer than twenty of the people involved.")
-    return Paper("form", title=title, parts=tuple(_list_debrief_parts(figures)), lede=lede, **metadata)
+    return Document(title=title, parts=tuple(_list_debrief_parts(figures)), lede=lede, **metadata)
 
 
 def _list_debrief_parts(figures: ActivationStats) -> Iterator[Part]:

@@ -71,7 +71,7 @@ def build_pack(whole_plan: PlanContent, role: str) -> RolePack | None:
     disciplines = (disciplines | {discipline}) - {""} or _infer_disciplines(name)
     text = _build_instruction_text(tasks, cards)
     people = _list_people_to_call(whole_plan, wanted, disciplines, text)
-    chain = [link for numbered in whole_plan.sections if numbered.entry_list for link in numbered.entry_list.chain]
+    chain = whole_plan.chain
     return RolePack(
         role=name or str(Discipline(discipline).label),
         tasks=sorted(tasks, key=_get_task_order),

@@ -1,5 +1,6 @@
 """Convert a plan's sections, entries and legal coverage into the parts and blocks of a printable document."""
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
@@ -14,15 +15,18 @@ from boucle.before.plans.law.checklists import localize
 from boucle.before.plans.law.coverage import ChecklistCoverage
 from boucle.before.plans.models import Card, Entry, Measure, Message
 from boucle.before.plans.models import Person as DirectoryEntry
-from boucle.before.plans.printing import blocks
-from boucle.before.plans.printing.blocks import Block, Markdown, Part
 from boucle.before.plans.printing.content import NumberedSection
 from boucle.before.plans.templatetags.plans_active import after_start
 from boucle.foundation.core import formatting
+from boucle.foundation.documents import blocks
+from boucle.foundation.documents.blocks import Block, Markdown, Part
+
+ORDER_TITLE = re.compile(r"(?i)\b(arrêté|ordonnance)\b")
 
 
 def build_section_part(numbered: NumberedSection) -> Part:
     contribution = numbered.section.contribution
+    is_order = bool(ORDER_TITLE.search(contribution.title))  # it is photocopied and signed
     return Part(
         title=contribution.title,
         number=numbered.number,
@@ -31,6 +35,8 @@ def build_section_part(numbered: NumberedSection) -> Part:
         facts=" · ".join(_list_metadata(numbered)),
         blocks=tuple(_list_blocks(numbered)),
         is_draft=numbered.is_draft,
+        begins_page=is_order,
+        ends_page=is_order,
     )
 
 
@@ -148,7 +154,7 @@ def list_all_entry_blocks(sections: Iterable[NumberedSection]) -> Iterator[Block
 
 def _build_directory_block(entry_list: EntryList) -> blocks.Directory:
     return blocks.Directory(
-        build_call_chain_block(entry_list.chain).chain, tuple(_build_person(row) for row in entry_list.others)
+        build_call_chain_block(entry_list.chain).chain, tuple(build_person(row) for row in entry_list.others)
     )
 
 
@@ -158,18 +164,18 @@ def build_call_chain_block(links: Iterable[CallChainLink]) -> blocks.Directory:
 
 def _build_link(link: CallChainLink) -> blocks.Person:
     return replace(
-        _build_person(link.row),
+        build_person(link.row),
         rank=str(link.number),
         function=" · ".join(str(row.entry) for row in (link.row, *link.other_roles)),
-        deputies=tuple(_build_person(row) for row in link.deputies),
+        deputies=tuple(build_person(row) for row in link.deputies),
     )
 
 
 def build_people_block(rows: Iterable[EntryRow]) -> blocks.Directory:
-    return blocks.Directory((), tuple(_build_person(row) for row in rows))
+    return blocks.Directory((), tuple(build_person(row) for row in rows))
 
 
-def _build_person(row: EntryRow) -> blocks.Person:
+def build_person(row: EntryRow) -> blocks.Person:
     entry: Entry = row.entry
     assert isinstance(entry, DirectoryEntry)
     contact = row.contact

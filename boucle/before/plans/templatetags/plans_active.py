@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.before.plans.activation import board, rules
-from boucle.before.plans.enums import Hazard
+from boucle.before.plans.hazards import ADVICE
 from boucle.before.plans.models import Activation, Person
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.lifecycle.models import Contact
@@ -16,29 +16,11 @@ from boucle.foundation.situations.models import Situation
 register = template.Library()
 
 HOUR, DAY = 60, 24 * 60  # minutes
-HAZARD_ICONS: dict[str, str] = {
-    Hazard.SHEDDING: "zap-off",
-    Hazard.FLOOD: "waves-horizontal",
-    Hazard.STORM: "wind",
-    Hazard.SNOW: "snowflake",
-    Hazard.HEAT: "thermometer-sun",
-    Hazard.DROUGHT: "droplet-off",
-    Hazard.FIRE: "flame",
-    Hazard.GROUND: "mountain",
-    Hazard.QUAKE: "activity",
-    Hazard.AVALANCHE: "mountain-snow",
-    Hazard.INDUSTRY: "factory",
-    Hazard.TRANSPORT: "truck",
-    Hazard.NUCLEAR: "radiation",
-    Hazard.DAM: "dam",
-    Hazard.HEALTH: "heart-pulse",
-    Hazard.CYBER: "shield-alert",
-}
 
 
 @register.filter
 def hazard_icon(hazard: str) -> str:
-    return HAZARD_ICONS.get(hazard, "siren")
+    return ADVICE[hazard].icon if hazard in ADVICE else "siren"
 
 
 @register.filter

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Plan, Section
-from boucle.before.plans.printing import content
+from boucle.before.plans.printing import content, leaflet
 from boucle.before.plans.printing.content import PlanContent
 
 register = template.Library()
@@ -50,7 +50,14 @@ def list_all_documents(whole_plan: PlanContent) -> list[DocumentLink]:
 
 def _list_plan_documents(whole_plan: PlanContent) -> Iterator[DocumentLink]:
     plan, is_staff = whole_plan.plan, whole_plan.is_staff
-    yield _build_plan_link(plan, is_staff=is_staff, note=_("cover, contents, all sections, legal requirements"))
+    whole = _build_plan_link(plan, is_staff=is_staff, note=_("cover, contents, all sections, legal requirements"))
+    if leaflet.is_dicrim(plan):
+        leaflet_url = whole.url
+    else:
+        leaflet_url = reverse("plans:leaflet_pdf", args=[plan.slug]) if is_staff else ""
+        yield whole
+    if leaflet_url:
+        yield DocumentLink(_("Leaflet for residents"), leaflet_url, _("public information only, to fold in three"))
     for extension, title in (
         ("docx", _("Whole plan for Word (.docx)")),
         ("odt", _("Whole plan for LibreOffice (.odt)")),

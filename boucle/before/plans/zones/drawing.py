@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import types
 from boucle.before.plans.models import Entry, HazardZone, Means, Plan, Refuge, Stake
+from boucle.before.plans.sections.command_posts import CommandPost
 from boucle.commons.maps.queries import background, streets
 from boucle.foundation.core import tiles
 from boucle.foundation.territories.basemap import stylesheet, tilefile
@@ -22,7 +23,10 @@ WIDTH, HEIGHT = 720, 540
 MIN_RADIUS_METRES = 400
 MAX_RADIUS_METRES = 30_000  # a zone may cover a whole river basin
 COLOURS = ("#1f5fa8", "#b3401c", "#6b3fa0", "#1c7a4a", "#8a6400")
-TEXT_STYLE = "font-family:sans-serif;font-weight:700;text-anchor:middle;dominant-baseline:central;stroke:none"
+STREETS_CREDIT = "© OpenStreetMap contributors"
+TEXT_STYLE = (
+    "font-family:Public Sans,sans-serif;font-weight:700;text-anchor:middle;dominant-baseline:central;stroke:none"
+)
 
 
 @dataclass(frozen=True)
@@ -30,21 +34,27 @@ class PlanMap:
     svg: str
     legend: Sequence[tuple[str, str, str]]  # mark, name, type
 
+    @property
+    def has_streets(self) -> bool:
+        return STREETS_CREDIT in self.svg
+
 
 def list_zones(plan: Plan, *, is_staff: bool) -> list[HazardZone]:
     return list(plan.hazard_zones.all() if is_staff else plan.hazard_zones.filter(is_public=True))
 
 
-def build_map(plan: Plan, zones: Sequence[HazardZone], entries: Iterable[Entry]) -> PlanMap | None:
+def build_map(
+    plan: Plan, zones: Sequence[HazardZone], entries: Iterable[Entry], posts: Iterable[CommandPost] = ()
+) -> PlanMap | None:
     """Draw the map. Return None if there is no zone and no entry with coordinates."""
-    places = [
-        (entry, (entry.lat, entry.lon))
+    places = [(post.place, post.label, point) for post in posts if (point := post.locate(plan.territory))] + [
+        (str(entry), str(types.get_entry_type(entry).content.label), (entry.lat, entry.lon))
         for entry in entries
         if isinstance(entry, Refuge | Stake | Means) and entry.lat is not None and entry.lon is not None
     ]
     if not zones and not places:
         return None
-    points = [point for _entry, point in places]
+    points = [point for _name, _kind, point in places]
     box = _choose_box(plan, zones, points)
     view = outlines.fit_viewport(box, WIDTH, HEIGHT)
     shapes = [*_draw_background(plan, box, view)]
@@ -54,9 +64,8 @@ def build_map(plan: Plan, zones: Sequence[HazardZone], entries: Iterable[Entry])
         shapes.append(_draw_zone(zone, view, mark, COLOURS[index % len(COLOURS)]))
         legend.append((mark, zone.name, zone.get_hazard_display()))
     for index, (x, y) in enumerate(background.project_points(view, points)):
-        entry = places[index][0]
         shapes.append(_draw_mark(x, y, str(index + 1), "#1d2129", radius=13))
-        legend.append((str(index + 1), str(entry), str(types.get_entry_type(entry).content.label)))
+        legend.append((str(index + 1), *places[index][:2]))
     size = f'viewBox="0 0 {WIDTH} {HEIGHT}" width="{WIDTH}" height="{HEIGHT}"'
     return PlanMap(f'<svg xmlns="http://www.w3.org/2000/svg" {size}>{"".join(shapes)}</svg>', legend)
 
@@ -82,7 +91,7 @@ def _draw_background(plan: Plan, box: tiles.Box, view: outlines.Viewport) -> Ite
     for path in ground.borders:
         yield f'<path d="{path}" style="fill:none;stroke:#535a66;stroke-width:1.5;stroke-dasharray:6 4"/>'
     if street_tiles:
-        yield _draw_text(WIDTH - 100, HEIGHT - 10, "© OpenStreetMap contributors", "#535a66", 11)
+        yield _draw_text(WIDTH - 100, HEIGHT - 10, STREETS_CREDIT, "#535a66", 11)
     else:
         yield from (_draw_text(town.x, town.y, town.name, "#535a66", 16) for town in ground.towns)
     lat = (box.south + box.north) / 2
@@ -106,7 +115,7 @@ def _inline_tiles(view: outlines.Viewport) -> Iterator[str]:
         svg = re.sub(r"@media[^{]*\{(?:[^{}]*\{[^}]*\})*\}", "", gzip.decompress(stored.gzipped).decode())
         svg = re.sub(r"var\(--(\w+)\)", lambda match: stylesheet.LIGHT_COLOURS[match[1]], svg)
         svg = re.sub(r'(id="|href="#)r', rf"\g<1>t{index}r", svg)
-        svg = re.sub(r"text\{font:[^;]*;", "text{font-family:sans-serif;", svg)
+        svg = re.sub(r"text\{font:[^;]*;", "text{font-family:Public Sans,sans-serif;", svg)
         # Labels keep their size when the tile is enlarged.
         svg = re.sub(r"(?<=svg\{font-size:)[\d.]+", f"{stylesheet.FONT_SIZE * TILE_SIZE / tile.side:.1f}", svg)
         svg = svg.replace("display:none", "display:inline") if tile.side > 4 * 256 else svg

@@ -67,4 +67,5 @@ def change_zone(request: MemberRequest, slug: str, number: int) -> HttpResponseB
 def _load_map(request: HttpRequest, plan: Plan) -> tuple[list[HazardZone], drawing.PlanMap | None]:
     is_staff = rules.is_staff(plan, request.user)
     zones = drawing.list_zones(plan, is_staff=is_staff)
-    return zones, drawing.build_map(plan, zones, content.load_plan_content(plan, is_staff=is_staff).iter_entries())
+    whole_plan = content.load_plan_content(plan, is_staff=is_staff)
+    return zones, drawing.build_map(plan, zones, whole_plan.iter_entries(), whole_plan.command_posts)

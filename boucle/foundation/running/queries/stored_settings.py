@@ -166,3 +166,8 @@ class RefreshMiddleware:
             self.last_applied = _applied
             self.on_change()
         return self.application(environ, start)
+
+
+def load_logo() -> bytes:
+    stored = StoredSetting.objects.filter(name=LOGO).values_list("file", flat=True)
+    return bytes(stored.first() or b"") if settings.BOUCLE["LOGO"] else b""

@@ -1,6 +1,5 @@
 """Serialize a tile as SVG."""
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby, pairwise
@@ -8,12 +7,11 @@ from xml.sax.saxutils import escape
 
 import numpy as np
 
+from boucle.foundation.core.text import NOT_XML
 from boucle.foundation.territories.basemap import stylesheet
 from boucle.foundation.territories.basemap.kinds import ROADS, SURFACES, TILE_SIZE, ZOOMS, Kind
 from boucle.foundation.territories.basemap.labels import Label
 from boucle.foundation.territories.basemap.traces import Array
-
-NOT_XML = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")  # XML 1.0, production 2
 
 
 @dataclass(frozen=True)

@@ -11,10 +11,10 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.views.administrator import administrator_required
+from boucle.foundation.core.icons import THEME_ICONS
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.actions import themes
 from boucle.foundation.situations.models import Theme
-from boucle.site.templatetags.icons import THEME_ICONS
 
 
 class ThemeForm(forms.ModelForm):  # type: ignore[type-arg]  # no type argument at run time

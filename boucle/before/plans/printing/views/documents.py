@@ -12,24 +12,19 @@ from boucle.before.plans.activation import board
 from boucle.before.plans.activation import rules as activation_rules
 from boucle.before.plans.entries.views import detail
 from boucle.before.plans.models import Plan
-from boucle.before.plans.printing import blocks, content, documents, packs
-from boucle.before.plans.printing.blocks import Paper
+from boucle.before.plans.printing import content, documents, leaflet, packs
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
-from boucle.before.plans.printing.office import docx, odt
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import downloads, page_cache
+from boucle.foundation.core import page_cache
 from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.documents.blocks import Document
+from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact
 
 MAX_ROLE_LENGTH = 60
-FORMATS = {
-    "pdf": (blocks.render_pdf, "application/pdf"),
-    "docx": (docx.render_docx, docx.CONTENT_TYPE),
-    "odt": (odt.render_odt, odt.CONTENT_TYPE),
-}
 
 
 @require_safe
@@ -52,8 +47,16 @@ def document_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 def download_plan(request: HttpRequest, slug: str, is_staff: bool = False, extension: str = "pdf") -> HttpResponseBase:
     """Download the whole plan as PDF, docx or ODT, in its public or its staff version."""
     whole_plan = load_readable_plan(request, detail.get_plan_or_404(slug), is_staff=is_staff)
-    document = documents.build_plan_document(whole_plan)
+    build = leaflet.build_document if leaflet.is_dicrim(whole_plan.plan) else documents.build_plan_document
+    document = build(whole_plan)
     return _send_document(request, whole_plan, document, "plan", whole_plan.contacts, extension)
+
+
+@member_view("GET")
+def download_leaflet(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """Download a leaflet for residents, made from the plan's public risks, shelters and zones."""
+    whole_plan = load_readable_plan(request, detail.get_plan_or_404(slug), is_staff=True)
+    return page_cache.mark_private(_build_response(leaflet.build_document(whole_plan), whole_plan.plan, "depliant"))
 
 
 @require_safe
@@ -110,10 +113,8 @@ def log_exported_contacts(*, plan: Plan, contacts: Iterable[Contact], reader: Us
     lifecycle_actions.log_contact_access(contacts=unique.values(), reader=reader)
 
 
-def _build_response(document: Paper, plan: Plan, name: str, extension: str = "pdf") -> HttpResponse:
-    render_document, content_type = FORMATS[extension]
-    response = HttpResponse(render_document(document), content_type=content_type)
-    return downloads.as_file(response, f"{slugify(plan.slug)}-{slugify(name)}.{extension}", inline=extension == "pdf")
+def _build_response(document: Document, plan: Plan, name: str, extension: str = "pdf") -> HttpResponse:
+    return send_document(document, f"{slugify(plan.slug)}-{slugify(name)}", extension)
 
 
 def load_readable_plan(request: HttpRequest, plan: Plan, *, is_staff: bool) -> PlanContent:
@@ -139,7 +140,7 @@ def _load_readable_section(
 def _send_document(
     request: HttpRequest,
     whole_plan: PlanContent,
-    document: Paper,
+    document: Document,
     name: str,
     contacts: Iterable[Contact],
     extension: str = "pdf",

@@ -49,7 +49,7 @@ def _render_offline_copy(request: HttpRequest, whole_plan: content.PlanContent, 
     now = clock.now()
     context = {
         "plan": whole_plan.plan,
-        "paper": documents.build_plan_document(whole_plan),
+        "paper": documents.build_plan_document(whole_plan, has_forms=False),
         "has_people": has_people,
         "now": now,
         "until": now + CONTACTS_TTL,

@@ -12,6 +12,8 @@ from boucle.before.plans.enums import Mark
 from boucle.before.plans.interview import imported
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.notes import queries as notes_queries
+from boucle.before.plans.printing import leaflet
+from boucle.before.plans.printing.content import load_plan_content
 from boucle.before.plans.sections import summary, tree
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.commons.moderation.queries.versions import diff_versions
@@ -40,6 +42,10 @@ def plan_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Show a plan: its purpose, sections and recent changes."""
     plan = views.get_readable_plan(request, slug)
     context = _build_plan_context(request, plan)
+    if not context["is_staff"] and leaflet.is_dicrim(plan):
+        context["leaflet"] = leaflet.build_leaflet(load_plan_content(plan, is_staff=False))
+        response = views.render_plan_page(request, "plans/leaflet.html", context)
+        return page_cache.mark_public_if_anonymous(request, response, plan.territory)
     changed = summary.list_recently_changed_sections(plan, context["tree"])
     context |= {
         "can_complete": context["can_manage"] and imported.list_plans(plan.territory).filter(pk=plan.pk).exists(),

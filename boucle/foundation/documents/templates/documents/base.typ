@@ -1,13 +1,15 @@
 // Shared by every PDF template; `exports.py` puts it beside the template. Users' text is data here, never markup.
 #let content = json(bytes(sys.inputs.content))
-#let grey = luma(70)
+// The colours of `tokens.css`.
+#let (brand, tint, grey) = (rgb("#0b5f58"), rgb("#e1f1ee"), rgb("#4f5f69"))
 #let hair = 0.4pt + luma(190)
 #let square = box(rect(width: 0.85em, height: 0.85em, stroke: 0.9pt), baseline: 0.1em)
 #let dotted(..parts) = parts.pos().filter(part => part != "").join(" · ")
 
 // `#show: base.with(language: …)` at the top of a template.
 #let base(language: "fr", size: 10.5pt, body) = {
-  set text(lang: language, font: "Libertinus Serif", size: size, number-type: "lining")
+  set text(lang: language, font: ("Public Sans", "Libertinus Serif"), size: size * 0.9) // this font runs large
+  show heading: set text(fill: brand)
   show link: set text(hyphenate: false)
   // A very long word may break anywhere, instead of running off the page.
   show regex("[\\p{L}\\p{N}_]{32,}"): word => word.text.clusters().map(box).join()

@@ -1,20 +1,22 @@
-// A printed plan. The content is JSON in `sys.inputs.content`.
+// A document. The content is JSON in `sys.inputs.content`.
 #import "blocks.typ" as blocks
 #import "base.typ": *
 #let paper = content.paper
 #let words = content.words
 #let has-cover = paper.layout == "plan"
-#let qr(side) = image(bytes(paper.qr), format: "svg", width: side, alt: words.scan + " " + paper.address)
+#let scan = if paper.qr_label == "" { words.scan } else { paper.qr_label }
+#let qr(side) = if paper.qr != "" { image(bytes(paper.qr), format: "svg", width: side, alt: scan + " " + paper.address) }
+#let logo(height) = if content.has_logo { block(width: 3 * height, image("logo.png", height: height, fit: "contain")) }
 
 #set document(title: dotted(paper.title, paper.place), description: paper.audience)
-#show: base.with(language: words.language)
-#set par(leading: 0.62em, spacing: 0.95em, justify: true, linebreaks: "optimized")
+#show: base.with(language: words.language, size: 11pt)
+#set par(leading: 0.62em, spacing: 0.95em, justify: false)
 #set list(spacing: 0.65em, indent: 0.4em)
 #set enum(spacing: 0.65em, indent: 0.4em)
 
 #let head = [
   #set text(size: 8.5pt, fill: blocks.grey)
-  #paper.plan #h(1fr) #if paper.is_staff { strong(text(fill: black, paper.audience)) } else { paper.audience }
+  #paper.header #h(1fr) #strong(text(fill: black, paper.audience))
   #v(-0.6em) #line(length: 100%, stroke: blocks.hair)
 ]
 #let foot = page-footer(dotted(paper.state, words.printed))
@@ -26,10 +28,10 @@
 )
 
 #show heading: set block(sticky: true)
-#show heading.where(level: 1): set text(size: 17pt)
-#show heading.where(level: 2): set text(size: 13.5pt)
-#show heading.where(level: 3): set text(size: 12pt)
-#show heading.where(level: 1): set block(above: 2.2em, below: 0.8em)
+#show heading.where(level: 1): set text(size: 15pt)
+#show heading.where(level: 2): set text(size: 12pt)
+#show heading.where(level: 3): set text(size: 10.5pt)
+#show heading.where(level: 1): set block(above: 1.7em, below: 0.8em)
 #show heading.where(level: 2): set block(above: 1.9em, below: 0.7em)
 #show heading: it => block(if it.numbering != none { it } else { it.body })
 
@@ -46,32 +48,40 @@
   if details != "" { block(below: 1em, sticky: true, par(justify: false, blocks.label(details))) }
   for item in part.blocks { blocks.any(item, words) }
 }
-// A short section of tasks stays on one page with its heading, and so does an order, which is signed.
+// A short section of tasks stays on one page with its heading.
 #let set-part(part) = {
   if part.begins_page { pagebreak(weak: true) }
-  let body = part-body(part)
-  let is-order = lower(part.title).contains(regex("arrêté|ordonnance"))
-  if is-order or (part.title != "" and part.blocks.any(item => item.at("is_ticked", default: false))) {
+  let body = if part.begins_page and part.ends_page { // a form: leave room to write in its blanks
+    set par(leading: 1.5em, spacing: 2.2em)
+    show "………": box(width: 4cm, repeat[.])
+    part-body(part)
+  } else { part-body(part) }
+  if part.title != "" and part.blocks.any(item => item.at("is_ticked", default: false)) {
     context block(above: 2.4em, breakable: measure(body, width: 16.5cm).height > 14cm, body)
   } else { body }
+  if part.ends_page { pagebreak(weak: true) }
 }
 
 // The URL of the online page, as a QR code and as text.
 #let here(side) = grid(columns: (side, 1fr), column-gutter: 0.8em, align: horizon, qr(side), [
   #set par(justify: false)
   #set text(size: 9pt)
-  #words.scan \ #link(paper.address, paper.address)
+  #strong(scan) \ #link(paper.address, paper.address)
 ])
 
+#let banner(size, note) = block(width: 100%, inset: (x: 0.7 * size, y: size), radius: 6pt, fill: brand, {
+  set text(fill: white, hyphenate: false)
+  block(below: 0.6 * size, text(size: 13pt, paper.place))
+  block(below: 0.7 * size, par(leading: 0.4 * size, text(size: size, strong(paper.title))))
+  note
+})
+
 #let cover = {
-  v(3.2cm)
-  text(size: 12pt, fill: blocks.grey, paper.place)
-  v(0.4cm)
-  block(par(justify: false, leading: 0.55em, text(size: 32pt, weight: "bold", hyphenate: false, paper.title)))
-  v(0.5cm)
-  text(size: 13pt, paper.state)
+  logo(2.2cm)
+  v(2cm)
+  banner(30pt, text(size: 13pt, paper.state))
   v(1fr)
-  block(width: 100%, inset: 12pt, stroke: if paper.is_staff { 2.5pt } else { 0.8pt }, text(size: 15pt, weight: "bold", paper.audience))
+  block(width: 100%, inset: 12pt, radius: 6pt, fill: tint, text(size: 13pt, weight: "bold", paper.audience))
   v(0.9cm)
   here(3.2cm)
   v(0.6cm)
@@ -80,7 +90,7 @@
 }
 
 #let contents = {
-  text(size: 17pt, weight: "bold", words.contents)
+  text(size: 15pt, fill: brand, weight: "bold", words.contents)
   v(0.4em)
   set par(justify: false)
   show outline.entry.where(level: 1): it => { v(0.7em, weak: true); strong(it) }
@@ -89,12 +99,13 @@
 
 #let opening = block(below: 1.6em, grid(columns: (1fr, 2.4cm), column-gutter: 1em)[
   #set par(justify: false)
+  #logo(1.1cm)
   #blocks.label(dotted(paper.place, paper.state))
   #v(-0.3em)
-  #text(size: 23pt, weight: "bold", hyphenate: false, paper.title)
+  #text(size: 21pt, fill: brand, weight: "bold", hyphenate: false, paper.title)
   #if paper.lede != "" [#v(-0.4em) #paper.lede]
   #v(-0.2em)
-  #blocks.label[#words.scan #link(paper.address, paper.address)]
+  #if paper.qr != "" { blocks.label[#scan #link(paper.address, paper.address)] }
 ][#qr(2.4cm)])
 
 // Each action card fills one page, in the largest font size that fits.
@@ -124,6 +135,16 @@
   cover
   contents
   for part in paper.parts { set-part(part) }
+} else if paper.layout == "leaflet" {
+  set page(flipped: true, columns: 3, margin: (x: 8mm, top: 9mm, bottom: 13mm), header: none, footer: page-footer(dotted(paper.header, paper.state)))
+  set text(size: 9.5pt)
+  set columns(gutter: 16mm) // twice the margin, so that folds fall between columns
+  show heading.where(level: 1): set text(size: 12pt)
+  show heading.where(level: 1): set block(above: 1.2em)
+  logo(1.3cm)
+  banner(21pt, paper.lede)
+  here(2.6cm)
+  for part in paper.parts { if part.begins_page { colbreak(weak: true) }; part-body(part) }
 } else if paper.layout == "card" {
   for part in paper.parts { one-page(part) }
 } else {

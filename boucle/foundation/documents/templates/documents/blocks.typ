@@ -1,4 +1,4 @@
-// The blocks of a printed plan, one function each. User text arrives as strings, never as markup.
+// The blocks of a document, one function each. User text arrives as strings, never as markup.
 #import "base.typ": *
 #let rule = 0.6pt + luma(150)
 #let label(it) = text(size: 0.82em, fill: grey, it)
@@ -18,7 +18,7 @@
   let length = longest(item, at)
   if at > 0 and length == 0 { 12fr } // an empty column, to fill in by hand
   else if item.numbers.at(at, default: false) {
-    calc.max(length, ..item.head.at(at).split(regex("[\\s\u{a0}]")).map(characters)) * 0.58em + 9pt
+    calc.max(length, ..item.head.at(at).split(regex("[\\s\u{a0}]")).map(characters)) * 0.64em + 9pt
   }
   else if at > 0 and length <= 9 { auto } else { calc.clamp(length, if at == 0 { 24 } else { 14 }, 60) * 1fr }
 }
@@ -31,8 +31,9 @@
 }
 #let grid(item, words) = {
   if item.caption != "" { block(above: 1.4em, below: 0.6em, sticky: true, strong(item.caption)) }
+  let is-blank = item.rows.all(row => row.all(value => value.trim() == ""))
   let ticked = item.is_ticked
-  let columns = range(item.head.len()).map(at => width(item, at))
+  let columns = range(item.head.len()).map(at => if item.widths != () { item.widths.at(at) * 1fr } else { width(item, at) })
   set text(size: if ticked { 1em } else { 0.9em }, hyphenate: false)
   // Only a long word can overflow a narrow column.
   show regex("\\p{L}{12,}"): set text(hyphenate: true)
@@ -41,7 +42,8 @@
   table(
     columns: if ticked { (1.6em,) + columns } else { columns },
     align: (x, y) => if item.numbers.at(x - int(ticked), default: false) and x >= int(ticked) { right } else { left },
-    stroke: (x, y) => (bottom: if y == 0 { 0.9pt } else { hair }),
+    stroke: (x, y) => (bottom: hair, left: if x > 0 and is-blank { hair }),
+    fill: (x, y) => if y == 0 { tint },
     inset: (x: 4pt, y: 5pt),
     table.header(..(if ticked { ([],) } else { () }), ..item.head.map(name => text(weight: "bold", size: 0.9em, hyphenate: false, name))),
     ..item.rows.map(row => {
@@ -63,11 +65,18 @@
 
 #let begins(item, words) = if item.trigger != "" [#strong(words.begins) #item.trigger]
 
-#let card(item, words) = keep-together(above: 1.4em, inset: 10pt, stroke: 0.9pt)[
+#let panel(item) = keep-together(above: 0.9em, inset: 9pt, radius: 6pt, fill: tint)[
+  #std.grid(columns: (9mm, 1fr), column-gutter: 8pt, align: horizon, image(bytes(item.icon), format: "svg"))[
+    #text(size: 1.3em, fill: brand, strong(item.title))#if item.role != "" [ \ #label(item.role)]
+  ]
+  #enum(numbering: at => text(fill: brand, strong(str(at))), indent: 0.6em, body-indent: 0.9em, ..item.steps.map(markdown))
+]
+
+#let card(item, words) = if item.icon != "" { panel(item) } else { keep-together(above: 1.4em, inset: 10pt, radius: 6pt, stroke: brand)[
   #block(sticky: true)[#text(size: 1.15em, strong(item.title)) #h(1fr) #label(item.role)]
   #begins(item, words)
   #steps(item)
-]
+] }
 
 #let message(item, words) = keep-together(above: 1.4em)[
   #block(below: 0.5em, sticky: true)[#strong(item.title) #h(1fr) #label(item.tags)]
@@ -82,7 +91,7 @@
   #align(right, text(size: 1.1em, weight: "bold", item.phones.join(linebreak())))
 ]
 
-#let line-of(item, words, lead) = keep-together(inset: (y: 6pt), stroke: (bottom: hair), std.grid(
+#let line-of(item, words, lead) = keep-together(above: 0pt, below: 0pt, inset: (y: 6pt), stroke: (bottom: hair), std.grid(
   columns: (2em, 1fr), lead, {
     person(item)
     if item.deputies.len() > 0 {
@@ -105,9 +114,18 @@
 
 #let lines(item, words) = for _ in range(item.count) { block(above: 0.95cm, below: 0pt, line(length: 100%, stroke: hair)) }
 
-#let map(item, words) = block(stroke: hair, image(bytes(item.svg), format: "svg", width: 100%, alt: item.description))
+#let boxes(item, words) = keep-together(above: 1em, for (at, row) in item.rows.enumerate() {
+  if at > 0 { block(width: 100%, spacing: 5pt, align(center, polygon(fill: brand, (0pt, 0pt), (14pt, 0pt), (7pt, 8pt)))) }
+  let width = if row.len() == 1 and item.rows.len() > 1 { 60% } else { 1fr }
+  block(width: 100%, spacing: 0pt, align(center, std.grid(
+    columns: (width,) * calc.min(row.len(), 4), gutter: 6pt, inset: 8pt, fill: (x, y) => if 4 * y + x < row.len() { tint },
+    ..row.map(((title, body)) => [#text(fill: brand, strong(title))#if body != "" [ \ #cell(body)]]),
+  )))
+})
+
+#let drawing(item, words) = block(stroke: if item.is_framed { hair }, image(bytes(item.svg), format: "svg", width: 100%, alt: item.description))
 
 #let any(item, words) = {
-  let known = (prose: prose, table: grid, card: card, message: message, directory: directory, lines: lines, map: map)
+  let known = (prose: prose, table: grid, card: card, message: message, directory: directory, lines: lines, drawing: drawing, boxes: boxes)
   (known.at(item.kind))(item, words)
 }

@@ -49,11 +49,57 @@ ADVICE = {
     "industry": Advice("factory", SHELTER_IN_PLACE),
     "transport": Advice("truck", SHELTER_IN_PLACE),
     "nuclear": Advice("radiation", SHELTER_IN_PLACE),
-    "dam": Advice("dam"),
-    "drought": Advice("droplet-off"),
-    "ground": Advice("mountain"),
-    "quake": Advice("activity"),
-    "avalanche": Advice("mountain-snow"),
-    "health": Advice("stethoscope"),
+    "dam": Advice("dam", (_("Walk to high ground."), _("Do not turn back."), _("Leave your children at school."))),
+    "drought": Advice(
+        "droplet-off",
+        (
+            _("Drink and cook with bottled water."),
+            _("Wait for the all-clear before drinking tap water."),
+            _("Call neighbours who live alone."),
+        ),
+    ),
+    "ground": Advice(
+        "mountain", (_("Move away from the area."), _("Do not turn back."), _("Stay out of damaged buildings."))
+    ),
+    "quake": Advice(
+        "activity",
+        (
+            _("Shelter under sturdy furniture."),
+            _("After the tremor, leave by the stairs."),
+            _("Keep away from buildings."),
+        ),
+    ),
+    "avalanche": Advice(
+        "mountain-snow",
+        (
+            _("Stay indoors, away from the slope."),
+            _("Stay off closed roads and slopes."),
+            _("Leave only when told to."),
+        ),
+    ),
+    "coast": Advice(
+        "waves-arrow-up",
+        (
+            _("Keep away from the shore and sea walls."),
+            _("Go upstairs, never to the cellar."),
+            _("Stay off flooded roads."),
+        ),
+    ),
+    "cyclone": Advice(
+        "tornado",
+        (
+            _("Stay in a solid building."),
+            _("Close the shutters, and keep away from windows."),
+            _("Stay in during the lull: the wind returns."),
+        ),
+    ),
+    "health": Advice(
+        "stethoscope",
+        (
+            _("Wash your hands, and air your home."),
+            _("If you have symptoms, wear a mask."),
+            _("If breathing is hard, call 112."),
+        ),
+    ),
     "cyber": Advice("shield-alert"),
 }

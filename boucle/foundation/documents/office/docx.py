@@ -6,10 +6,10 @@ from html import escape
 
 from django.utils.translation import get_language
 
-from boucle.before.plans.printing.blocks import Paper
-from boucle.before.plans.printing.office import flow
-from boucle.before.plans.printing.office.flow import Grid, Picture, Span, Text
-from boucle.foundation.territories.basemap.tile_svg import NOT_XML
+from boucle.foundation.core.text import NOT_XML
+from boucle.foundation.documents.blocks import Document
+from boucle.foundation.documents.office import flow
+from boucle.foundation.documents.office.flow import Grid, Picture, Span, Text
 
 CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 SCHEMAS = "http://schemas.openxmlformats.org"
@@ -27,7 +27,7 @@ EMU_PER_CM = 360_000
 RUN_PROPERTIES = {"": "", "strong": "<w:rPr><w:b/></w:rPr>", "em": "<w:rPr><w:i/></w:rPr>"}
 
 
-def render_docx(paper: Paper) -> bytes:
+def render_docx(paper: Document) -> bytes:
     body, images = [], {}
     for number, item in enumerate(flow.list_items(paper)):
         if isinstance(item, Picture):
@@ -35,7 +35,7 @@ def render_docx(paper: Paper) -> bytes:
             body.append(_format_picture(item, number))
         else:
             body.append(_format_table(item) if isinstance(item, Grid) else _format_paragraph(item))
-    header = _format_paragraph(Text([Span(f"{paper.plan} · {paper.audience}")], "Note"))
+    header = _format_paragraph(Text([Span(f"{paper.header} · {paper.audience}")], "Note"))
     relations = [("styles", "styles", "styles.xml"), ("header", "header", "header.xml")]
     parts = {
         "[Content_Types].xml": _format_content_types(),

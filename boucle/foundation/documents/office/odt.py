@@ -6,10 +6,10 @@ from html import escape
 
 from django.utils.translation import get_language
 
-from boucle.before.plans.printing.blocks import Paper
-from boucle.before.plans.printing.office import flow
-from boucle.before.plans.printing.office.flow import Grid, Picture, Span, Text
-from boucle.foundation.territories.basemap.tile_svg import NOT_XML
+from boucle.foundation.core.text import NOT_XML
+from boucle.foundation.documents.blocks import Document
+from boucle.foundation.documents.office import flow
+from boucle.foundation.documents.office.flow import Grid, Picture, Span, Text
 
 CONTENT_TYPE = "application/vnd.oasis.opendocument.text"
 URN = "urn:oasis:names:tc:opendocument:xmlns"
@@ -35,7 +35,7 @@ A4_PAGE = (
 SPAN_STYLES = {"strong": 'fo:font-weight="bold"', "em": 'fo:font-style="italic"'}
 
 
-def render_odt(paper: Paper) -> bytes:
+def render_odt(paper: Document) -> bytes:
     body, files = [], {}
     for number, item in enumerate(flow.list_items(paper)):
         if isinstance(item, Picture):
@@ -43,7 +43,7 @@ def render_odt(paper: Paper) -> bytes:
             body.append(_format_picture(item, number))
         else:
             body.append(_format_table(item, number) if isinstance(item, Grid) else _format_paragraph(item))
-    header = _format_paragraph(Text([Span(f"{paper.plan} · {paper.audience}")], "Note"))
+    header = _format_paragraph(Text([Span(f"{paper.header} · {paper.audience}")], "Note"))
     parts = {
         "content": f"<office:automatic-styles>{TABLE_STYLES}</office:automatic-styles>"
         f"<office:body><office:text>{''.join(body)}</office:text></office:body>",

@@ -7,9 +7,10 @@ from typing import Any, NamedTuple
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from boucle.before.plans.printing import blocks
-from boucle.before.plans.printing.blocks import Paper
+from boucle.foundation.documents import blocks
 from boucle.foundation.documents import engine as documents_engine
+from boucle.foundation.documents import pdf as documents_pdf
+from boucle.foundation.documents.blocks import Document
 
 MAX_HEADING_LEVEL = 6
 IMAGE_WIDTH_CM, IMAGE_HEIGHT_CM = 16, 12
@@ -65,7 +66,7 @@ def keeps_with_next(style: str) -> bool:
     return style not in ("Normal", "Item")
 
 
-def list_items(paper: Paper) -> Iterator[Item]:
+def list_items(paper: Document) -> Iterator[Item]:
     yield Text([Span(paper.title)], "Title")
     yield Text([Span(f"{paper.place} · {paper.state}\n{paper.address}\n"), Span(paper.audience, "strong")])
     for part in paper.parts:
@@ -94,8 +95,12 @@ def _convert_block(block: blocks.Block) -> Iterator[Item]:
     elif isinstance(block, blocks.Directory):
         head = (_("Call order"), _("Function"), pgettext("entry", "Name"), _("Phone and email"))
         yield Grid([head, *(row for each in (*block.chain, *block.others) for row in _list_rows(each, each.rank))])
-    elif isinstance(block, blocks.Map):
-        yield Picture(blocks.render_map_png(block), block.description)
+    elif isinstance(block, blocks.Boxes):
+        for index, row in enumerate(block.rows):
+            yield from [Text([Span("↓")])] * bool(index)
+            yield Grid(list(zip(*row, strict=True)))
+    elif isinstance(block, blocks.Drawing):
+        yield Picture(documents_pdf.render_drawing_png(block), block.description)
 
 
 def _build_caption(caption: str) -> list[Text]:

@@ -1,0 +1,100 @@
+"""The pages of a printed plan that nobody writes: charts, map, table of updates and blank forms."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from datetime import date
+
+from django.utils import timezone
+from django.utils.text import capfirst
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
+
+from boucle.before.plans.enums import MilestoneType
+from boucle.before.plans.interview import model_text
+from boucle.before.plans.models import Entry, EntryChange, StaffText
+from boucle.before.plans.printing import parts
+from boucle.before.plans.printing.content import PlanContent
+from boucle.before.plans.zones import drawing
+from boucle.foundation.core import formatting
+from boucle.foundation.core.text import fold
+from boucle.foundation.documents.blocks import Boxes, Drawing, Part, Person, Table
+from boucle.foundation.lifecycle.models import Revision
+
+MAX_CHARTED = 12
+MAX_UPDATES, BLANK_UPDATES, BLANK_ROWS = 20, 3, 20
+
+
+def list_chart_parts(whole_plan: PlanContent) -> Iterator[Part]:
+    if chain := parts.build_call_chain_block(whole_plan.chain).chain:
+        first, *others = map(_build_box, chain[:MAX_CHARTED])
+        others += [("…", _("Others: see the directory"))] * (len(chain) > MAX_CHARTED)
+        source = (_("An alert comes in"), _("Authorities, emergency services or a witness"))
+        rows = [[source], [first], others, [(_("Residents and sensitive sites"), _("Alerted by the crisis team"))]]
+        yield Part(_("Alert chart"), blocks=[Boxes([row for row in rows if row])])
+    if len(whole_plan.roles) > 1:
+        yield Part(_("Organisation chart"), blocks=[_build_organisation(whole_plan)])
+
+
+def _build_box(person: Person) -> tuple[str, str]:
+    lines = [person.name, *person.phones]
+    lines += [f"{_('If nobody answers:')} {each.name or each.function}, {each.phones[-1]}" for each in person.deputies]
+    return f"{person.rank}. {person.function}", "\n".join(filter(None, lines))
+
+
+def _build_organisation(whole_plan: PlanContent) -> Boxes:
+    """Put the mayor, then the coordinator, above the other roles."""
+    holders = {fold(str(row.entry)): row.contact.name for row in reversed(whole_plan.people) if row.contact}
+    boxes = {fold(role): (role, holders.get(fold(role), "")) for role in whole_plan.roles}
+    leaders = (
+        fold(model_text.load(country)["roles"][key]["name"])
+        for key in ("director", "coordinator")
+        for country in model_text.COUNTRIES
+    )
+    rows = [[boxes.pop(name)] for name in leaders if name in boxes]
+    return Boxes([*rows, list(boxes.values())] if boxes else rows)
+
+
+def list_map_parts(whole_plan: PlanContent, entries: Iterable[Entry]) -> Iterator[Part]:
+    zones = drawing.list_zones(whole_plan.plan, is_staff=whole_plan.is_staff)
+    if drawn := drawing.build_map(whole_plan.plan, zones, entries, whole_plan.command_posts):
+        yield build_map_part(drawn)
+
+
+def build_map_part(drawn: drawing.PlanMap) -> Part:
+    image = Drawing(drawn.svg, _("Map of the zones and places listed in the legend"))
+    rows = [(f"{mark} · {name}", capfirst(kind)) for mark, name, kind in drawn.legend]
+    legend = Table("", (_("Map legend"), pgettext("entry", "Kind")), rows)
+    return Part(_("Map and hazard zones"), blocks=(image, legend))
+
+
+def list_form_parts(whole_plan: PlanContent) -> Iterator[Part]:
+    yield Part(_("Table of updates"), blocks=[_build_updates(whole_plan)])
+    household = (_("Surname and first name"), _("Number of people"), _("Address and phone"), _("Special needs"))
+    forms = {
+        _("Blank log"): (_("Day and time"), _("From, to"), _("Event, message or decision, and its follow-up")),
+        _("Blank shelter register"): (*household, _("Time of arrival"), _("Time of departure")),
+    }
+    for (title, head), widths in zip(forms.items(), ((1, 1, 4), (5, 2, 5, 4, 2, 2)), strict=True):
+        yield Part(
+            title,
+            blocks=[Table("", head, [["\u00a0\n\u00a0"] * len(head)] * BLANK_ROWS, widths=widths)],
+            begins_page=True,
+        )
+
+
+def _build_updates(whole_plan: PlanContent) -> Table:
+    titles = {each.section.pk: f"{each.number} {each.section.contribution.title}" for each in whole_plan.sections}
+    changes: defaultdict[date, list[str]] = defaultdict(list)
+    for milestone in whole_plan.plan.milestones.filter(type__in=(MilestoneType.ADOPTED, MilestoneType.REVISED)):
+        changes[milestone.on].append(capfirst(milestone.get_type_display()))
+    revisions = Revision.objects.filter(contribution__in=titles, number__gt=1, is_waiting=False)
+    edits = [
+        *revisions.values_list("contribution", "created_at"),
+        *EntryChange.objects.filter(section__in=titles).values_list("section", "at"),
+        *StaffText.objects.filter(section__in=titles).values_list("section", "written_at"),
+    ]
+    for section, at in edits:
+        changes[timezone.localdate(at)].append(titles[section])
+    days = sorted(changes)[-MAX_UPDATES:]
+    rows = [(formatting.format_date(day), " · ".join(dict.fromkeys(changes[day]))) for day in days]
+    return Table("", (_("Day"), _("What changed")), rows + [("\u00a0", "")] * BLANK_UPDATES)

@@ -1,0 +1,113 @@
+"""The leaflet for residents, on paper and on the web. It holds only what is marked public, whoever prints it."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from django.conf import settings
+from django.urls import reverse
+from django.utils.text import capfirst
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.entries import queries as entries_queries
+from boucle.before.plans.enums import Content, Hazard
+from boucle.before.plans.hazards import ADVICE, GENERAL
+from boucle.before.plans.models import HazardZone, Plan, Refuge, Risk
+from boucle.before.plans.printing import annexes, parts
+from boucle.before.plans.printing.content import NumberedSection, PlanContent
+from boucle.before.plans.zones import drawing
+from boucle.foundation.core import clock, formatting
+from boucle.foundation.documents.blocks import Block, Card, Document, Drawing, Markdown, Part, Prose, Table
+from boucle.foundation.territories import queries as territories_queries
+
+OWN_ADVICE = re.compile(r"(?m)^\*\*([^*\n]+)\.\*\* (.+)$")  # "**Inondation.** Montez à l’étage. …"
+WAVE = "q5-22 10 0t10 0 10 0 10 0 10 0 10 0 10 0 10 0"
+SIREN = (
+    '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 280 30" fill="none" stroke="#b3261e" stroke-width="2.5">'
+    f'<path d="M2 15{WAVE}m18 0{WAVE}m18 0{WAVE}"/></svg>'
+)
+
+
+@dataclass(frozen=True)
+class Leaflet:
+    panels: Sequence[Card]
+    signal: Part
+    shelters: Sequence[Refuge]
+    texts: Sequence[Part]
+
+
+def is_dicrim(plan: Plan) -> bool:
+    return [regime.code for regime in plan.regimes.all()] == ["dicrim"]
+
+
+def build_leaflet(whole_plan: PlanContent) -> Leaflet:
+    """Only a DICRIM's sections are written for residents. Its own advice on a risk replaces the general one."""
+    sections = whole_plan.sections if is_dicrim(whole_plan.plan) else []
+    entries = [entry for entry in whole_plan.iter_entries() if entry.is_open]
+    own = dict(pair for each in sections for pair in OWN_ADVICE.findall(each.section.contribution.text))
+    groups: dict[str, list[Risk]] = {}
+    for risk in (entry for entry in entries if isinstance(entry, Risk)):
+        groups.setdefault(risk.label if risk.hazard == Hazard.OTHER else risk.hazard, []).append(risk)
+    panels = [_build_panel(risks, own) for risks in groups.values()]
+    titles = {panel.title for panel in panels}
+    texts = [Part(each.section.contribution.title, blocks=list(_iter_blocks(each, titles))) for each in sections]
+    shelters = [entry for entry in entries if isinstance(entry, Refuge)]
+    return Leaflet(panels, _build_signal(whole_plan.plan), shelters, [part for part in texts if part.blocks])
+
+
+def build_document(whole_plan: PlanContent) -> Document:
+    plan, leaflet = whole_plan.plan, build_leaflet(whole_plan)
+    zones = HazardZone.objects.filter(plan__territory=plan.territory, is_public=True)
+    drawn = drawing.build_map(plan, list(zones), leaflet.shelters)
+    shelters = Table("", (_("Name of the building"), _("Address")), [(it.name, it.address) for it in leaflet.shelters])
+    is_draft = is_dicrim(plan) and any(each.is_draft or each.section.has_blanks for each in whole_plan.sections)
+    home = territories_queries.find_nearest_open(plan.territory)
+    return Document(
+        _("The risks, and what to do"),
+        [
+            leaflet.signal,
+            *([Part(_("Shelters, once their opening is announced"), blocks=[shelters])] if leaflet.shelters else []),
+            Part("", blocks=leaflet.panels, begins_page=True),
+            *([annexes.build_map_part(drawn)] if drawn and (zones or drawn.has_streets) else []),
+            *leaflet.texts,
+        ],
+        layout="leaflet",
+        place=plan.territory.name,
+        lede=_("In danger? Call 112."),
+        header=plan.name if is_dicrim(plan) else plan.territory.name,
+        state=_("Draft: do not hand out yet") if is_draft else formatting.format_date(clock.today()),
+        address=settings.ORIGIN + reverse("watch:sign_up", args=[home.slug]),
+        qr_label=_("Get the town’s alerts"),
+    )
+
+
+def _build_panel(risks: Sequence[Risk], own: dict[str, str]) -> Card:
+    first = risks[0]
+    advice, others = (
+        ADVICE.get(first.hazard, GENERAL),
+        {each.label: None for each in risks if each.label != first.label},
+    )
+    steps = re.split(r"(?<=\w\w[.!]) (?=[A-ZÀ-Ý])", own[first.label]) if first.label in own else advice.steps
+    detail = " ".join(filter(None, [first.consequence, " · ".join(others)]))
+    return Card(capfirst(first.label), detail, "", [Markdown(str(step)) for step in steps], advice.icon)
+
+
+def _iter_blocks(numbered: NumberedSection, panel_titles: set[str]) -> Iterator[Block]:
+    text = OWN_ADVICE.sub(lambda it: "" if it[1] in panel_titles else it[0], numbered.section.contribution.text)
+    if text.strip():
+        yield Prose(Markdown(text))
+    listed = numbered.entry_list
+    if listed and not listed.type.is_never_public and listed.type.content not in (Content.RISKS, Content.REFUGES):
+        public = (row.entry for row in listed.rows if row.entry.is_open)
+        yield from parts.list_entry_blocks(entries_queries.build_entry_list(listed.type, public, is_staff=False))
+
+
+def _build_signal(plan: Plan) -> Part:
+    if plan.territory.country == "BE":  # Belgium has dismantled its national sirens
+        text = _("The authorities warn by SMS, call or email. Sign up at be-alert.be.")
+        return Part("BE-Alert", blocks=[Prose(Markdown(text))])
+    text = _(
+        "Three rising and falling tones of 1 min 41 s: take shelter and listen to the radio. "
+        "A steady tone of 30 s ends the alert."
+    )
+    return Part(_("If the siren sounds"), blocks=[Drawing(SIREN, "", is_framed=False), Prose(Markdown(text))])

@@ -1,1 +1,0 @@
-"""Editable versions of a printed plan: docx and ODT."""

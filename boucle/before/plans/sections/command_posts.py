@@ -1,0 +1,33 @@
+"""Read where the crisis team meets in the plan's own text, so that a change there reaches the map and every pack."""
+
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from django.utils.translation import gettext as _
+
+from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.models import Territory
+
+LINE = r"(?im)^[-* ]*(?:{})[*\xa0\u202f ]*:[* ]*(\S.*)$"
+MEETING = re.compile(LINE.format("lieu de réunion|poste de commandement|centre de crise|meeting place"))
+FALLBACK = re.compile(LINE.format("(?:lieu|site) de repli|fallback location"))
+MAX_ADDRESS_PARTS = 4
+
+
+@dataclass(frozen=True)
+class CommandPost:
+    label: str
+    place: str  # a room and an address, in any order
+
+    def locate(self, territory: Territory) -> tuple[float, float] | None:
+        parts = [self.place, *re.findall(r"\d+(?:,\s*)?[^,()]+|[^,()\d]+\d+", self.place)[:MAX_ADDRESS_PARTS]]
+        for part in parts if geocoder.has_addresses(territory) else ():
+            if match := geocoder.geocode(part, inside=territory).only:
+                return match.lat, match.lon
+        return None
+
+
+def find_command_posts(texts: Iterable[str]) -> list[CommandPost]:
+    text, patterns = "\n".join(texts), {_("Command post"): MEETING, _("Fallback location"): FALLBACK}
+    return [CommandPost(label, found[1].strip()) for label, each in patterns.items() if (found := each.search(text))]

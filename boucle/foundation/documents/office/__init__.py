@@ -1,0 +1,1 @@
+"""Editable versions of a document: docx and ODT."""
