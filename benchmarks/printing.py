@@ -33,6 +33,7 @@ def main() -> None:
         titles = enumerate(rng.choices(ground.PHRASES, k=20))
         Measure.objects.bulk_create(Measure(section=section, position=at, title=it, role="Maire") for at, it in titles)
     client.force_login(plans.manager(plan))
+    client.get("/")  # imports the views, as a server does when it starts
     for extension in ("pdf", "odt", "docx"):
         started = time.perf_counter()
         response = client.get(f"/plans/{plan.slug}/staff/plan.{extension}")

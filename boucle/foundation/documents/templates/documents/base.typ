@@ -12,8 +12,11 @@
   show heading: set text(fill: brand)
   show link: set text(hyphenate: false)
   // A very long word may break anywhere, instead of running off the page.
-  show regex("[\\p{L}\\p{N}_]{32,}"): word => word.text.clusters().map(box).join()
-  body
+  let long-word = regex("[\\p{L}\\p{N}_]{32,}")
+  if not sys.inputs.content.contains(long-word) { body } else { // the rule slows every paragraph down
+    show long-word: word => word.text.clusters().map(box).join()
+    body
+  }
 }
 
 // A block that is kept on one page if it is short. With `breakable: false`, a long one would be cut off.
@@ -21,6 +24,9 @@
   let height = measure(block(width: area.width, ..style, body)).height
   block(width: 100%, breakable: height > calc.min(page.width, page.height) * 0.8, ..style, body)
 }))
+
+// An upper estimate of the lines that data takes. Measuring would lay it out twice.
+#let count-lines(data) = { let all = json.encode(data, pretty: false); all.len() / 60 + all.matches("\\n").len() }
 
 #let page-footer(note) = context {
   set text(size: 8.5pt, fill: grey)

@@ -29,15 +29,19 @@
   strong(first)
   for line in rest [#linebreak()#line]
 }
+#let fit-narrow(body) = {
+  // Only a long word can overflow a narrow column.
+  show regex("\\p{L}{12,}"): set text(hyphenate: true)
+  show regex("(\\+\\d{2} \\d|0\\d{1,3})( \\d{2,3}){3,4}"): box // a phone number stays on one line
+  body
+}
 #let grid(item, words) = {
   if item.caption != "" { block(above: 1.4em, below: 0.6em, sticky: true, strong(item.caption)) }
   let is-blank = item.rows.all(row => row.all(value => value.trim() == ""))
   let ticked = item.is_ticked
   let columns = range(item.head.len()).map(at => if item.widths != () { item.widths.at(at) * 1fr } else { width(item, at) })
   set text(size: if ticked { 1em } else { 0.9em }, hyphenate: false)
-  // Only a long word can overflow a narrow column.
-  show regex("\\p{L}{12,}"): set text(hyphenate: true)
-  show regex("(\\+\\d{2} \\d|0\\d{1,3})( \\d{2,3}){3,4}"): box // a phone number stays on one line
+  show: if item.head.len() > 3 { fit-narrow } else { body => body }
   set par(justify: false)
   table(
     columns: if ticked { (1.6em,) + columns } else { columns },
@@ -91,7 +95,7 @@
   #align(right, text(size: 1.1em, weight: "bold", item.phones.join(linebreak())))
 ]
 
-#let line-of(item, words, lead) = keep-together(above: 0pt, below: 0pt, inset: (y: 6pt), stroke: (bottom: hair), std.grid(
+#let line-of(item, words, lead) = block(spacing: 0pt, breakable: count-lines(item) > 20, inset: (y: 6pt), stroke: (bottom: hair), std.grid(
   columns: (2em, 1fr), lead, {
     person(item)
     if item.deputies.len() > 0 {

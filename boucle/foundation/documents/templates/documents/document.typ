@@ -57,7 +57,8 @@
     part-body(part)
   } else { part-body(part) }
   if part.title != "" and part.blocks.any(item => item.at("is_ticked", default: false)) {
-    context block(above: 2.4em, breakable: measure(body, width: 16.5cm).height > 14cm, body)
+    let rows = part.blocks.map(item => item.at("rows", default: ()).len()).sum()
+    if rows + count-lines(part) > 40 { body } else { block(above: 2.4em, breakable: false, body) }
   } else { body }
   if part.ends_page { pagebreak(weak: true) }
 }
