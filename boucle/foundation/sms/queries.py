@@ -147,6 +147,8 @@ def seconds_until_next_send() -> float:
     if not queued.exists():
         return math.inf
     is_paused = state.paused_until is not None and state.paused_until > now
+    if not is_paused and queued.filter(next_at__lte=now).exists():  # spares reading an alert's whole queue
+        return 0.0
     next_at = state.paused_until if is_paused else queued.aggregate(at=Min("next_at"))["at"]
     return max(0.0, ((next_at or now) - now).total_seconds())
 

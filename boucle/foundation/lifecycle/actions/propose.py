@@ -58,15 +58,13 @@ def propose(
 ) -> ProposalResult:
     """Create a contribution with its first revision and transition, and assign it to moderators.
 
-    A repeated `form_key` returns the contribution that it first created. Raise NotAllowedError if the situation is
-    closed.
+    A repeated `form_key` returns its first contribution. Raise NotAllowedError if the situation is closed.
 
     `on_created` runs in the transaction that inserts the contribution. Prefer it to an enclosing transaction, which
     would hold SQLite's write lock during the preparation too. If it has slow preparation of its own, pass `prepare`
     instead: it gets the unsaved contribution before the transaction, and returns `on_created`.
     """
-    replay = _find_replay(options.get("form_key"))
-    if replay is not None:
+    if (replay := _find_replay(options.get("form_key"))) is not None:
         return replay
     if situation is not None and situation.is_closed:
         raise rules.NotAllowedError(rules.get_closed_message())

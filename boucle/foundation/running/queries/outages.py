@@ -25,6 +25,7 @@ from boucle.foundation.territories.models import Territory
 
 STALL_DELAY = timedelta(minutes=5)
 MIN_FREE_BYTES = 16 * 1024 * 1024  # SQLite's journal needs a few megabytes between checkpoints
+CHECKED_SMS = 200  # the head of the queue shows a stall; an alert's whole queue is slow to read
 MAX_COORDINATORS = 4
 
 
@@ -86,7 +87,7 @@ def is_queue_stalled() -> bool:
         return True
     return (
         sms_queries.has_gateway()
-        and sms_queries.select_due().filter(next_at__lt=since).exists()
+        and any(at and at < since for at in sms_queries.select_due().values_list("next_at", flat=True)[:CHECKED_SMS])
         and not OutgoingSms.objects.filter(sent_at__gt=since).exists()
         and sms_queries.get_blocking_error() is None
     )

@@ -61,13 +61,8 @@ def submit_observation(
 
     def prepare(report: Contribution) -> Callable[[lifecycle_actions.ProposalResult], None]:
         draft = _build_draft(report, situation, contact.phone or contact.email or author, is_urgent)
-        return partial(send_to_room, ingest.prepare_message(room=room, draft=draft, classification=classification))
-
-    def send_to_room(save_message: Callable[[], object], proposed: lifecycle_actions.ProposalResult) -> None:
-        _save_photo(proposed.contribution, photo)
-        if contact.email:
-            messages_actions.send_receipt(contribution=proposed.contribution, path=follow(proposed.secret))
-        save_message()
+        save_message = ingest.prepare_message(room=room, draft=draft, classification=classification)
+        return partial(_complete_report, photo, follow if contact.email else None, save_message)
 
     return lifecycle_actions.propose(
         kind="observation",
@@ -79,6 +74,18 @@ def submit_observation(
         prepare=prepare,
         form_key=form_key,
     )
+
+
+def _complete_report(
+    photo: EncodedImage | None,
+    follow: Callable[[str], str] | None,
+    save_message: Callable[[], object],
+    proposed: lifecycle_actions.ProposalResult,
+) -> None:
+    _save_photo(proposed.contribution, photo)
+    if follow:
+        messages_actions.send_receipt(contribution=proposed.contribution, path=follow(proposed.secret))
+    save_message()
 
 
 def _save_photo(contribution: Contribution, photo: EncodedImage | None) -> None:
