@@ -18,12 +18,21 @@ class LessonsConfig(AppConfig):
     def ready(self) -> None:
         from boucle.after.lessons.loop import reminders
         from boucle.after.lessons.queries import related
+        from boucle.after.lessons.steps import jobs
+        from boucle.after.lessons.steps.actions import changes
+        from boucle.before.plans import events as plans_events
         from boucle.before.plans import registry as plans_registry
         from boucle.foundation.lifecycle import registry
 
         registry.register_kind(_build_testimony_kind())
         registry.register_kind(_build_lesson_kind())
         plans_registry.LESSON_PROVIDERS.append(related.list_related_lessons)
+        plans_events.note_answered.connect(changes.record_accepted_proposal)
+        registry.register_job(
+            registry.Job(
+                "lesson changes", jobs.record_approved_proposals, frozenset({"publish"}), frozenset({"section"})
+            )
+        )
         registry.register_periodic(
             registry.PeriodicTask("lesson reminders", REMINDER_INTERVAL_SECONDS, reminders.send_reminders)
         )

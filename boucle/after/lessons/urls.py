@@ -26,6 +26,7 @@ staff_patterns = [
     path(f"{LESSON}recommend/", steps.create_recommendation, name="recommend"),
     path(f"{LESSON}decide/", steps.create_decision, name="decide"),
     path(f"{LESSON}act/", steps.create_task, name="act"),
+    path(f"{LESSON}plan/", steps.propose_plan_change, name="plan"),
     path(f"{LESSON}change/", steps.create_change, name="change"),
     path(f"{LESSON}finish/", steps.finish_lesson, name="finish"),
     path(f"{LESSON}check/", steps.verify_lesson, name="check"),

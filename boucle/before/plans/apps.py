@@ -74,6 +74,7 @@ def _build_note_kind() -> "registry.Kind":
     from boucle.before.plans.models import Note
     from boucle.before.plans.notes import actions as notes_actions
     from boucle.before.plans.notes import queries as notes_queries
+    from boucle.before.plans.notes import rules as notes_rules
     from boucle.foundation.lifecycle import registry
 
     return registry.Kind(
@@ -96,6 +97,7 @@ def _build_note_kind() -> "registry.Kind":
         archives_when_overdue=False,
         format_value=notes_queries.format_note_field,
         panels=(notes_queries.build_note_panel,),
+        check=notes_rules.check_publication,
         hidden=queries.CLOSED_NOTES,
     )
 

@@ -6,4 +6,5 @@ from django.dispatch import Signal
 inject_played = Signal()
 
 # Sent with `note` when a note is answered, accepted or declined, inside the transaction.
+# `revisions` holds the numbers (before, after) if the section changed at once, and is None otherwise.
 note_answered = Signal()

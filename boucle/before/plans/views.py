@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy
 
 from boucle.before.plans import queries, rules
 from boucle.before.plans.models import Note, Plan, Section
+from boucle.before.plans.notes import rules as notes_rules
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
@@ -57,9 +58,9 @@ def _is_gone(section: Section) -> bool:
     return section.plan.is_public and contribution.state == State.ARCHIVED and contribution.published_at is not None
 
 
-def get_public_note_or_404(reference: str) -> Note:
+def get_readable_note(request: HttpRequest, reference: str) -> Note:
     note = queries.find_note(reference)
-    if note is None or not note.contribution.is_public or not note.section.plan.is_public:
+    if note is None or not notes_rules.can_see(note, request.user):
         raise Http404
     return note
 

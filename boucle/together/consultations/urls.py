@@ -61,6 +61,7 @@ facilitator_patterns = [
     path(f"{FACILITATE}synthesis/", synthesis.edit_synthesis, name="synthesis"),
     path(f"{FACILITATE}reasons/", codebook.reason_list, name="reasons"),
     path(f"{FACILITATE}decision/", decisions_views.decision_page, name="decision"),
+    path(f"{FACILITATE}decision/plan/", decisions_views.propose_plan_change, name="plan"),
 ]
 
 app_name = "consultations"

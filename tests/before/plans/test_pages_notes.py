@@ -230,11 +230,13 @@ def test_the_section_owner_can_answer_and_a_stranger_cannot(section: Section) ->
     assert (done.fate, done.answer) == (NoteFate.ANSWERED, "Oui.")
 
 
-def test_a_note_that_no_referent_has_published_is_not_answered(section: Section) -> None:
+def test_a_note_that_no_referent_has_published_is_not_answered_by_the_owner(section: Section) -> None:
     made = plan_pages.submit_note(section)
     note = Note.objects.get(pk=made.contribution.pk)
     with pytest.raises(NotAllowedError):
-        notes_actions.answer_note(note=note, user=plans.manager(section.plan), fate=NoteFate.ANSWERED, words="Oui.")
+        notes_actions.answer_note(
+            note=note, user=plan_pages.section_owner(section), fate=NoteFate.ANSWERED, words="Oui."
+        )
     assert plan_pages.client_for().get(f"/n/{made.contribution.reference}/").status_code == 404
 
 

@@ -7,8 +7,6 @@ from django.urls import reverse
 from boucle.before.plans.models import Note
 from boucle.before.plans.notes import actions as notes_actions
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle_actions
-from boucle.foundation.lifecycle.rules import Principal
 from boucle.foundation.messages import jobs
 from boucle.together.consultations.coding.actions import synthesis
 from boucle.together.consultations.enums import ItemType
@@ -68,10 +66,9 @@ def test_a_plan_section_shows_the_consultation_and_the_workshop_behind_a_change(
     url = reverse("workshops:plan", args=[made.contribution.reference, Card.objects.latest("pk").pk])
     assert section.contribution.title in read(client, url)
     proposal = client.get(f"{url}?section={section.pk}").context["form"].initial
-    assert "En attente de modération" in client.post(f"{url}?section={section.pk}", proposal, follow=True).text
+    assert "En attente de décision" in client.post(f"{url}?section={section.pk}", proposal, follow=True).text
     page, note = reverse("plans:section", args=[section.contribution.reference]), Note.objects.get()
     assert "Un SMS la veille" not in read(Client(), page)
-    lifecycle_actions.publish(contribution=note.contribution, by=Principal(user=user))
     notes_actions.accept_note(
         note=note, user=user, content={"text": note.proposed}, why="Atelier", words="Dès cet hiver"
     )

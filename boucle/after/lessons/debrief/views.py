@@ -23,6 +23,7 @@ from boucle.foundation.core import downloads
 from boucle.foundation.core.fields import FlagField, LineField, TextField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.models import Situation
 
@@ -40,6 +41,7 @@ class PublicationForm(ButtonForm):
 
 class ProposalForm(ButtonForm):
     proposal = TextField()
+    to_plan = FlagField()
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -122,13 +124,16 @@ def _build_lesson_context(situation: Situation, debrief: Debrief | None) -> dict
 @require_POST
 @room_view
 def create_lesson(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Turn one line of a debrief into a lesson."""
-    ctx, key = get_room_context(request, number), ProposalForm.parse(request)["proposal"]
-    form_actions.run_with_message(
-        request,
-        _("Your changes are saved."),
-        lambda: actions.create_lesson(situation=ctx.room.situation, user=ctx.user, key=key),
-    )
+    """Turn one line of a debrief into a lesson, and with `to_plan` go on to change the plan."""
+    ctx, data = get_room_context(request, number), ProposalForm.parse(request)
+    try:
+        lesson = actions.create_lesson(situation=ctx.room.situation, user=ctx.user, key=data["proposal"])
+    except NotAllowedError as error:
+        messages.error(request, str(error))
+    else:
+        if data["to_plan"]:
+            return redirect("lessons:plan", lesson.contribution.reference)
+        messages.success(request, _("Your changes are saved."))
     return redirect(f"{reverse('watch:debrief', args=[number])}#lessons")
 
 

@@ -4,20 +4,23 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
-from django.db.models import Q
-from django.urls import reverse
+from django.db.models import prefetch_related_objects
 from django.utils.translation import gettext as _
 
 from boucle.after.lessons.engine.before_after import Bar, BeforeAfterChart
 from boucle.after.lessons.models import Change, Check, Decision, Lesson, Move, Recommendation, Testimony
 from boucle.after.lessons.queries import lookups
+from boucle.before.plans import queries as plans_queries
+from boucle.before.plans import rules as plans_rules
+from boucle.before.plans.notes import queries as notes_queries
+from boucle.before.plans.notes import targets
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.commons.moderation.queries import versions
 from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import formatting
 from boucle.foundation.figures.engine.figure import Figure, Table
-from boucle.foundation.lifecycle import registry
-from boucle.foundation.lifecycle.enums import LinkType, State
+from boucle.foundation.lifecycle.enums import LinkType
 from boucle.foundation.lifecycle.models import Contribution, Revision
 from boucle.foundation.tasks.models import Task
 
@@ -26,7 +29,7 @@ from boucle.foundation.tasks.models import Task
 class ChangeDisplay:
     """A change made because of a lesson. If a plan section changed, `pieces` is the diff of its text.
 
-    `url` is the section's page, and is empty unless the section is public.
+    `url` is the section's page, if the reader may see it.
     """
 
     change: Change
@@ -76,10 +79,9 @@ def build_timeline(lesson: Lesson, user: accounts_queries.AnyUser) -> LessonTime
         decisions=list(lesson.decisions.select_related("by")),
         tasks=list(Task.objects.filter(origin=lesson.pk).select_related("owner", "ended_by")),
         changes=[
-            _build_change_display(change)
-            for change in lesson.changes.exclude(
-                Q(section__in=Contribution.objects.filter(registry.match_hidden()))
-            ).select_related("section")
+            _build_change_display(change, user)
+            for change in lesson.changes.select_related("section__section__plan")
+            if change.section is None or _can_see_changes(change.section, user)
         ],
         checks=list(lesson.checks.select_related("event", "by")),
         moves=list(lesson.moves.select_related("by", "lesson")),
@@ -94,33 +96,30 @@ def _list_corrections(lesson: Lesson) -> list[versions.VersionDiff]:
     return [change for change in changes if change.changed]
 
 
-def _build_change_display(change: Change) -> ChangeDisplay:
+def _can_see_changes(section: Contribution, user: accounts_queries.AnyUser) -> bool:
+    plan = section.section.plan
+    return (plan.is_public and section.published_at is not None) or plans_rules.is_staff(plan, user)
+
+
+def _build_change_display(change: Change, user: accounts_queries.AnyUser) -> ChangeDisplay:
     if change.section is None:
         return ChangeDisplay(change, (), "", "")
     before, after = change.before or 0, change.after or 0
-    texts = dict(
-        Revision.objects.filter(contribution=change.section, number__in=(before, after)).values_list(
-            "number", "content__text"
-        )
-    )
-    pieces = moderation_engine.diff_texts(str(texts.get(before) or ""), str(texts.get(after) or ""))
-    return ChangeDisplay(change, pieces, change.section.title, get_public_url(change.section))
+    row = change.section
+    if plans_rules.is_staff(row.section.plan, user):
+        texts = dict(row.revisions.filter(number__in=(before, after)).values_list("number", "content__text"))
+    else:  # publishing a section does not publish its earlier drafts
+        texts = {each.number: each.content["text"] for each in versions.list_published_versions(row)}
+    is_readable = after in texts and (not before or before in texts)
+    pieces = notes_queries.diff_wording(str(texts.get(before) or ""), str(texts[after] or "")) if is_readable else []
+    url = plans_queries.build_section_url(row.reference) if plans_rules.can_see(row.section, user) else ""
+    return ChangeDisplay(change, pieces, row.title, url)
 
 
-def get_public_url(contribution: Contribution) -> str:
-    url_name = registry.get_kind(contribution.kind).url_name
-    return reverse(url_name, args=[contribution.reference]) if url_name and contribution.is_public else ""
-
-
-def list_nearby_sections(lesson: Lesson) -> list[tuple[Contribution, list[Revision]]]:
-    """Return (section, approved revisions, newest first) for the published plan sections near a lesson.
-
-    "Near" means in the lesson's territory, in a territory inside it or in one that contains it.
-    """
-    place = lesson.contribution.territory_id
-    near = Q(territory__inward__inside=place) | Q(territory__outward__outside=place)
-    contributions = Contribution.objects.filter(near, kind="section", state=State.PUBLISHED)
-    sections = contributions.distinct().order_by("title", "pk").prefetch_related("revisions")
+def list_nearby_sections(lesson: Lesson, user: User) -> list[tuple[Contribution, list[Revision]]]:
+    """Return (section, approved revisions, newest first) for the sections that the lesson could have changed."""
+    sections = [node.section.contribution for node in targets.list_targets(lesson.contribution, user)]
+    prefetch_related_objects(sections, "revisions")
     return [(contribution, _list_approved_revisions(contribution)) for contribution in sections]
 
 

@@ -16,6 +16,7 @@ from boucle.after.lessons.register import similarity, timeline
 from boucle.after.lessons.testimonies import rules as testimonies_rules
 from boucle.after.lessons.views import base
 from boucle.before.plans.activation.rehearsals import list_rehearsals
+from boucle.before.plans.notes import rules as notes_rules
 from boucle.commons.opendata import exports as opendata_exports
 from boucle.commons.search.lists import parser
 from boucle.foundation.accounts import queries as accounts_queries
@@ -61,6 +62,7 @@ def lesson_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     can_manage = rules.can_manage(place.pk, request.user)
     context = build_lesson_context(lesson, request.user)
     context |= {"can_manage": can_manage, "next": _get_next_step_route(lesson) if can_manage else ""}
+    context["proposals"] = notes_rules.list_visible_proposals(lesson.contribution, request.user) if can_manage else []
     context["rehearsals"] = list_rehearsals([lesson.pk], request.user)
     context["can_link_event"] = can_manage and rules.can_open_event(lesson, request.user)
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "lesson", context), place)

@@ -1,19 +1,24 @@
-"""Public comments and proposed changes on published sections."""
+"""Remarks and proposed changes on sections."""
+
+from functools import cached_property
 
 from django.conf import settings
 from django.db import models
 from django.db.models import Q
+from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from boucle.before.plans.enums import NoteFate, NoteType, Speaker
 from boucle.before.plans.models.section import Section
+from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.enums import LinkType, Origin, State
 from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 
 UNANSWERED = (NoteFate.WAITING,)
 
 
 class Note(models.Model):
-    """A public comment or proposed change on a section.
+    """A remark or proposed change on a section.
 
     Its text is in its contribution. `fate` records whether it was answered, accepted or declined.
     """
@@ -61,3 +66,28 @@ class Note(models.Model):
 
     def __str__(self) -> str:
         return self.contribution.title
+
+    @property
+    def is_public(self) -> bool:
+        return self.contribution.is_public and self.section.plan.is_public
+
+    @property
+    def awaits_moderation(self) -> bool:
+        return self.contribution.state == State.PROPOSED and self.contribution.origin != Origin.STAFF
+
+    @cached_property
+    def source(self) -> Contribution | None:
+        """The lesson, workshop or consultation that proposed the change."""
+        if (self.variety, self.speaker) != (NoteType.CHANGE, Speaker.OTHER):
+            return None
+        links = self.contribution.links_out.all()
+        return next((link.target for link in links if link.type == LinkType.LEARNT_FROM), None)
+
+    @property
+    def source_label(self) -> str:
+        return str(registry.get_kind(self.source.kind).label if self.source else self.get_speaker_display())
+
+    @property
+    def source_url(self) -> str:
+        source = self.source
+        return reverse(registry.get_kind(source.kind).url_name, args=[source.reference]) if source else ""

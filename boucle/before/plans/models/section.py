@@ -73,6 +73,10 @@ class Section(models.Model):
         return self.contribution.title
 
     @property
+    def is_public(self) -> bool:
+        return self.plan.is_public and self.contribution.is_public
+
+    @property
     def is_approved(self) -> bool:
         return self.contribution.state == State.PUBLISHED or self.reviewed_on is not None
 

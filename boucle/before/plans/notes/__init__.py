@@ -1,1 +1,1 @@
-"""Notes: public comments and proposed changes on a section, and the answers to them."""
+"""Notes: remarks and proposed changes on a section, whatever their source, and the decisions on them."""

@@ -1,5 +1,6 @@
-"""Submit, revise, answer and accept notes, the public's comments on a section."""
+"""Submit, revise, answer and accept notes."""
 
+from collections.abc import Callable
 from typing import Any
 from uuid import UUID
 
@@ -8,9 +9,11 @@ from django.urls import reverse
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
-from boucle.before.plans import actions, events, rules
-from boucle.before.plans.enums import NoteFate, NoteType
+from boucle.before.plans import actions, events, queries, rules
+from boucle.before.plans.enums import NoteFate, NoteType, Speaker
 from boucle.before.plans.models import Note, Section
+from boucle.before.plans.notes import queries as notes_queries
+from boucle.before.plans.notes import rules as notes_rules
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -18,13 +21,14 @@ from boucle.foundation.core import text as core_text
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
-from boucle.foundation.lifecycle.enums import LinkType
+from boucle.foundation.lifecycle.actions import record
+from boucle.foundation.lifecycle.enums import LinkType, Origin, State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 
-TITLE_LENGTH, MAX_ANSWER_LENGTH = 100, 1000
+TITLE_LENGTH, MAX_ANSWER_LENGTH, MAX_TEXT_LENGTH = 100, 1000, 8000
 NOTE_FIELDS = ("variety", "passage", "proposed", "speaker", "revision")
 
 
@@ -47,6 +51,7 @@ def submit_note(
     contact: lifecycle_actions.ContactDetails | None = None,
     by: lifecycle_rules.Principal = lifecycle_rules.ANONYMOUS,
     form_key: UUID | None = None,
+    revision: int | None = None,
     **fields: Any,
 ) -> lifecycle_actions.ProposalResult:
     """Submit a comment or a replacement text for a public section. Idempotent on `form_key`.
@@ -54,19 +59,12 @@ def submit_note(
     `fields` holds `passage`, `proposed` and `speaker`. The note awaits moderation, and a receipt is emailed if an
     address was given. Raises if the section is not public or the proposed text is unchanged.
     """
-    if not (section.plan.is_public and section.contribution.is_public):
+    if not section.is_public:
         raise NotAllowedError(_("This section is no longer in the public plan: it cannot be annotated."))
-    _validate_proposed_text(section, variety, fields.get("proposed", ""))
     proposal = lifecycle_actions.propose(
         kind="note",
         territory=section.plan.territory,
-        content={
-            **_build_note_content(text, fields),
-            "section": section.contribution.reference,
-            "variety": NoteType(variety),
-            "revision": section.contribution.number,
-            "language": get_language() or "fr",
-        },
+        content=_build_first_content(section, revision, variety, text, fields),
         by=by,
         contact=contact,
         form_key=form_key,
@@ -79,14 +77,78 @@ def submit_note(
 
 
 @transaction.atomic
+def propose_change(
+    *,
+    section: Section,
+    user: User,
+    source: Contribution,
+    reason: str,
+    proposed: str,
+    revision: int | None = None,
+    accept: bool = False,
+    form_key: UUID | None = None,
+    on_created: Callable[[Contribution], object] | None = None,
+) -> Note:
+    """Propose a text for a section on behalf of a lesson, a workshop or a consultation. Idempotent on `form_key`.
+
+    With `accept`, an editor applies it at once, unless it collides with a change made since `revision`: it then waits.
+    """
+    section.contribution = record.lock(section.contribution)
+    if not rules.can_see(section, user):
+        rules.check_staff(section.plan, user)
+    by = lifecycle_rules.Principal(user=user)
+    is_moderated = section.is_public and source.is_public and not rules.can_write(section, user)
+    fields = {"proposed": core_text.clean(proposed), "speaker": Speaker.OTHER}
+    result = lifecycle_actions.propose(
+        kind="note",
+        territory=section.plan.territory,
+        content=_build_first_content(section, revision, NoteType.CHANGE, reason, fields),
+        by=by,
+        origin=Origin.FORM if is_moderated else Origin.STAFF,
+        form_key=form_key,
+    )
+    if result.is_new:
+        if not is_moderated:
+            record.clear_assignment(result.contribution)
+            result.contribution.save()
+        lifecycle_actions.create_link(source=result.contribution, target=source, type=LinkType.LEARNT_FROM, by=by)
+        if on_created is not None:
+            on_created(result.contribution)
+    note = queries.list_notes().get(pk=result.contribution.pk)
+    return _accept_unless_conflicting(note, user) if accept else note
+
+
+def _accept_unless_conflicting(note: Note, user: User) -> Note:
+    merged = notes_queries.merge_into_latest(note.section, note.revision, note.proposed)
+    if merged.conflicts or note.section.contribution.has_waiting_revision or len(merged.text) > MAX_TEXT_LENGTH:
+        return note
+    return accept_note(note=note, user=user, content={"text": merged.text}, why=notes_queries.suggest_reason(note))
+
+
+@transaction.atomic
 def revise_note(
     *, note: Note, text: str, by: lifecycle_rules.Principal, seen: int | None = None, word: str = "", **fields: Any
 ) -> Contribution:
     """Submit the author's revision of a note for moderation. `word` is a message to the moderators."""
     if note.variety == NoteType.CHANGE:
-        _validate_proposed_text(note.section, NoteType.CHANGE, fields.get("proposed", ""))
+        _validate_proposed_text(note.section, note.revision, fields.get("proposed", ""))
     content = _build_note_content(text, fields)
     return lifecycle_actions.revise(contribution=note.contribution, content=content, by=by, note=word, seen=seen)
+
+
+def _build_first_content(
+    section: Section, revision: int | None, variety: NoteType, text: str, fields: dict[str, Any]
+) -> dict[str, Any]:
+    revision = notes_queries.resolve_revision(section, revision)
+    if variety == NoteType.CHANGE:
+        _validate_proposed_text(section, revision, fields.get("proposed", ""))
+    return {
+        **_build_note_content(text, fields),
+        "section": section.contribution.reference,
+        "variety": NoteType(variety),
+        "revision": revision,
+        "language": get_language() or "fr",
+    }
 
 
 def _build_note_content(text: str, fields: dict[str, Any]) -> dict[str, Any]:
@@ -96,26 +158,23 @@ def _build_note_content(text: str, fields: dict[str, Any]) -> dict[str, Any]:
     return {"title": documents_engine.summarize(text, TITLE_LENGTH), "text": text, **fields}
 
 
-def _validate_proposed_text(section: Section, variety: NoteType, proposed: str) -> None:
-    if variety != NoteType.CHANGE:
-        return
-    proposed = core_text.clean(proposed)
-    if not proposed or proposed == section.contribution.text:
+def _validate_proposed_text(section: Section, revision: int, proposed: str) -> None:
+    if core_text.clean(proposed) in ("", notes_queries.get_revision_text(section, revision)):
         raise NotAllowedError(_("The text is unchanged: make your change in it."))
 
 
 @transaction.atomic
-def answer_note(*, note: Note, user: User, fate: NoteFate, words: str) -> Note:
+def answer_note(*, note: Note, user: User, fate: NoteFate, words: str, note_seen: int | None = None) -> Note:
     """Answer or decline a note and notify its author. A new answer replaces the previous one.
 
-    Raises if the user cannot edit the section, the answer is empty, or the note is unpublished or already accepted.
+    Raises if the user cannot edit the section, the answer is empty, or the note is already accepted.
     """
     words = core_text.clean(words)
     if NoteFate(fate) not in (NoteFate.ANSWERED, NoteFate.DECLINED):
         raise NotAllowedError(_("Select the outcome: answered, incorporated or declined."))
     if not words:
         raise NotAllowedError(_("Give the author a reason."))
-    locked = _lock_note(note, user)
+    locked = _lock_note(note, user, note_seen)
     if locked.fate == NoteFate.TAKEN:
         raise NotAllowedError(_("This note has already been incorporated."))
     return (
@@ -135,51 +194,78 @@ def accept_note(
     words: str = "",
     seen: int | None = None,
     into: Section | None = None,
+    note_seen: int | None = None,
 ) -> Note:
     """Accept a note: revise its section with `content`, and link the new revision to the note.
 
-    `why` is the revision's public reason, `answer` goes to the note's author, and `seen` is the section version that
+    `why` is the revision's public reason, `words` goes to the note's author, and `seen` is the section version that
     the form showed. Pass `into` to revise another section of the same plan instead.
 
     Raises if the user cannot edit the section, or if `into` belongs to another plan.
     """
-    locked = _lock_note(note, user)
+    locked = _lock_note(note, user, note_seen)
     if locked.fate == NoteFate.TAKEN:  # duplicate submission
         return locked
     target = into or locked.section
     if target.plan_id != locked.section.plan_id:
         raise NotAllowedError(_("This section belongs to another plan."))
+    before = record.lock(target.contribution).number
     section = sections_actions.revise_section(section=target, user=user, content=content, note=why, seen=seen)
     by = lifecycle_rules.Principal(user=user)
     lifecycle_actions.create_link(source=locked.contribution, target=section.contribution, type=LinkType.CHANGES, by=by)
     locked.taken_into = section
-    return _record_answer(locked, user, NoteFate.TAKEN, core_text.clean(words))
+    after = section.contribution.number
+    return _record_answer(
+        locked, user, NoteFate.TAKEN, core_text.clean(words), (before, after) if after > before else None
+    )
 
 
-def _lock_note(note: Note, user: User) -> Note:
-    Note.objects.select_for_update().values_list("pk").get(pk=note.pk)
-    notes = Note.objects.select_related("contribution__territory", "section__contribution", "section__plan__territory")
-    locked = notes.get(pk=note.pk)
+def _lock_note(note: Note, user: User, note_seen: int | None) -> Note:
+    """`note_seen` is the note's revision that the user read: a decision must not publish words that nobody has read."""
+    record.lock(note.contribution)
+    locked = queries.list_notes().get(pk=note.pk)
     rules.check_write(locked.section, user)
-    if not locked.contribution.is_public:
+    if not notes_rules.can_see(locked, user) or (
+        locked.awaits_moderation and not rules.can_manage(locked.section.plan, user)
+    ):
         raise NotAllowedError(_("A referent reads it first: it can be answered once it is published."))
+    if note_seen not in (None, locked.contribution.number):
+        raise NotAllowedError(_("Its author has just changed this note: read it again before you decide."))
     return locked
 
 
-def _record_answer(note: Note, user: User, fate: NoteFate, words: str) -> Note:
+def _record_answer(
+    note: Note, user: User, fate: NoteFate, words: str, revisions: tuple[int, int] | None = None
+) -> Note:
     note.fate, note.answer = fate, words[:MAX_ANSWER_LENGTH]
     note.answered_at, note.answered_by = clock.now(), user
     note.save()
+    if (
+        note.contribution.state == State.PROPOSED
+        and rules.can_manage(note.section.plan, user)
+        and notes_rules.can_publish(note)
+    ):
+        by = lifecycle_rules.Principal(user=user)
+        note.contribution = lifecycle_actions.publish(contribution=note.contribution, by=by)
     actions.invalidate_pages(note.section.plan)
-    messages_actions.notify_author(
-        contribution=note.contribution,
-        template=Template.NOTE_ANSWERED,
-        dedupe=f"note:{note.contribution.uid}:{note.answered_at:%Y%m%d%H%M%S%f}",
-        context={
-            "fate": NoteFate(fate).value,
-            "answer": note.answer,
-            "section": (note.taken_into or note.section).contribution.title,
-        },
-    )
-    events.note_answered.send(Note, note=note)
+    _notify_author(note)
+    events.note_answered.send(Note, note=note, revisions=revisions)
     return note
+
+
+def _notify_author(note: Note) -> None:
+    row, template = note.contribution, Template.NOTE_ANSWERED
+    dedupe = f"note:{row.uid}:{note.answered_at:%Y%m%d%H%M%S%f}"
+    context = {
+        "fate": NoteFate(note.fate).value,
+        "answer": note.answer,
+        "section": (note.taken_into or note.section).contribution.title,
+        "is_unpublished": not note.is_public,
+    }
+    if row.origin != Origin.STAFF:
+        messages_actions.notify_author(contribution=row, template=template, dedupe=dedupe, context=context)
+    elif row.author and row.author != note.answered_by and notes_rules.can_see(note, row.author):
+        context |= messages_actions.build_contribution_context(row)
+        messages_actions.enqueue_email(
+            template=template, dedupe=dedupe, user=row.author, context=context, language=row.language
+        )

@@ -1,12 +1,14 @@
-"""Forms to submit, revise and answer notes, the public's comments on a plan's section."""
+"""Forms to submit, revise and answer notes."""
 
 from typing import Any
+from uuid import uuid4
 
 from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.before.plans.enums import NoteFate, NoteType, Speaker
+from boucle.before.plans.notes.engine import plain_text
 from boucle.foundation.core.fields import EmailField, LineField, TextField, textarea
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -49,11 +51,18 @@ class NoteForm(forms.Form):
         else:
             del self.fields["proposed"]
 
-    def get_note_fields(self) -> dict[str, Any]:
-        return {name: self.cleaned_data[name] for name in ("passage", "proposed", "speaker") if name in self.fields}
+    def get_note_fields(self, markdown: str) -> dict[str, Any]:
+        """`markdown` is the text that the form offered, without its markup, for editing."""
+        fields: dict[str, Any] = {
+            name: self.cleaned_data[name] for name in ("passage", "proposed", "speaker") if name in self.fields
+        }
+        if "proposed" in fields:
+            fields["proposed"] = plain_text.apply_edit(markdown, fields["proposed"])
+        return fields
 
 
 class SubmitNoteForm(NoteForm, GuardedForm):
+    revision = forms.IntegerField(widget=forms.HiddenInput, required=False)
     email = EmailField(
         label=gettext_lazy("Email, kept private"),
         help_text=gettext_lazy("To hear the outcome. Never shown."),
@@ -83,7 +92,26 @@ class ReviseNoteForm(VersionedForm, NoteForm):
     )
 
 
+class ProposalForm(forms.Form):
+    proposed = TextField(
+        label=gettext_lazy("Proposed text of the section"),
+        help_text=gettext_lazy("The proposal was added at the end."),
+        max_length=8000,
+        widget=textarea(14),
+    )
+    reason = TextField(label=gettext_lazy("Reason for the change"), max_length=2000, widget=textarea(2))
+    accept = forms.BooleanField(required=False)
+    revision = forms.IntegerField(widget=forms.HiddenInput, required=False)
+    form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
+
+    def __init__(self, *args: Any, is_public: bool, **options: Any) -> None:
+        super().__init__(*args, **options)
+        if is_public:
+            self.fields["reason"].help_text = _("One sentence, published with the change. Do not name anyone.")
+
+
 class AnswerForm(forms.Form):
+    note_seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
     fate = forms.ChoiceField(
         label=gettext_lazy("Follow-up"),
         choices=[

@@ -84,6 +84,8 @@ def select_content(data: dict[str, Any]) -> dict[str, Any]:
 
 
 class AcceptNoteForm(SectionForm):
+    note_seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
+    revision = forms.IntegerField(widget=forms.HiddenInput, required=False)
     answer = TextField(
         label=gettext_lazy("Message to the author"),
         help_text=gettext_lazy("Shown beside the note, and sent to them if they left an address."),

@@ -2,12 +2,13 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 
 from boucle.before.plans import queries
 from boucle.before.plans.enums import Mark
 from boucle.before.plans.models import Plan, Section
+from boucle.before.plans.notes.engine import plain_text
 from boucle.before.plans.sections import engine
 from boucle.commons.moderation.queries.versions import Version, VersionDiff, diff_versions
 from boucle.foundation.core import clock
@@ -141,4 +142,13 @@ def list_versions(section: Section) -> list[Version]:
 
 
 def find_last_change(section_versions: Sequence[Version]) -> VersionDiff | None:
-    return diff_versions(section_versions[1], section_versions[0]) if len(section_versions) > 1 else None
+    return diff_wording(section_versions[1], section_versions[0]) if len(section_versions) > 1 else None
+
+
+def diff_wording(before: Version, after: Version) -> VersionDiff:
+    """Compare two versions as their readers see them, without Markdown."""
+    old, new = (
+        replace(each, content={**each.content, "text": plain_text.strip_markup(each.content.get("text", ""))})
+        for each in (before, after)
+    )
+    return diff_versions(old, new)

@@ -8,12 +8,16 @@ from typing import Any
 from django import forms
 from django.core.exceptions import ValidationError
 from django.http import HttpResponseBase
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from boucle.before.plans.notes import rules as notes_rules
+from boucle.before.plans.notes.views import proposal
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateField, textarea
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.decisions import actions, queries
 from boucle.together.consultations.decisions.actions import ItemOutcome
@@ -90,6 +94,7 @@ def decision_page(request: MemberRequest, reference: str) -> HttpResponseBase:
     context: dict[str, Any] = {
         "decision": queries.find_decision(consultation),
         "outcomes": queries.list_outcomes(consultation),
+        "proposals": notes_rules.list_visible_proposals(consultation.contribution, user),
     }
     if context["decision"] is not None or not consultation.is_over:
         return layout.render_page(
@@ -109,6 +114,19 @@ def decision_page(request: MemberRequest, reference: str) -> HttpResponseBase:
         next_route="facilitate",
         success=_("The decision is published. Emails are queued for those who left an address."),
         **context,
+    )
+
+
+@member_view("GET", "POST")
+def propose_plan_change(request: MemberRequest, reference: str) -> HttpResponseBase:
+    """Propose a consultation's decision as a change to a plan section."""
+    consultation, _user = layout.get_facilitated_or_404(request, reference)
+    return proposal.proposal_page(
+        request,
+        source=consultation.contribution,
+        addition=or_404(queries.find_decision(consultation)).text,
+        reason=consultation.contribution.title,
+        back_url=reverse("consultations:decision", args=[reference]),
     )
 
 

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from django.db.models import Q, QuerySet
+from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.enums import NoteFate, NoteType
@@ -38,16 +38,30 @@ class Theme:
 
 @dataclass(frozen=True)
 class PlanChange:
+    """A card's proposal, as participants and the report may show it: without the words of a private plan."""
+
     card: Card
     note: Note
 
     @property
+    def section(self) -> Section:
+        return self.note.taken_into or self.note.section
+
+    @property
+    def section_title(self) -> str:
+        return self.section.contribution.title if self.section.is_public else _("Non-public section")
+
+    @property
+    def answer(self) -> str:
+        return self.note.answer if self.note.is_public else ""
+
+    @property
     def status(self) -> str:
-        if self.note.contribution.state in (State.PROPOSED, State.RETURNED):
+        if self.note.awaits_moderation or self.note.contribution.state == State.RETURNED:
             return _("Awaiting moderation")
         if self.note.fate == NoteFate.TAKEN:
             return _("Included in the plan")
-        if self.note.fate == NoteFate.DECLINED or self.note.contribution.state != State.PUBLISHED:
+        if self.note.fate == NoteFate.DECLINED or self.note.contribution.state not in (State.PROPOSED, State.PUBLISHED):
             return _("Not included in the plan")
         return _("Reply given") if self.note.answer else _("Awaiting a decision")
 
@@ -89,14 +103,6 @@ def load_quotes(cards: Iterable[Card]) -> dict[int, list[Quote]]:
     return quotes
 
 
-def list_published_sections(workshop: Workshop) -> QuerySet[Section]:
-    """Return the published plan sections of the workshop's territory, its subdivisions and its parent territories."""
-    territory = workshop.contribution.territory
-    nearby = Q(plan__territory__outward__outside=territory) | Q(plan__territory__in=territory.outward.values("outside"))
-    sections = Section.objects.filter(nearby, contribution__state=State.PUBLISHED, plan__opened_at__isnull=False)
-    return sections.select_related("contribution", "plan__territory").distinct().order_by("plan", "position", "pk")
-
-
 def list_plan_changes(workshop: Workshop) -> list[PlanChange]:
     return _list_changes(Q(card__step__workshop=workshop))
 
@@ -122,5 +128,12 @@ def build_section_panel(notes: Sequence[Note]) -> Panel | None:
 
 def _list_changes(condition: Q) -> list[PlanChange]:
     links = Card.became.through.objects.filter(condition, contribution__note__isnull=False).order_by("pk")
-    related = links.select_related("card__step__workshop__contribution", "contribution__note__section__contribution")
+    related = links.select_related(
+        "card__step__workshop__contribution",
+        *(
+            f"contribution__note__{side}__{row}"
+            for side in ("section", "taken_into")
+            for row in ("contribution", "plan")
+        ),
+    )
     return [PlanChange(link.card, link.contribution.note) for link in related]

@@ -145,8 +145,8 @@ def _build_plan_changes(result: Result) -> Iterator[Block]:
     rows = [
         [
             [change.card.text],
-            [change.note.section.contribution.title],
-            list(filter(None, [change.status, change.note.answer])),
+            [change.section_title],
+            list(filter(None, [change.status, change.answer])),
         ]
         for change in result.plan_changes
     ]

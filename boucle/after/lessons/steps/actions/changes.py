@@ -6,11 +6,13 @@ from typing import Any
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.after.lessons.enums import Method, Stage, Target
-from boucle.after.lessons.models import Change, Check, Lesson
+from boucle.after.lessons.enums import Method, Stage, Target, Verdict
+from boucle.after.lessons.models import Change, Check, Decision, Lesson
 from boucle.after.lessons.steps.actions import stages
+from boucle.before.plans.models import Note
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import LinkType
@@ -49,6 +51,30 @@ def record_change(
     elif not fields["words"] or not fields["evidence"]:
         raise NotAllowedError(_("Enter what changed and the evidence: a report, an invoice, an attendance sheet."))
     return _get_or_create_change(locked, user, fields)
+
+
+@transaction.atomic
+def record_accepted_proposal(*, note: Note, revisions: tuple[int, int] | None, **signal: Any) -> None:
+    """Record the change that a lesson's proposal made. Accepting the proposal also decides an undecided lesson.
+
+    The right to edit the section is enough: the lesson's managers gave their consent by proposing.
+    """
+    section, user = note.taken_into, note.answered_by
+    if not (revisions and section and user and note.source):
+        return
+    lesson = Lesson.objects.select_for_update(of=("self",)).filter(pk=note.source.pk).first()
+    if lesson is None:
+        return
+    today = clock.today()
+    if lesson.stage == Stage.ANALYSED:
+        with site_language():
+            texts = {"body": _("The plan’s editors"), "reason": _("The proposed change was made to the plan.")}
+        Decision.objects.create(lesson=lesson, verdict=Verdict.ACCEPTED, on=today, at=clock.now(), by=user, **texts)
+        stages.move_lesson(lesson, Stage.DECIDED, user)
+    if lesson.stage == Stage.DECIDED:
+        stages.move_lesson(lesson, Stage.UNDER_WAY, user)
+    fields = {"target": Target.SECTION, "on": today, **_clean_section_fields(section.contribution, revisions)}
+    _get_or_create_change(lesson, user, fields)
 
 
 def _get_or_create_change(lesson: Lesson, user: User, fields: dict[str, Any]) -> Change:

@@ -105,7 +105,7 @@ def check_correction_reason(lesson: Lesson, why: str) -> None:
 def check_can_mark_done(lesson: Lesson) -> None:
     """Raise NotAllowedError unless the lesson can be marked as done.
 
-    At least one task must be done, no task may be open, and a change must be recorded. For a reopened lesson, ignore
+    A change must be recorded. If there are tasks, one must be done and none open. For a reopened lesson, ignore
     the work from before the reopening.
     """
     check_transition(lesson, Stage.DONE)
@@ -116,7 +116,7 @@ def check_can_mark_done(lesson: Lesson) -> None:
     )
     if any(status in OPEN_STATUSES for status in statuses):
         raise NotAllowedError(_("Some of its actions are still open: finish them, or drop them with a reason."))
-    if TaskStatus.DONE not in statuses:
+    if statuses and TaskStatus.DONE not in statuses:
         raise NotAllowedError(_("None of its actions was done: nothing can have changed."))
     if lesson.changed_on is None:
         raise NotAllowedError(_("Record the change first: a plan section, a rule, training or equipment."))

@@ -13,6 +13,7 @@ from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from boucle.after.lessons import rules
@@ -32,6 +33,7 @@ from boucle.after.lessons.steps.forms import (
 )
 from boucle.after.lessons.steps.verification_forms import ChangeForm, CheckForm
 from boucle.after.lessons.views import base
+from boucle.before.plans.notes.views import proposal
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
@@ -39,7 +41,7 @@ from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.models import Theme
-from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.tasks.models import Task
 
 END_OF_DAY = time(18)
 Labels = tuple[Any, Any, Any]  # a page's title, introduction and button
@@ -67,7 +69,6 @@ def _serve_step_form(
         cancel_url=url,
         guards_enter=True,
         lesson=lesson,
-        place=territories_queries.find_nearest_open(lesson.contribution.territory),
         save=lambda data: action(lesson=lesson, user=user, **data),
         success=_("Your changes are saved."),
         next_url=url,
@@ -209,7 +210,9 @@ def create_task(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Create a task for a lesson, with its assignee, due date and resources."""
     lesson, _user = base.get_managed_lesson(request, reference)
     people = lookups.list_possible_owners(lesson.contribution.territory)
-    form = partial(TaskForm, people=people, initial={"key": uuid4()})
+    title = Truncator(" ".join(_get_proposed_text(lesson).split())).chars(160)
+    is_assigned = Task.objects.filter(origin=lesson.pk, title=title).exists()
+    form = partial(TaskForm, people=people, initial={"key": uuid4(), "title": "" if is_assigned else title})
     labels = (
         _("An action"),
         _("An action and its deadline. The owner will see it in their actions."),
@@ -226,22 +229,34 @@ def _save_task(request: HttpRequest, *, due: date, key: UUID | None, **fields: A
 
 
 @member_view("GET", "POST")
+def propose_plan_change(request: MemberRequest, reference: str) -> HttpResponseBase:
+    """Propose a lesson as a change to a plan section."""
+    lesson, _user = base.get_managed_lesson(request, reference)
+    row, url = lesson.contribution, reverse("lessons:lesson", args=[reference])
+    return proposal.proposal_page(
+        request, source=row, addition=_get_proposed_text(lesson), reason=row.title, back_url=url
+    )
+
+
+def _get_proposed_text(lesson: Lesson) -> str:
+    """Return the latest wording of what to do: the decision's, the recommendations' or the analysis's."""
+    decision = lesson.decisions.last() if lesson.decided_on else None
+    recommended = "\n\n".join(each.text for each in lesson.recommendations.all())
+    return (decision.words if decision else "") or recommended or lesson.next or lesson.contribution.title
+
+
+@member_view("GET", "POST")
 def create_change(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Record a change: two revisions of a plan section, or a rule, training or equipment with evidence."""
-    lesson, _user = base.get_managed_lesson(request, reference)
-    sections = timeline.list_nearby_sections(lesson)
+    lesson, user = base.get_managed_lesson(request, reference)
+    sections = timeline.list_nearby_sections(lesson, user)
     form = partial(ChangeForm, versions=sections, since=lesson.observed_on)
     labels = (
         _("What changed"),
-        _("Edit the section in its plan first, then select the versions before and after here."),
+        _("For a change that has already been made."),
         _("Save"),
     )
-    extra_context = {
-        "sections": [
-            (contribution.title, timeline.get_public_url(contribution)) for contribution, _versions in sections
-        ]
-    }
-    return _serve_step_form(request, lesson, form, changes.record_change, labels, **extra_context)
+    return _serve_step_form(request, lesson, form, changes.record_change, labels, offers_proposal=True)
 
 
 @member_view("POST")

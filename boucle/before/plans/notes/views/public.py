@@ -14,6 +14,7 @@ from boucle.before.plans.enums import NoteType
 from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import actions
 from boucle.before.plans.notes import queries as notes_queries
+from boucle.before.plans.notes.engine import plain_text
 from boucle.before.plans.notes.forms import ReviseNoteForm, SubmitNoteForm
 from boucle.before.plans.sections import tree
 from boucle.foundation.accounts.views import current_user
@@ -59,13 +60,13 @@ class NotePages(ContributionPages):
             **lifecycle_queries.get_latest_content(contribution),
             "seen": lifecycle_queries.get_version(contribution),
         }
+        initial["proposed"] = plain_text.strip_markup(initial["proposed"])
         return ReviseNoteForm(form_actions.get_post_data(request), variety=NoteType(own.variety), initial=initial)
 
     def save_form(self, own: Note, form: ReviseNoteForm, by: lifecycle_rules.Principal) -> None:
         data = form.cleaned_data
-        actions.revise_note(
-            note=own, text=data["text"], by=by, seen=data["seen"], word=data["word"], **form.get_note_fields()
-        )
+        fields = form.get_note_fields(lifecycle_queries.get_latest_content(own.contribution)["proposed"])
+        actions.revise_note(note=own, text=data["text"], by=by, seen=data["seen"], word=data["word"], **fields)
 
 
 PAGES = NotePages()
@@ -90,12 +91,14 @@ def _handle_note_form(
     request: HttpRequest, reference: str, variety: NoteType, title: str, passage: str = ""
 ) -> HttpResponseBase:
     section = _get_public_section(request, reference)
-    initial = {"passage": passage, "proposed": section.contribution.text}
+    row = section.contribution
+    initial = {"passage": passage, "proposed": plain_text.strip_markup(row.text), "revision": row.number}
     form = SubmitNoteForm(
         form_actions.get_post_data(request), initial=initial, variety=variety, visitor=guard_rules.get_visitor(request)
     )
 
     def submit() -> ProposalResult:
+        revision = notes_queries.resolve_revision(section, form.cleaned_data["revision"])
         return actions.submit_note(
             section=section,
             text=form.cleaned_data["text"],
@@ -103,7 +106,8 @@ def _handle_note_form(
             contact=form.contact(),
             by=lifecycle_rules.Principal(user=current_user.get_member_or_none(request)),
             form_key=form.cleaned_data["key"],
-            **form.get_note_fields(),
+            revision=revision,
+            **form.get_note_fields(notes_queries.get_revision_text(section, revision)),
         )
 
     context = {
@@ -121,7 +125,7 @@ def _handle_note_form(
 def _get_public_section(request: HttpRequest, reference: str) -> Section:
     """Return a public section or raise Http404. Even staff cannot add notes to a draft."""
     section = views.get_readable_section(request, reference)
-    if not (section.plan.is_public and section.contribution.is_public):
+    if not section.is_public:
         raise Http404
     return section
 
@@ -129,7 +133,7 @@ def _get_public_section(request: HttpRequest, reference: str) -> Section:
 @require_safe
 def note_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show a note and its outcome."""
-    note = views.get_public_note_or_404(reference)
+    note = views.get_readable_note(request, reference)
     place = note.section.plan.territory
     layout.set_nearest_page_context(request, place)
     context = {
@@ -138,7 +142,7 @@ def note_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         "section": note.section,
         "plan": note.section.plan,
     }
-    context |= {"is_section_public": note.section.contribution.is_public}
+    context |= {"can_see_section": rules.can_see(note.section, request.user)}
     context |= {"may_answer": request.user.is_authenticated and rules.can_write(note.section, request.user)}
     return page_cache.mark_public_if_anonymous(
         request, views.render_plan_page(request, "plans/note.html", context), place

@@ -12,6 +12,8 @@ from boucle.before.plans import rules, views
 from boucle.before.plans.enums import NoteFate, NoteType
 from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import actions, queries
+from boucle.before.plans.notes import rules as notes_rules
+from boucle.before.plans.notes.engine import merge
 from boucle.before.plans.notes.forms import AnswerForm
 from boucle.before.plans.sections import tree
 from boucle.before.plans.sections.forms import AcceptNoteForm, get_section_initial, select_content
@@ -20,6 +22,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.guard.forms import copy_with_value
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -29,12 +32,13 @@ from boucle.foundation.situations.views import layout
 def pending_note_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a plan's unanswered notes, oldest first."""
     plan, _user = views.get_managed_plan(request, slug)
-    shown_notes = [queries.build_note_display(note) for note in queries.list_unanswered_notes(plan)]
-    return views.render_plan_page(request, "plans/work/notes.html", {"plan": plan, "notes": shown_notes})
+    return views.render_plan_page(
+        request, "plans/work/notes.html", {"plan": plan, "notes": queries.list_unanswered_notes(plan)}
+    )
 
 
 def _get_answerable_note(request: HttpRequest, reference: str) -> tuple[Note, User]:
-    note = views.get_public_note_or_404(reference)
+    note = views.get_readable_note(request, reference)
     rules.check_write(note.section, request.user)
     layout.set_nearest_page_context(request, note.section.plan.territory)
     return note, current_user.get_member(request)
@@ -51,11 +55,15 @@ def answer_note(request: MemberRequest, reference: str) -> HttpResponseBase:
         form_options={"initial": {"fate": NoteFate.ANSWERED, "answer": note.answer}},
         template="plans/work/answer.html",
         title=_("Answer a note"),
-        lede=_("Your answer is public. The author receives it by email if they left an address."),
+        lede=_("Your answer is public. The author receives it by email if they left an address.")
+        if notes_rules.can_publish(note)
+        else "",
         submit_label=_("Answer"),
         cancel_url=url,
         guards_enter=True,
-        save=lambda data: actions.answer_note(note=note, user=user, fate=NoteFate(data["fate"]), words=data["answer"]),
+        save=lambda data: actions.answer_note(
+            note=note, user=user, fate=NoteFate(data["fate"]), words=data["answer"], note_seen=data["note_seen"]
+        ),
         success=_("Your answer appears next to the note."),
         next_url=url,
         **_build_note_context(note),
@@ -77,21 +85,29 @@ def accept_note(request: MemberRequest, reference: str) -> HttpResponseBase:
         return redirect("plans:note", reference)
     targets = _list_writable_sections(note, user)
     into = _get_target_section(request, note, targets)
-    last = lifecycle_queries.get_version(into.contribution)
-    form = AcceptNoteForm(
-        form_actions.get_post_data(request), initial={**_get_revision_initial(note, into), "seen": last}
-    )
-    if form_actions.run_form_action(form, lambda: _save_accepted_note(note, user, form, into)):
-        messages.success(request, _get_accepted_message(note, user))
+    initial = _get_revision_initial(note, into)
+    merged = merge.Merge(initial["text"], [])
+    if note.variety == NoteType.CHANGE and into == note.section:
+        merged = queries.merge_into_latest(into, note.revision, note.proposed)
+    form = AcceptNoteForm(form_actions.get_post_data(request), initial={**initial, "text": merged.text})
+    if not into.is_public:
+        form.fields["text"].label = _("Section text")
+    if form_actions.run_form_action(
+        form, lambda: messages.success(request, format_acceptance(_save_accepted_note(note, user, form, into)))
+    ):
         return views.redirect_to_section(into)
     if getattr(form, "status", 0) == form_actions.STATUS_CONFLICT:
-        form.set_seen_version(last)
+        # Sending the form again must not undo what a colleague saved meanwhile.
+        data = form.cleaned_data
+        merged = queries.merge_into_latest(into, data["revision"] or note.revision, data["text"])
+        for name, value in (("text", merged.text), ("revision", initial["revision"]), ("seen", initial["seen"])):
+            form.data = copy_with_value(form.data, name, str(value))
     context = {
-        "title": _("Incorporate a note"),
-        "lede": _("This is the section’s next version. Read it in full: it will be public."),
-        "submit_label": _("Take it up"),
-        "cancel_url": reverse("plans:note", args=[reference]),
+        "title": _("Decide on a proposal"),
+        "lede": into.contribution.title,
         "pieces": moderation_engine.diff_texts(into.contribution.text, str(form["text"].value() or "")),
+        "conflicts": merged.conflicts,
+        "proposals": [rival for rival in queries.list_rivals(note) if notes_rules.can_see(rival, user)],
         "targets": targets,
         "into": into,
         **_build_note_context(note),
@@ -102,7 +118,9 @@ def accept_note(request: MemberRequest, reference: str) -> HttpResponseBase:
 def _list_writable_sections(note: Note, user: User) -> list[tree.SectionNode]:
     nodes = tree.build_tree(note.section.plan, is_staff=True).nodes
     can_manage = rules.can_manage(note.section.plan, user)
-    candidates = [node for node in nodes if node.section.contribution.is_public or node.section.pk == note.section.pk]
+    # The outcome names the section, so the note's readers must be able to see it.
+    is_private = not note.section.is_public and not note.contribution.is_public and not note.awaits_moderation
+    candidates = [node for node in nodes if is_private or node.section.is_public or node.section == note.section]
     return [node for node in candidates if can_manage or rules.is_section_owner(node.section, user)]
 
 
@@ -117,11 +135,14 @@ def _get_target_section(request: HttpRequest, note: Note, targets: list[tree.Sec
 
 
 def _get_revision_initial(note: Note, into: Section) -> dict[str, Any]:
-    contribution = into.contribution
-    fields = get_section_initial(contribution, into)
-    if note.variety == NoteType.CHANGE and into == note.section:
-        fields["text"] = note.proposed
-    return {**fields, "why": _("Based on a note: “%(title)s”") % {"title": note.contribution.title}}
+    pending = lifecycle_queries.get_pending_revision(into.contribution)
+    return {
+        **get_section_initial(into.contribution, into),
+        **(pending.content if pending else {}),
+        "revision": (pending or into.contribution).number,
+        "seen": lifecycle_queries.get_version(into.contribution),
+        "why": queries.suggest_reason(note),
+    }
 
 
 def _save_accepted_note(note: Note, user: User, form: AcceptNoteForm, into: Section) -> Note:
@@ -134,10 +155,11 @@ def _save_accepted_note(note: Note, user: User, form: AcceptNoteForm, into: Sect
         words=data["answer"],
         seen=data["seen"] or 0,
         into=into,
+        note_seen=data["note_seen"],
     )
 
 
-def _get_accepted_message(note: Note, user: User) -> str:
-    if rules.can_manage(note.section.plan, user):
-        return _("Note incorporated: the section is updated, and the note shows this.")
-    return _("Note incorporated: your version of the section is awaiting approval.")
+def format_acceptance(note: Note) -> str:
+    if note.taken_into and note.taken_into.contribution.has_waiting_revision:
+        return _("Note incorporated: your version of the section is awaiting approval.")
+    return _("The section is updated.")

@@ -16,7 +16,6 @@ from boucle.before.plans.printing import leaflet
 from boucle.before.plans.printing.content import load_plan_content
 from boucle.before.plans.sections import summary, tree
 from boucle.commons.moderation import engine as moderation_engine
-from boucle.commons.moderation.queries.versions import diff_versions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import page_cache
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -92,11 +91,11 @@ def _build_section_context(request: HttpRequest, section: Section, *, is_staff: 
         "versions": versions,
         "change": tree.find_last_change(versions),
         "measures": list(section.measures.filter(is_retired=False, card=None)),
-        "notes": (notes := notes_queries.list_public_notes(section)),
-        "taken": (taken := notes_queries.list_notes_accepted_into(section)),
+        "notes": (notes := notes_queries.list_section_notes(section, is_staff=is_staff)),
+        "taken": (taken := notes_queries.list_notes_accepted_into(section, is_staff=is_staff)),
         "learnt": (learnt := registry.list_past_lessons(registry.LessonQuery([section.pk]))),
         "linked": summary.list_linked_contributions(section, excluded_urls={past_lesson.url for past_lesson in learnt}),
-        "is_public": section.plan.is_public and section.contribution.is_public,
+        "is_public": section.is_public,
         "entries": access.access_entries(section=section, reader=request.user),
         "panels": registry.list_panels(section, [*notes, *taken]),
     }
@@ -135,7 +134,7 @@ def version_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     newest, before, *_older = [*section_versions, None, None]
     after = by_number.get(request.GET.get("to", ""), newest)
     earlier = by_number.get(request.GET.get("from", ""), before)
-    change = diff_versions(earlier, after) if earlier and after and earlier is not after else None
+    change = tree.diff_wording(earlier, after) if earlier and after and earlier is not after else None
     context = {
         **_build_plan_context(request, section.plan),
         "section": section,

@@ -1,0 +1,1 @@
+"""Text operations behind a proposal."""
