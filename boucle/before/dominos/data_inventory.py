@@ -18,5 +18,6 @@ declare_impersonal(
     Schedule="slug name season",
     Cut="tranche",
     Computed="result",
+    PowerCut="answers written",
     Measure="name delay",
 )

@@ -51,6 +51,19 @@ def format_autonomy(low: int, likely: int, high: int) -> str:
     )
 
 
+def list_kinds(country: str) -> list[tuple[str, str]]:
+    """Return the choices of a service's type, under the names used in the country."""
+    local = {
+        "FR": {Kind.CARE_HOME: pgettext("France", "care home"), Kind.MAST: pgettext("France", "telephone mast")},
+        "BE": {
+            Kind.CARE_HOME: pgettext("Belgium", "care home"),
+            Kind.MAST: pgettext("Belgium", "telephone mast"),
+            Kind.SUBSTATION: pgettext("Belgium", "substation"),
+        },
+    }.get(country, {})
+    return [(kind.value, local.get(kind, str(kind.label))) for kind in Kind]
+
+
 def get_loss_label(kind: str) -> str:
     return {
         Kind.MAST: pgettext("lost", "the telephone"),

@@ -15,11 +15,11 @@ from boucle.foundation.files.cells import numbers
 
 HEADER_ALIASES = table_reader.build_aliases({
     "service": "dependant|service dependant",
-    "supplier": "fournisseur|depend de|depends on|alimente par|alimentee par|fourni par|a besoin de",
-    "gate": "porte",
+    "supplier": "fournisseur|fournisseurs|depend de|depends on|alimente par|alimentee par|fourni par|a besoin de",
+    "gate": "porte|fournisseurs requis",
     "k": "",
     "group": "groupe",
-    "autonomy": "autonomie|duree d'autonomie|autonomie estimee",
+    "autonomy": "autonomie|duree d'autonomie|autonomie estimee|autonomie probable",
     "autonomy_min": "autonomie min|autonomie mini|autonomie minimale|autonomie minimum",
     "autonomy_max": "autonomie max|autonomie maxi|autonomie maximale|autonomie maximum",
     "failure": "panne|probabilite de panne",

@@ -17,17 +17,17 @@ from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells import kinds, scalars
 
 HEADER_ALIASES = table_reader.build_aliases({
-    "id": "identifiant",
+    "id": "identifiant|code du service|code du site",
     "name": "nom|nom du service|nom du site|nom de l'ouvrage|designation|libelle|intitule|etablissement|ouvrage",
     "kind": "type|type de service|type de site|type d'ouvrage|type d'equipement|categorie|nature",
-    "network": "reseau",
+    "network": "reseau|reseau ou operateur|operateur",
     "place": "commune|lieu|ville|localite|code insee",
     "people": "personnes|population|habitants|usagers|residents|effectif|personnes concernees|population concernee",
-    "vulnerability": "vulnerabilite",
+    "vulnerability": "vulnerabilite|type de population",
     "restart": "redemarrage|delai de redemarrage|temps de redemarrage|duree de redemarrage|remise en service"
     "|delai de remise en service|temps de remise en service",
-    "tranche": "tranche de delestage",
-    "vital": "vitale|service vital",
+    "tranche": "tranche de delestage|bloc de delestage",
+    "vital": "vitale|service vital|fonction vitale",
 })  # fmt: skip
 COLUMNS = ("id", "name", "kind", "network", "place", "people", "vulnerability", "restart", "tranche", "vital")
 CATEGORICAL_COLUMNS = ("kind", "network", "place", "vulnerability", "tranche")

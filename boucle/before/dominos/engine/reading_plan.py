@@ -17,7 +17,8 @@ from boucle.foundation.files.cells import numbers
 from boucle.foundation.files.cells.kinds import find_kind
 
 SCHEDULE_HEADERS = table_reader.build_aliases({
-    "from": "debut|de|heure de debut", "to": "fin|a|heure de fin", "event": "evenement", "service": "", "tranche": "",
+    "from": "debut|de|heure de debut", "to": "fin|a|heure de fin", "event": "evenement", "service": "",
+    "tranche": "tranche de delestage|bloc de delestage",
 })  # fmt: skip
 MEASURE_HEADERS = {
     "mesure": "measure", "changement": "change", "valeur": "value", "fournisseur": "supplier", "prix": "price",

@@ -19,7 +19,9 @@ from boucle.foundation.files.cells import dates
 from boucle.foundation.files.cells.kinds import find_kind
 
 SOURCE_COLUMNS = ("source", "date", "confidence")
-SOURCE_ALIASES = table_reader.build_aliases({"source": "", "date": "", "confidence": "confiance"})
+SOURCE_ALIASES = table_reader.build_aliases(
+    {"source": "source des chiffres", "date": "date de la source", "confidence": "confiance|niveau de confiance"}
+)
 DEPENDENCY_ALIASES = dependency_parser.HEADER_ALIASES | SOURCE_ALIASES
 INVALID_CONFIDENCE = errors.gettext_noop(
     "“%(value)s” is not a confidence level: measured, declared, estimated or assumed."
@@ -39,10 +41,10 @@ FORMER_SUPPLIER = errors.gettext_noop(
     "corrects it, delete it from the service’s page."
 )
 CONFIDENCE_SYNONYMS = {
-    "measured": "mesure|releve",
-    "declared": "declare|dit par qui le fait tourner|dit par l exploitant",
-    "estimated": "estime|estimation",
-    "assumed": "suppose|hypothese",
+    "measured": "mesure|mesuree|releve",
+    "declared": "declare|declaree|dit par qui le fait tourner|dit par l exploitant",
+    "estimated": "estime|estimee|estimation",
+    "assumed": "suppose|supposee|hypothese",
 }
 DependencyKey = tuple[str, str, str]  # service, supplier, group
 # For each dependency: its line in the file, and the cells that the engine ignores.

@@ -4,6 +4,7 @@ import re
 from typing import Any, BinaryIO
 
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from boucle.before.dominos.engine import cells, reading, table_reader
 from boucle.before.dominos.engine.model import Services
@@ -86,8 +87,20 @@ def parse_files(
         if cuts is not None:
             schedule_parser.parse_cuts(inventory, services_by_code, cuts, file_contents)
     except errors.TranslatableError as error:
-        file_contents.error = _(error.message) % error.values
+        file_contents.error = _format_error(error)
     return file_contents
+
+
+def _format_error(error: errors.TranslatableError) -> str:
+    values = dict(error.values)
+    if error.message == table_reader.MISSING_COLUMN:
+        headers = {
+            "id": pgettext("header", "id"),
+            "supplier": pgettext("header", "supplier"),
+            "from": pgettext("header", "from"),
+        }
+        values["column"] = headers.get(str(values["column"]), values["column"])
+    return _(error.message) % values
 
 
 def _parse_services_file(

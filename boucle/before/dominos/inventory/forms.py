@@ -4,15 +4,18 @@ import uuid
 from typing import Any
 
 from django import forms
+from django.utils.text import slugify
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
+from boucle.before.dominos import wording
 from boucle.before.dominos.engine import cells
 from boucle.before.dominos.enums import HOME_KINDS, VITAL_KINDS, Confidence, Gate, Kind, Vulnerability
 from boucle.before.dominos.inventory import library
 from boucle.before.dominos.models import Inventory, Service
 from boucle.before.dominos.queries.figures import FigureSource
 from boucle.foundation.core.fields import DateField, textarea
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.engine import points
 from boucle.foundation.territories.forms import GeocodingMixin
@@ -63,26 +66,43 @@ class InventoryForm(forms.Form):
 
 
 class SourcedForm(forms.Form):
+    expert_names: tuple[str, ...] = ()  # folded away with the source, so each needs a default
+
     source = forms.CharField(
         label=gettext_lazy("Source of the figures"),
         help_text=gettext_lazy("A visit, an exercise, the operator, a network plan."),
         max_length=300,
+        required=False,
     )
     dated_on = DateField(label=gettext_lazy("Date of the source"), required=False)
     confidence = forms.ChoiceField(
-        label=gettext_lazy("Confidence level"), choices=Confidence.choices, initial=Confidence.DECLARED
+        label=gettext_lazy("Confidence level"), choices=Confidence.choices, initial=Confidence.ESTIMATED
     )
+
+    @property
+    def expert_fields(self) -> list[forms.BoundField]:
+        return [self[name] for name in (*self.expert_names, "source", "dated_on", "confidence")]
+
+    @property
+    def has_expert_error(self) -> bool:
+        return any(each.errors for each in self.expert_fields)
 
     def get_figure_source(self) -> FigureSource:
         entered = self.cleaned_data
-        return FigureSource(entered["source"], entered["confidence"], entered["dated_on"])
+        return FigureSource(
+            entered["source"] or site_gettext("entered manually"), entered["confidence"], entered["dated_on"]
+        )
 
 
 class ServiceForm(GeocodingMixin, SourcedForm):
     asks_address = True
+    expert_names = ("code", "commune", "network", "tranche", "restart")
 
     code = forms.CharField(
-        label=gettext_lazy("Code"), help_text=gettext_lazy("Short, the same in your files."), max_length=40
+        label=gettext_lazy("Code"),
+        help_text=gettext_lazy("Short, the same in your files."),
+        max_length=40,
+        required=False,
     )
     name = forms.CharField(label=pgettext_lazy("dominoes", "Name"), max_length=120)
     kind = forms.ChoiceField(label=pgettext_lazy("dominoes", "Kind"), choices=Kind.choices)
@@ -117,12 +137,17 @@ class ServiceForm(GeocodingMixin, SourcedForm):
     def __init__(self, *args: Any, inventory: Inventory, service: Service | None = None, **options: Any) -> None:
         super().__init__(*args, **options)
         self.inventory, self.service = inventory, service
+        kind = self.fields["kind"]
+        assert isinstance(kind, forms.ChoiceField)
+        kind.choices = wording.list_kinds(inventory.territory.country)
+        if inventory.territory.country == "FR":
+            self.fields["tranche"].label = _("Load-shedding block (tranche)")
         if service is not None:
             self.fields["code"].disabled = True
             self.initial = {**_build_service_initial(service), **self.initial}
 
     def clean_code(self) -> str:
-        code = str(self.cleaned_data["code"]).strip()
+        code = str(self.cleaned_data["code"]).strip() or slugify(self.data.get("name", ""))[:40] or "service"
         if self.service is None and self.inventory.services.filter(code=code).exists():
             raise forms.ValidationError(_("Another service has this code already."))
         return code
@@ -217,6 +242,8 @@ def build_typical_initial(kind: str) -> dict[str, Any]:
 
 
 class DependencyForm(SourcedForm):
+    expert_names = ("gate", "need", "low", "high", "failure", "refill")
+
     suppliers = forms.MultipleChoiceField(
         label=gettext_lazy("Suppliers"),
         help_text=gettext_lazy("Several suppliers share the same reserve."),

@@ -8,6 +8,9 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
+from django.utils.translation import gettext as _
+
+from boucle.before.dominos.enums import Kind
 from boucle.before.dominos.models import Dependency, Inventory, Service
 from boucle.foundation.core import tiles
 
@@ -48,8 +51,11 @@ def _load_library() -> dict[str, Any]:
     return library
 
 
-def list_rules() -> list[Rule]:
-    return [_parse_rule(rule) for rule in _load_library()["rules"]]
+def list_rules(country: str = "") -> list[Rule]:
+    """Return every rule, or those that suit a country: its own replace the general ones on the same kinds."""
+    rules = [_parse_rule(rule) for rule in _load_library()["rules"]]
+    own = {(rule.service, rule.supplier): country for rule in rules if rule.country == country}
+    return [rule for rule in rules if not country or rule.country == own.get((rule.service, rule.supplier), "")]
 
 
 def _parse_rule(data: dict[str, Any]) -> Rule:
@@ -87,6 +93,31 @@ def preview_rules(inventory: Inventory, chosen: Sequence[Rule]) -> list[Addition
     return additions + _list_updates(dependencies, chosen)
 
 
+def list_unsupplied(
+    inventory: Inventory, chosen: Sequence[Rule], additions: Sequence[Addition] = ()
+) -> list[tuple[Service, str]]:
+    """Return the services that the rules leave without a supplier after `additions`, each with the reason."""
+    fed = set(Dependency.objects.filter(service__inventory=inventory).values_list("service", "supplier__kind"))
+    fed |= {(each.service.pk, each.supplier.kind) for each in additions}
+    services, found = list(inventory.services.all()), []
+    for kind, supplier_kind in dict.fromkeys((rule.service, rule.supplier) for rule in chosen):
+        suppliers = [each for each in services if each.kind == supplier_kind]
+        found += [
+            (service, _explain_no_supplier(service, suppliers) % {"kind": Kind(supplier_kind).label})
+            for service in services
+            if service.kind == kind and (service.pk, supplier_kind) not in fed
+        ]
+    return found
+
+
+def _explain_no_supplier(service: Service, suppliers: Sequence[Service]) -> str:
+    if not suppliers:
+        return _("The inventory has no service of the type “%(kind)s”: add one.")
+    if service.lat is None or any(each.lat is None for each in suppliers):
+        return _("Positions are missing to find the nearest “%(kind)s”: choose the supplier.")
+    return _("No suitable “%(kind)s” is within 20 km: choose the supplier.")
+
+
 def _list_updates(dependencies: Sequence[Dependency], chosen: Sequence[Rule]) -> list[Addition]:
     by_code = {rule.code: rule for rule in chosen}
     return [
@@ -112,7 +143,7 @@ def _pick_supplier(service: Service, suppliers: Sequence[Service]) -> Service | 
     """Pick a service's likeliest supplier.
 
     A supplier in the same load-shedding group is preferred. Next comes the nearest supplier, then the only one in the
-    commune.
+    commune, or the only one at all if it is not known to be elsewhere.
     """
     others = [supplier for supplier in suppliers if supplier.pk != service.pk]
     same = [other for other in others if service.tranche and other.tranche == service.tranche]
@@ -127,6 +158,8 @@ def _pick_supplier(service: Service, suppliers: Sequence[Service]) -> Service | 
     if len(same) == 1:
         return same[0]
     here = [other for other in others if other.place_id is not None and other.place_id == service.place_id]
+    if len(others) == 1 and None in (others[0].place_id, service.place_id):
+        here = others
     return here[0] if len(here) == 1 and not located else None
 
 

@@ -5,6 +5,7 @@ from boucle.before.dominos.models.computed import Attachment, Computed
 from boucle.before.dominos.models.inventory import Inventory
 from boucle.before.dominos.models.measure import Measure, Part
 from boucle.before.dominos.models.nodes import Dependency, Service
+from boucle.before.dominos.models.power_cut import PowerCut
 from boucle.before.dominos.models.provenance import Provenance
 from boucle.before.dominos.models.schedule import Cut, Schedule
 
@@ -17,6 +18,7 @@ __all__ = [
     "Inventory",
     "Measure",
     "Part",
+    "PowerCut",
     "Provenance",
     "Schedule",
     "Service",

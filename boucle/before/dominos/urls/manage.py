@@ -6,12 +6,15 @@ from boucle.before.dominos.challenges import views as challenges_views
 from boucle.before.dominos.files import views as files_views
 from boucle.before.dominos.inventory.views import manage
 from boucle.before.dominos.measures import views as measures_views
+from boucle.before.dominos.power_cut import views as power_cut_views
 from boucle.before.dominos.schedules import views as schedules_views
 from boucle.before.dominos.sections import views as sections_views
 
 MANAGE_PREFIX = "dominos/<slug:slug>/keep"
 
 patterns = [
+    path("plans/<slug:slug>/power-cut/", power_cut_views.power_cut_result, name="power_cut"),
+    path("plans/<slug:slug>/power-cut/questions/", power_cut_views.answer_questions, name="power_cut_questions"),
     path("t/<slug:slug>/dominos/new/", manage.create_inventory, name="new"),
     path(f"{MANAGE_PREFIX}/", manage.inventory_dashboard, name="keep"),
     path(f"{MANAGE_PREFIX}/open/", manage.open_inventory, name="open"),

@@ -5,7 +5,7 @@ from typing import Any
 from django.contrib import messages
 from django.core.paginator import Paginator
 from django.http import HttpResponseBase
-from django.shortcuts import get_object_or_404
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -15,7 +15,7 @@ from boucle.before.dominos.enums import Kind
 from boucle.before.dominos.inventory import access, actions, forms, queries
 from boucle.before.dominos.inventory.actions import apply_rules
 from boucle.before.dominos.inventory.forms import InventoryForm
-from boucle.before.dominos.inventory.library import list_rules, preview_rules
+from boucle.before.dominos.inventory.library import list_rules, list_unsupplied, preview_rules
 from boucle.before.dominos.inventory.views.public import list_black_start_deadlocks
 from boucle.before.dominos.models import Dependency, Inventory, Service
 from boucle.before.dominos.queries import figures
@@ -76,6 +76,7 @@ def _build_dashboard_context(inventory: Inventory) -> dict[str, Any]:
     supplied = {dependency.service_id for dependency in town.needs}
     return {
         "town": town,
+        "plans": [] if town.services else inventory.territory.plans.exclude(regimes__code="dicrim"),
         "kinds": queries.count_services_by_kind(town),
         "private_count": sum(not service.is_open for service in town.services),
         "without_supplier": [
@@ -131,7 +132,9 @@ def manage_services(request: MemberRequest, slug: str) -> HttpResponseBase:
     inventory, _user = access.get_managed_inventory(request, slug)
     services = queries.list_services(inventory, is_whole=True).order_by("name", "code")
     page = Paginator(services, PAGE_SIZE).get_page(request.GET.get("page"))
-    return access.render_manage_page(request, inventory, "services", {"page": page, "kinds": Kind.choices})
+    return access.render_manage_page(
+        request, inventory, "services", {"page": page, "kinds": wording.list_kinds(inventory.territory.country)}
+    )
 
 
 @member_view("GET", "POST")
@@ -237,18 +240,24 @@ def library_rules(request: MemberRequest, slug: str) -> HttpResponseBase:
     rules = list_rules()
     parameters = request.POST if request.method == "POST" else request.GET
     codes = [code for code in parameters.getlist("rule") if code in {rule.code for rule in rules}]
+    chosen = [rule for rule in rules if rule.code in codes]
     if request.method == "POST":
         count = apply_rules(inventory=inventory, user=user, codes=codes)
         message = ngettext("%(count)s dependency added.", "%(count)s dependencies added.", count)
         messages.success(request, message % {"count": formatting.format_integer(count)})
+        if list_unsupplied(inventory, chosen):
+            return redirect(reverse("dominos:library", args=[slug], query={"rule": codes}))
         return access.redirect_to("library", inventory)
-    additions = preview_rules(inventory, [rule for rule in rules if rule.code in codes])
+    additions = preview_rules(inventory, chosen)
     kinds = set(inventory.services.values_list("kind", flat=True))
     context = {
         "rules": [
-            (rule, wording.format_autonomy(rule.low, rule.likely, rule.high), rule.service in kinds) for rule in rules
+            (rule, wording.format_autonomy(rule.low, rule.likely, rule.high), rule.service in kinds)
+            for rule in list_rules(inventory.territory.country)
         ],
         "codes": codes,
+        "unsupplied": list_unsupplied(inventory, chosen, additions)[:MAX_ADDITIONS_SHOWN],
+        "has_subjects": any(rule.service in kinds for rule in chosen),
         "additions": additions[:MAX_ADDITIONS_SHOWN],
         "count": len(additions),
         "more": max(0, len(additions) - MAX_ADDITIONS_SHOWN),

@@ -31,8 +31,9 @@ def inventory_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     layout.set_nearest_page_context(request, place)
     can_manage = request.user.is_authenticated and accounts_rules.can_coordinate(request.user, place.pk)
     inventories = list(queries.list_inventories(place, drafts=can_manage)[:MAX_INVENTORIES])
+    plans = list(place.plans.exclude(regimes__code="dicrim")) if can_manage else []
     response = layout.render_page(
-        request, "dominos/list.html", {"place": place, "rows": inventories, "can_manage": can_manage}
+        request, "dominos/list.html", {"place": place, "rows": inventories, "can_manage": can_manage, "plans": plans}
     )
     return page_cache.mark_public_if_anonymous(request, response, place)
 

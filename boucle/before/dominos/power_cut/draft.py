@@ -1,0 +1,141 @@
+"""Turn a plan's sites and the answers into services and dependencies, without saving them.
+
+The whole town is cut at once, so neither positions nor the layout of the network are needed.
+"""
+
+from dataclasses import dataclass, field
+from typing import Any
+
+from django.utils.translation import gettext as _
+
+from boucle.before.dominos.engine.reading import KIND_SYNONYMS
+from boucle.before.dominos.enums import VITAL_KINDS, Kind, Vulnerability
+from boucle.before.dominos.inventory import library
+from boucle.before.dominos.models.nodes import MAX_MINUTES
+from boucle.before.plans.enums import StakeType
+from boucle.before.plans.models import Plan, Refuge, Stake
+from boucle.foundation.core import text
+from boucle.foundation.files.cells import kinds
+from boucle.foundation.lifecycle.enums import State
+
+GRID, MOBILE, PUMP, WATER, DEVICES, POST = "grid", "mobile", "pump", "water", "devices", "post"
+UNTIMED = "yes"  # the answer for a generator whose running time is unknown
+ONE_TANK = (4 * 60, 8 * 60, 24 * 60)
+REMOVED_STATES = (State.ARCHIVED, State.WITHDRAWN)
+SITE_KINDS: dict[str, str] = {
+    StakeType.HOSPITAL: Kind.HOSPITAL,
+    StakeType.CARE: Kind.CARE_HOME,
+    StakeType.SCHOOL: Kind.SCHOOL,
+}
+UTILITY_TYPES = (StakeType.NETWORK, StakeType.PRIORITY)
+# Any other site is assumed to have no backup until somebody says so.
+USUALLY_BACKED_UP = (Kind.HOSPITAL, Kind.EMERGENCY, Kind.MAST, Kind.EXCHANGE, Kind.DEVICES)
+# The town's electricity and tap water stand for these.
+MERGED_KINDS = (Kind.FEEDER, Kind.SUBSTATION, Kind.GENERATOR, Kind.RESERVOIR)
+
+
+@dataclass(frozen=True)
+class Site:
+    code: str
+    name: str
+    kind: str = Kind.OTHER
+    people: int | None = None
+    point: tuple[float | None, float | None] = (None, None)
+    is_vital: bool = True
+    minutes: int | None = None  # its autonomy, if the plan gives one
+
+    @property
+    def fields(self) -> dict[str, Any]:
+        typical = library.get_typical_values(self.kind)
+        return {
+            "name": self.name[:120].strip(),
+            "kind": self.kind,
+            "people": self.people or 0,
+            "lat": self.point[0],
+            "lon": self.point[1],
+            "is_vital": self.is_vital,
+            "restart": typical.get("restart", 0),
+            "vulnerability": typical.get("vulnerability", Vulnerability.EVERYBODY),
+        }
+
+
+@dataclass(frozen=True)
+class Reserve:
+    minutes: tuple[int, int, int] = (0, 0, 0)  # minimum, likely, maximum
+    is_assumed: bool = True
+    source: str = ""
+
+
+@dataclass
+class Draft:
+    sites: list[Site]
+    needs: dict[tuple[str, str], Reserve] = field(default_factory=dict)  # by (service, supplier)
+
+
+def list_sites(plan: Plan) -> list[Site]:
+    """Return the places that may have a generator, vital ones first."""
+    post = _("Municipal crisis centre") if plan.territory.country == "BE" else _("Municipal command post")
+    stakes = Stake.objects.filter(section__plan=plan).exclude(section__contribution__state__in=REMOVED_STATES)
+    shelters = Refuge.objects.filter(section__plan=plan).exclude(section__contribution__state__in=REMOVED_STATES)
+    # Rows about vulnerable people may name them, so they stay in the plan.
+    sites = [*map(_convert_stake, stakes.exclude(variety=StakeType.VULNERABLE)), *map(_convert_shelter, shelters)]
+    if not any(map(_pumps_drinking_water, sites)):
+        sites.append(Site(PUMP, _("Drinking water pumps"), Kind.PUMP))
+    kept = [site for site in sites if site.kind not in MERGED_KINDS]
+    return [Site(POST, post), *sorted(kept, key=lambda site: not site.is_vital)]
+
+
+def build_draft(plan: Plan, answers: dict[str, Any]) -> Draft:
+    people, country = plan.territory.population, plan.territory.country
+    sites = [site for site in list_sites(plan) if site.code != PUMP or answers["water"] != "gravity"]
+    sites.append(Site(MOBILE, _("Mobile phone network"), Kind.MAST, people))
+    if answers["devices"] != 0:
+        sites.append(Site(DEVICES, _("Medical devices at home"), Kind.DEVICES, answers["devices"]))
+    grid = Site(GRID, _("Mains electricity"), Kind.FEEDER, people, is_vital=False)
+    draft = Draft([grid, Site(WATER, _("Tap water"), Kind.RESERVOIR, people), *sites])
+    for site in sites:
+        draft.needs[site.code, GRID] = _choose_backup(site, answers.get(f"generator_{site.code}", ""), country)
+        if site.kind in (Kind.CARE_HOME, Kind.HOSPITAL):
+            draft.needs[site.code, WATER] = _assume(Kind.CARE_HOME, Kind.RESERVOIR, country)
+        if _pumps_drinking_water(site) and answers["water"] != "gravity":
+            stored = 0 if answers["water"] == "pumped" else answers["water_reserve"]
+            reserve = _assume(Kind.RESERVOIR, Kind.PUMP, country) if stored is None else _declare(stored)
+            draft.needs[WATER, site.code] = reserve
+    return draft
+
+
+def _convert_stake(stake: Stake) -> Site:
+    is_utility = stake.variety in UTILITY_TYPES
+    guess = kinds.find_kind(stake.name, KIND_SYNONYMS) if is_utility else ""
+    kind = SITE_KINDS.get(stake.variety) or guess or Kind.OTHER
+    is_vital = is_utility or kind in VITAL_KINDS
+    return Site(f"site-{stake.pk}", stake.name, kind, stake.people, (stake.lat, stake.lon), is_vital)
+
+
+def _convert_shelter(shelter: Refuge) -> Site:
+    hours, point = shelter.hours_without_power, (shelter.lat, shelter.lon)
+    minutes = None if hours is None else round(min(max(60 * hours, 0), MAX_MINUTES))
+    return Site(f"shelter-{shelter.pk}", shelter.name, Kind.OTHER, shelter.seats or shelter.beds, point, True, minutes)
+
+
+def _pumps_drinking_water(site: Site) -> bool:
+    return site.kind == Kind.PUMP and not {"relevage", "usees", "demergement"} & set(text.tokenize(site.name))
+
+
+def _choose_backup(site: Site, answer: str, country: str) -> Reserve:
+    if answer.isdecimal():
+        return _declare(60 * int(answer))
+    if site.minutes is not None and (site.minutes or answer != UNTIMED):
+        return _declare(site.minutes)
+    if answer == UNTIMED and site.kind != Kind.HOSPITAL:
+        return Reserve(ONE_TANK)
+    return _assume(site.kind, Kind.FEEDER, country) if site.kind in USUALLY_BACKED_UP else Reserve()
+
+
+def _declare(minutes: int) -> Reserve:
+    return Reserve((minutes, minutes, minutes), is_assumed=False)
+
+
+def _assume(kind: str, supplier: str, country: str) -> Reserve:
+    rule = next(each for each in library.list_rules(country) if (each.service, each.supplier) == (kind, supplier))
+    return Reserve((rule.low, rule.likely, rule.high), source=_(rule.source))
