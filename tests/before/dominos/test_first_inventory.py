@@ -7,6 +7,8 @@ from typing import Any
 import pytest
 from django.urls import reverse
 
+from boucle.before.dominos import wording
+from boucle.before.dominos.enums import Vulnerability
 from boucle.before.dominos.files import parser
 from boucle.before.dominos.models import Inventory
 from tests import scenes
@@ -60,3 +62,11 @@ def test_the_french_headers_of_the_import_page_are_all_read(made: Inventory) -> 
     assert [each.kind for each in parsed.services] == ["feeder", "care_home"]
     assert (parsed.needs[0].fields["high"], parsed.schedules[0].cuts[0].end) == (180, 19 * 60)
     assert "fournisseur" in parser.parse_files(made, None, io.BytesIO(b"service;autonomie\na;1"), "liste").error
+
+
+def test_every_choice_of_the_form_is_read_in_a_file(made: Inventory) -> None:
+    kinds = [choice for country in ("FR", "BE", "") for choice in wording.list_kinds(country)]
+    for column, choices in (("kind", kinds), ("vulnerability", Vulnerability.choices)):
+        rows = "".join(f"s{number};{label}\n" for number, (_code, label) in enumerate(choices))
+        parsed = parser.parse_files(made, io.BytesIO(f"nom;{column}\n{rows}".encode()), None, "liste")
+        assert [getattr(each, column) for each in parsed.services] == [code for code, _label in choices]

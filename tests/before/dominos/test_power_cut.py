@@ -61,7 +61,7 @@ def test_knowing_nothing_gives_a_timeline_of_assumed_figures(plan: Plan) -> None
         "Clinique du Parc": (16, True),
     }
     assert read_main(page).get("region", "Ce qui s’arrête").text.count("supposé") == 9
-    assert client.get(read_main(page).get("link", "Simulation détaillée")["href"]).status_code == 200
+    assert "s’arrêtent par ricochet" in client.get(read_main(page).get("link", "Simulation détaillée")["href"]).text
 
 
 def test_answers_and_the_plan_replace_assumptions(plan: Plan) -> None:

@@ -111,7 +111,7 @@ def test_cuts_may_name_services_of_the_same_import(made: Inventory) -> None:
 
 
 def test_a_file_without_hours_is_rejected_with_one_message() -> None:
-    assert "from" in read(dominos.town(), "event;tranche\nx;4\n").error
+    assert "début" in read(dominos.town(), "event;tranche\nx;4\n").error
 
 
 def test_the_file_of_a_schedule_is_read_back_with_nothing_new(made: Inventory) -> None:

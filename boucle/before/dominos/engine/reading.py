@@ -35,7 +35,8 @@ KIND_SYNONYMS = {
     **{name: labels for name, labels in kinds.PLACE_ALIASES.items() if name not in {"nursery", "farm"}},
     "school": f"{kinds.PLACE_ALIASES['school']}|{kinds.PLACE_ALIASES['nursery']}",
 }
-SYNONYMS = {"kind": KIND_SYNONYMS, "vulnerability": kinds.PEOPLE_ALIASES}
+PEOPLE_SYNONYMS = {**kinds.PEOPLE_ALIASES, "everybody": f"{kinds.PEOPLE_ALIASES['everybody']}|le public"}
+SYNONYMS = {"kind": KIND_SYNONYMS, "vulnerability": PEOPLE_SYNONYMS}
 
 MISSING_ID = _("The service has no id.")
 DUPLICATE_ID = _("“%(id)s” is a duplicate: the first row is used.")

@@ -13,11 +13,13 @@ from boucle.before.dominos.models.provenance import Figure
 from boucle.before.dominos.power_cut import draft
 from boucle.before.dominos.runs import simulation
 from boucle.before.plans.models import Plan
+from boucle.before.plans.printing import leaflet
 from boucle.foundation.core import formatting
 from boucle.foundation.core import text as core_text
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.models import Territory
 
 TASK_NAMESPACE = UUID("0199f3b4-7a21-7e58-8c0d-3f6e92a4b1c7")
 MAX_LIST_LENGTH = 2400  # characters; three lists must fit in a section's staff text
@@ -42,6 +44,10 @@ class Result:
     lost: list[Outcome]
     holding: list[Outcome]
     gaps: dict[str, str]  # the title of each task, by a key that other answers do not change
+
+
+def list_testable_plans(territory: Territory) -> list[Plan]:
+    return [plan for plan in territory.plans.all() if not leaflet.is_dicrim(plan)]
 
 
 def find_power_cut(plan: Plan) -> PowerCut | None:

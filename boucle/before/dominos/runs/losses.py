@@ -228,6 +228,8 @@ def _summarise_losses(affected_services: list[AffectedService]) -> str:
         if what:
             people[what] = people.get(what, 0) + affected.service.people
     worst = sorted(((count, what) for what, count in people.items() if count), reverse=True)[:MAX_LOSSES]
+    if not worst and any(each.wave > 0 for each in affected_services):
+        return _("Other services stop as a knock-on effect.")  # their people may simply not have been counted
     if not worst:
         return _("Nobody suffers knock-on losses.") if affected_services else ""
     first = ngettext(

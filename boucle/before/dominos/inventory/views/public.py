@@ -11,6 +11,7 @@ from boucle.before.dominos.engine import deadlocks
 from boucle.before.dominos.enums import Kind
 from boucle.before.dominos.inventory import access, queries
 from boucle.before.dominos.models import Dependency, Inventory, Service
+from boucle.before.dominos.power_cut import queries as power_cut_queries
 from boucle.before.dominos.queries import figures
 from boucle.before.dominos.queries.figures import SourcedFigure
 from boucle.before.dominos.runs import losses
@@ -31,7 +32,7 @@ def inventory_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     layout.set_nearest_page_context(request, place)
     can_manage = request.user.is_authenticated and accounts_rules.can_coordinate(request.user, place.pk)
     inventories = list(queries.list_inventories(place, drafts=can_manage)[:MAX_INVENTORIES])
-    plans = list(place.plans.exclude(regimes__code="dicrim")) if can_manage else []
+    plans = power_cut_queries.list_testable_plans(place) if can_manage else []
     response = layout.render_page(
         request, "dominos/list.html", {"place": place, "rows": inventories, "can_manage": can_manage, "plans": plans}
     )

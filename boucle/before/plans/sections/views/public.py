@@ -48,6 +48,7 @@ def plan_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
     changed = summary.list_recently_changed_sections(plan, context["tree"])
     context |= {
         "can_complete": context["can_manage"] and imported.list_plans(plan.territory).filter(pk=plan.pk).exists(),
+        "can_test": context["can_manage"] and not leaflet.is_dicrim(plan),
         "changed": changed,
         "lede": summary.format_plan_summary(context["tree"], changed),
         "hazards": context["tree"].list_hazard_nodes(),
