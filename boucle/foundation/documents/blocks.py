@@ -1,13 +1,14 @@
 """The model of every printed document: parts that hold blocks. Its renderers are `pdf` and those of `office`."""
 
 import base64
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 
 
 @dataclass(frozen=True)
 class Markdown:
     source: str
+    photos: Mapping[str, "Photo"] = field(default_factory=dict, hash=False)  # by the name that the source gives them
 
 
 class BaseBlock:
@@ -25,8 +26,46 @@ class Prose(BaseBlock):
 
 
 @dataclass(frozen=True)
+class Paragraph(BaseBlock):
+    """Plain text, which is never read as Markdown."""
+
+    text: str
+    style: str = ""  # "note", "quote" or "code"
+
+
+@dataclass(frozen=True)
+class Bullet:
+    text: str
+    children: Sequence[str] = ()
+    note: str = ""
+
+
+@dataclass(frozen=True)
+class Bullets(BaseBlock):
+    """A list of plain texts. When a "brief" is full, each list keeps items in proportion to its `weight`."""
+
+    items: Sequence[Bullet]
+    total: int = 0  # if it exceeds the items printed, the difference is stated
+    weight: int = 1
+
+
+@dataclass(frozen=True)
+class Photo(BaseBlock):
+    description: str
+    width: int  # pixels
+    height: int
+    load_jpeg: Callable[[], bytes]
+    url: str = ""  # for a web page, which does not load the bytes
+
+    @property
+    def width_cm(self) -> float:
+        """At 150 dpi, reduced to fit 16 by 10 cm."""
+        return min(self.width * 2.54 / 150, 16, 10 * self.width / self.height)
+
+
+@dataclass(frozen=True)
 class Table(BaseBlock):
-    """A table whose first column holds row headers. `numbers` flags the right-aligned columns."""
+    """`numbers` flags the right-aligned columns. A `head` of empty strings is not printed."""
 
     caption: str
     head: Sequence[str]
@@ -34,6 +73,8 @@ class Table(BaseBlock):
     numbers: Sequence[bool] = ()
     is_ticked: bool = False  # a checkbox before each row
     widths: Sequence[int] = ()  # relative; by default they follow the content
+    has_row_headers: bool = True  # the first column is bold
+    row_height_mm: int = 0  # at least, to write in by hand
 
     @property
     def labelled_rows(self) -> list[list[tuple[str, str]]]:
@@ -100,7 +141,7 @@ class Drawing(BaseBlock):
         return f"data:image/svg+xml;base64,{base64.b64encode(self.svg.encode()).decode()}"
 
 
-Block = Prose | Table | Card | Message | Directory | Lines | Drawing | Boxes
+Block = Prose | Paragraph | Bullets | Photo | Table | Card | Message | Directory | Lines | Drawing | Boxes
 
 
 @dataclass(frozen=True)
@@ -114,11 +155,17 @@ class Part:
     is_draft: bool = False
     begins_page: bool = False
     ends_page: bool = False
+    is_unbroken: bool = False  # only for a part that is always shorter than a page
 
 
 @dataclass(frozen=True)
 class Document:
-    """`layout` is "pages", "plan" (with a cover and contents), "card" (one large card) or "leaflet" (three columns)."""
+    """`layout` is "pages" (A4) or one of these:
+
+    - "plan": with a cover and contents; "booklet": with contents, and Markdown headings as subheadings;
+    - "card": one large card; "leaflet": three columns; "brief": lists are shortened to fit two pages;
+    - "landscape": A4 on its side; "board": A3 on its side, in large type.
+    """
 
     title: str
     parts: Sequence[Part]
@@ -131,3 +178,16 @@ class Document:
     address: str = ""  # of the online version; also printed as a QR code, unless `qr_address` differs
     qr_address: str = ""
     qr_label: str = ""
+    watermark: str = ""  # PDF only: say the same in the title or in `audience`
+    language: str = ""  # of the content; by default, the active one
+
+
+def group_parts(items: Iterable[Part | Block]) -> list[Part]:
+    """Put each block in the part that precedes it."""
+    groups: list[tuple[Part, list[Block]]] = [(Part(""), [])]
+    for item in items:
+        if isinstance(item, Part):
+            groups.append((item, list(item.blocks)))
+        else:
+            groups[-1][1].append(item)
+    return [replace(part, blocks=blocks) for part, blocks in groups if part.title or blocks]

@@ -15,7 +15,7 @@ from boucle.foundation.core.text import apply_french_spacing
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports as documents_exports
 from boucle.foundation.documents import registry
-from boucle.foundation.documents.blocks import Document, Drawing, Markdown
+from boucle.foundation.documents.blocks import Document, Drawing, Markdown, Photo
 
 TYPST_TEMPLATE = Path(__file__).parent / "templates" / "documents" / "document.typ"
 ICON_STYLE = 'xmlns="http://www.w3.org/2000/svg" fill="none" stroke="#0b5f58" stroke-width="2" stroke-linecap="round"'
@@ -23,43 +23,56 @@ ICON_STYLE = 'xmlns="http://www.w3.org/2000/svg" fill="none" stroke="#0b5f58" st
 
 def render_pdf(document: Document) -> bytes:
     logo = registry.load_logo_png()
-    content = build_typst_data(document) | {"has_logo": bool(logo)}
-    return documents_exports.render_pdf(TYPST_TEMPLATE, content, {"logo.png": logo})
+    files = {"logo.png": logo}
+    content = build_typst_data(document, files) | {"has_logo": bool(logo)}
+    return documents_exports.render_pdf(TYPST_TEMPLATE, content, files)
 
 
-def render_drawing_png(drawn: Drawing) -> bytes:
-    return documents_exports.render_png(TYPST_TEMPLATE.with_name("drawing.typ"), {"svg": drawn.svg})
+def render_svg_png(svg: str, width_cm: float) -> bytes:
+    # Small drawings are enlarged, to stay sharp in print.
+    return documents_exports.render_png(TYPST_TEMPLATE.with_name("drawing.typ"), {"svg": svg, "cm": max(width_cm, 8)})
 
 
-def build_typst_data(document: Document) -> dict[str, Any]:
+def render_icon_svg(name: str) -> str:
+    return render_icon(name).replace('class="icon"', ICON_STYLE)
+
+
+def build_typst_data(document: Document, files: dict[str, bytes] | None = None) -> dict[str, Any]:
+    """Return the template's content, and add the photos that it names to `files`."""
     qr = document.address and documents_engine.render_qr_svg(document.qr_address or document.address)
     return {
-        "paper": {**_serialize_block(document), "address": document.address, "qr": qr},
+        "paper": {**_serialize_block(document, {} if files is None else files), "address": document.address, "qr": qr},
         "words": _get_static_labels(),
     }
 
 
-def _serialize_block(value: Any) -> Any:
-    if isinstance(value, Markdown):
-        return _add_french_spaces(documents_engine.parse_tree(value.source))
-    if isinstance(value, Drawing):
-        return {"kind": value.kind, **vars(value)}
-    if is_dataclass(value) and not isinstance(value, type):
-        data = {field.name: _serialize_block(getattr(value, field.name)) for field in fields(value)}
-        if data.get("icon"):
-            data["icon"] = render_icon(data["icon"]).replace('class="icon"', ICON_STYLE)
-        return {"kind": type(value).__name__.lower(), **data}
+def _serialize_block(value: Any, files: dict[str, bytes]) -> Any:
     if isinstance(value, str):
         return apply_french_spacing(str(value))
-    return [_serialize_block(each) for each in value] if isinstance(value, list | tuple) else value
+    if isinstance(value, Markdown):
+        return _serialize_nodes(documents_engine.parse_tree(value.source, value.photos), value, files)
+    if isinstance(value, Drawing):
+        return {"kind": "drawing", **{field.name: getattr(value, field.name) for field in fields(Drawing)}}
+    if isinstance(value, Photo):
+        name = f"{len(files)}.jpg"
+        files[name] = value.load_jpeg()
+        return {"kind": "photo", "file": name, "cm": value.width_cm, "description": value.description}
+    if is_dataclass(value) and not isinstance(value, type):
+        data = {field.name: _serialize_block(getattr(value, field.name), files) for field in fields(value)}
+        if data.get("icon"):
+            data["icon"] = render_icon_svg(data["icon"])
+        return {"kind": type(value).__name__.lower(), **data}
+    return [_serialize_block(each, files) for each in value] if isinstance(value, list | tuple) else value
 
 
-def _add_french_spaces(nodes: list[dict[str, Any]]) -> list[dict[str, Any]]:
+def _serialize_nodes(nodes: list[dict[str, Any]], text: Markdown, files: dict[str, bytes]) -> list[dict[str, Any]]:
     return [
-        {
+        _serialize_block(text.photos[node["name"]], files)
+        if node["kind"] == "image"
+        else {
             **node,
             "text": apply_french_spacing(node.get("text", "")),
-            "children": _add_french_spaces(node.get("children", [])),
+            "children": _serialize_nodes(node.get("children", []), text, files),
         }
         for node in nodes
     ]
@@ -71,6 +84,7 @@ def _get_static_labels() -> dict[str, str]:
         "printed": _("Generated on %(moment)s") % {"moment": _format_datetime(clock.now())},
         "contents": _("Contents"),
         "scan": _("The live page, always up to date:"),
+        "more": _("Not printed, see the site:"),
         "draft": _("Draft"),
         "staff_text": _("For the crisis staff only"),
         "unanswered": _("If nobody answers:"),

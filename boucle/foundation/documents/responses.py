@@ -14,9 +14,11 @@ FORMATS = {
 }
 
 
-def send_document(document: Document, name: str, extension: str = "pdf") -> HttpResponse:
+def send_document(
+    document: Document, name: str, extension: str = "pdf", *, is_attachment: bool = False
+) -> HttpResponse:
     if extension not in FORMATS:
         raise Http404
     render, content_type = FORMATS[extension]
     response = HttpResponse(render(document), content_type=content_type)
-    return downloads.as_file(response, f"{name}.{extension}", inline=extension == "pdf")
+    return downloads.as_file(response, f"{name}.{extension}", inline=extension == "pdf" and not is_attachment)

@@ -27,7 +27,7 @@ public_patterns = [
     path("workshops/<str:reference>/board-<int:number>.pdf", results_views.download_board, name="board"),
     path("workshops/<str:reference>/ballots-<int:number>.pdf", results_views.download_ballots, name="ballots"),
     re_path(
-        r"^workshops/(?P<reference>[^/]+)/report\.(?P<form>pdf|odt)$", results_views.download_report, name="report"
+        r"^workshops/(?P<reference>[^/]+)/report\.(?P<form>pdf|docx|odt)$", results_views.download_report, name="report"
     ),
     path("workshops/<str:reference>/photo-<str:key>.webp", results_views.photo_detail, name="photo"),
     path("workshops/<str:reference>/kit.pdf", results_views.download_kit, name="kit"),

@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
+from django.utils.translation import gettext
 
 from boucle.after.lessons.debrief import report
 from boucle.after.lessons.models import Lesson
@@ -121,8 +122,8 @@ def test_the_timeline_of_a_long_log_says_what_it_leaves_out(activation, monkeypa
     entries.create_entry(
         room=room, draft=entries.EntryDraft("Évacuer", kind=EntryKind.DECISION, sender="M", reason="R")
     )
-    timeline = report.build_report(room).sections[-1]
-    assert [row[2] for row in timeline.rows] == ["Évacuer"] and "sur 2" in timeline.paragraphs[0]
+    timeline = report.build_report(room).parts[-1]
+    assert [row[2] for row in timeline.blocks[0].rows] == ["Évacuer"] and "sur 2" in timeline.facts
 
 
 def test_the_report_judges_lateness_at_the_end_like_its_figures(activation):
@@ -130,9 +131,9 @@ def test_the_report_judges_lateness_at_the_end_like_its_figures(activation):
     tasks.task(situation.territory, situation=situation, title="Barrières", due_at=clock.now() + timedelta(hours=1))
     Activation.objects.update(ended_at=clock.now())
     with clock.freeze(clock.now() + timedelta(days=2)):
-        sections = report.build_report(actions.get_or_create_room(situation)).sections
-    [row] = [row for section in sections for row in section.rows if row[0] == "Barrières"]
-    assert "retard" not in row[3]
+        _people, _decisions, missed, *_others = report.build_report(actions.get_or_create_room(situation)).parts
+    [row] = [row for row in missed.blocks[0].rows if row[0] == "Barrières"]
+    assert row[2].lower() == gettext("not done, and not due yet")
 
 
 def test_the_prefilled_tasks_of_an_unpublished_plan_can_be_published_and_name_nobody(activation):

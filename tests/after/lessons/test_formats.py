@@ -89,11 +89,11 @@ def test_printing_an_unknown_format_or_territory_returns_404(place: Territory) -
 def test_the_printout_contains_the_event_its_statistics_and_the_schedule(place: Territory) -> None:
     event = contributions.situation(place, nature=Nature.EXERCISE)
     facts = [Fact("Fiches", 12.0, "fiches", "/"), Fact("Délai", 1.5, "h", "/"), Fact("Neuf", None, "h", "/")]
-    data = formats.build_typst_data(catalogue.FORMATS[0], place, event, facts, "https://bron.example/t/bron/")
-    assert data["facts"] == [["Fiches", "12 fiches"], ["Délai", "1,5 h"], ["Neuf", "–"]]
-    assert (data["event"], data["is_exercise"], data["address"]) == (event.name, True, "https://bron.example/t/bron/")
-    assert [row[0] for row in data["course"]] == ["0 h 00", "0 h 15", "0 h 45", "1 h 30", "1 h 45", "2 h 45", "3 h 15"]
-    assert "<svg" in data["qr"]
+    sheet = formats.build_worksheet(catalogue.FORMATS[0], place, event, facts, "https://bron.example/t/bron/")
+    agenda, figures = (part.blocks[0].rows for part in sheet.parts[2:4])
+    assert figures == [("Fiches", "12 fiches"), ("Délai", "1,5 h"), ("Neuf", "–")]
+    assert (sheet.state, sheet.audience, sheet.address) == (event.name, "Exercice", "https://bron.example/t/bron/")
+    assert [row[0] for row in agenda] == ["0 h 00", "0 h 15", "0 h 45", "1 h 30", "1 h 45", "2 h 45", "3 h 15"]
 
 
 def test_a_long_duration_is_displayed_in_hours() -> None:

@@ -151,7 +151,7 @@ def test_a_notebook_is_created_and_edited_through_its_pages(place: Territory, co
     assert "Cahiers de veille" in Client().get(f"/t/{place.slug}/library/").content.decode()
 
 
-@pytest.mark.parametrize("name", ["html", "pdf", "odt", "epub"])
+@pytest.mark.parametrize("name", ["html", "pdf", "docx", "odt", "epub"])
 def test_a_notebook_is_downloaded_in_full(place: Territory, coordinator: User, name: str) -> None:
     made = filled(place, coordinator)
     answer = Client().get(f"/notebooks/{made.slug}/document/{name}/")
@@ -161,7 +161,7 @@ def test_a_notebook_is_downloaded_in_full(place: Territory, coordinator: User, n
         expected = "".join(book.read(each).decode() for each in book.namelist() if each.endswith("html"))
         assert "Un mètre ruban." in expected
         assert book.read("mimetype") == b"application/epub+zip"
-    assert Client().get(f"/notebooks/{made.slug}/document/docx/").status_code == 404
+    assert Client().get(f"/notebooks/{made.slug}/document/rtf/").status_code == 404
 
 
 def test_a_lesson_is_exported_with_its_decision_diff_and_evidence(place: Territory, coordinator: User) -> None:
@@ -176,7 +176,7 @@ def test_a_lesson_is_exported_with_its_decision_diff_and_evidence(place: Territo
     for words in ("Collège communal", "Le groupe est déjà à nous.", "trois heures.</s>", "Poser la prise"):
         assert words in expected, words
     assert row.checks.get().evidence in expected
-    for name in ("pdf", "odt", "epub"):
+    for name in ("pdf", "docx", "odt", "epub"):
         assert documents.build_document_response(booklet, name, "notebook").content
 
 

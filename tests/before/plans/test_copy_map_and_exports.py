@@ -114,4 +114,4 @@ def test_an_export_can_be_read_back_and_its_public_version_has_no_secret(plan: P
     for private in ("Secret", "Anne Inventée", "15 kVA"):
         assert private in staff and private not in public
     if extension == "odt":
-        assert len(odfdo.Document(io.BytesIO(data)).body.images) == 1
+        assert len(odfdo.Document(io.BytesIO(data)).body.images) == 2  # the QR code and the map

@@ -1,7 +1,6 @@
 """Reports of an opinion map, dots, a vote and a consent process match their pages."""
 
 import json
-from dataclasses import asdict
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
@@ -366,7 +365,9 @@ def test_the_json_of_a_report_is_the_content_of_its_page() -> None:
     response = Client().get(consultation_url(row, "report"))
     made = response.context["report"]
     assert isinstance(made, report.Report)
-    assert json.loads(plain(json.dumps(asdict(made), ensure_ascii=False))) == get_report_json(row)
+    assert json.loads(plain(json.dumps(report.serialize_report(made), ensure_ascii=False))) == get_report_json(row)
+    tables = [each["table"] for each in get_report_json(row)["sections"] if each["table"]]
+    assert {tuple(table) for table in tables} == {("caption", "head", "rows")}
     assert made.filled == sum(1 for one in made.checklist if one.said) < len(made.checklist)
 
 

@@ -183,6 +183,7 @@ def test_a_board_on_paper_is_photographed(led: tuple[Workshop, User], client: Cl
     press(client, made, "end")
     press(client, made, "report", publish="on")
     assert address in Client().get(f"/workshops/{made.contribution.reference}/").content.decode()
+    assert b"word/image2.jpeg" in Client().get(f"/workshops/{made.contribution.reference}/report.docx").content
     press(client, made, "end")
     press(client, made, "photos/remove", on=2, photo=Photo.objects.get().pk)
     assert not Photo.objects.exists()

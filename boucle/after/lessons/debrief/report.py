@@ -1,25 +1,31 @@
 """Assemble the after-action report from the debrief, the tasks, the lessons and the log."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from datetime import datetime
 
 from django.conf import settings
 from django.db.models import Prefetch, Q, QuerySet
 from django.urls import reverse
 from django.utils import formats, timezone
-from django.utils.translation import get_language
+from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
-from boucle.after.lessons.debrief import queries
+from boucle.after.lessons.debrief import queries, shortfalls
 from boucle.after.lessons.models import Change, Decision
-from boucle.before.plans.models import Activation
+from boucle.during.watch.board import debrief as board_debrief
 from boucle.during.watch.enums import EntryKind, Priority
 from boucle.during.watch.models import Room
 from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.reports import crisis_map
 from boucle.foundation.core import clock
-from boucle.foundation.documents import engine as documents_engine
-from boucle.foundation.lifecycle import registry
+from boucle.foundation.documents.blocks import (
+    Document,
+    Markdown,
+    Paragraph,
+    Part,
+    Prose,
+    Table,
+)
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import engine as tasks_engine
 from boucle.foundation.tasks.models import EvidenceFile, Task
@@ -27,46 +33,33 @@ from boucle.foundation.tasks.models import EvidenceFile, Task
 MAX_TIMELINE_ENTRIES = 1000
 
 
-@dataclass(frozen=True)
-class Section:
-    """A titled part of the report: paragraphs, then a table if it has rows. All text is plain."""
-
-    title: str
-    paragraphs: Sequence[str] = ()
-    head: Sequence[str] = ()
-    widths: Sequence[int] = ()  # relative, one for each column
-    rows: Sequence[Sequence[str]] = ()
-
-
-@dataclass(frozen=True)
-class Report:
-    title: str
-    lines: Sequence[str]  # under the title
-    exercise_mark: str
-    language: str
-    sections: Sequence[Section]
-
-
-def build_report(room: Room) -> Report:
+def build_report(room: Room) -> Document:
     situation = room.situation
     end = _format_time(situation.closed_at) if situation.closed_at else _("still open")
-    return Report(
-        title=_("After-action report: %(name)s") % {"name": situation.name},
-        lines=[
-            f"{situation.territory.name} · {_format_time(situation.activated_at)} → {end}",
-            _("Internal document, as of %(time)s. It quotes the log: check it before sharing it.")
-            % {"time": _format_time(clock.now())},
-        ],
-        exercise_mark=_("EXERCISE.") if is_exercise(room) else "",
-        language=(get_language() or "fr")[:2],
-        sections=[
-            *_iter_findings(situation),
-            _build_figures(situation),
-            _build_task_section(_("Planned against actual"), situation.tasks.all(), _find_end(situation)),
+    title = _("After-action report: %(name)s") % {"name": situation.name}
+    documented = situation.tasks.filter(pk__in=EvidenceFile.objects.values("task"))
+    return Document(
+        title,
+        [
+            _build_people(room),
+            *crisis_map.list_parts(room, room.zones.all(), room.shelters.all()),
             _build_decisions(room),
+            _build_shortfalls(room),
+            *_iter_findings(situation),
             *_iter_follow_up(situation),
+            *(
+                [_build_task_section(_("Evidence"), documented, shortfalls.find_end(room))]
+                if documented.exists()
+                else []
+            ),
             _build_timeline(room),
         ],
+        place=situation.territory.name,
+        state=f"{_format_time(situation.activated_at)} – {end}",
+        lede=_("Internal document, as of %(time)s. It quotes the log: check it before sharing it.")
+        % {"time": _format_time(clock.now())},
+        header=title,
+        audience=_("EXERCISE.") if is_exercise(room) else "",
     )
 
 
@@ -74,16 +67,19 @@ def _format_time(value: datetime | None) -> str:
     return formats.date_format(timezone.localtime(value), "d/m/Y H:i") if value else ""
 
 
-def _build_table(title: str, columns: dict[str, int], rows: Sequence[Sequence[str]], note: str = "") -> Section:
+def _build_table(title: str, columns: dict[str, int], rows: Sequence[Sequence[str]], note: str = "") -> Part:
     """Build a section that holds a table. `columns` maps each heading to its relative width."""
-    paragraphs = [note] if note else [] if rows else [_("Nothing is recorded.")]
-    return Section(title, paragraphs, list(columns), list(columns.values()), rows)
+    if not rows:
+        return Part(title, blocks=[Paragraph(note or _("Nothing is recorded."))])
+    return Part(
+        title, facts=note, blocks=[Table("", list(columns), rows, widths=list(columns.values()), has_row_headers=False)]
+    )
 
 
-def _iter_findings(situation: Situation) -> Iterator[Section]:
+def _iter_findings(situation: Situation) -> Iterator[Part]:
     debrief = queries.find_debrief(situation)
     if debrief is None:
-        yield Section(_("Debrief"), [_("The debrief is still to be written.")])
+        yield Part(_("Debrief"), blocks=[Paragraph(_("The debrief is still to be written."))])
         return
     answers = {
         _("What was expected to happen?"): debrief.expected,
@@ -93,27 +89,24 @@ def _iter_findings(situation: Situation) -> Iterator[Section]:
     }
     for question, answer in answers.items():
         if answer:
-            yield Section(
-                question, [documents_engine.to_plain_text(line) for line in answer.splitlines() if line.strip()]
-            )
+            yield Part(question, blocks=[Prose(Markdown(answer))])
 
 
-def _build_figures(situation: Situation) -> Section:
+def _build_people(room: Room) -> Part:
     rows = [
         [str(fact.what), f"{formats.number_format(round(fact.figure, 1))} {fact.unit}".strip()]
-        for fact in registry.list_facts(situation)
+        for fact in (*board_debrief.list_people_facts(room), *board_debrief.list_shelter_facts(room))
         if fact.figure is not None
     ]
-    return _build_table(_("The event in figures"), {_("Indicator"): 3, _("Value"): 1}, rows)
+    return _build_table(_("Human impact"), {_("Indicator"): 3, _("Value"): 1}, rows)
 
 
-def _find_end(situation: Situation) -> datetime | None:
-    """Return when the crisis ended. The report uses this time to decide which tasks were late."""
-    ended_at = Activation.objects.filter(situation=situation).values_list("ended_at", flat=True).first()
-    return ended_at or situation.closed_at
+def _build_shortfalls(room: Room) -> Part:
+    rows = [[each.title, each.role, capfirst(each.status)] for each in shortfalls.list_shortfalls(room)]
+    return _build_table(_("Late or missed"), {_("Task"): 2, _("Role"): 1, _("Outcome"): 1}, rows)
 
 
-def _build_task_section(title: str, tasks: QuerySet[Task], as_of: datetime | None = None) -> Section:
+def _build_task_section(title: str, tasks: QuerySet[Task], as_of: datetime | None = None) -> Part:
     files, now = Prefetch("files", EvidenceFile.objects.defer("content")), as_of or clock.now()
     rows = [
         [
@@ -144,14 +137,14 @@ def _format_file(task: Task, file: EvidenceFile) -> str:
     return f"{file.name} ({settings.ORIGIN.rstrip('/')}{reverse('tasks:file', args=[task.uid, file.pk])})"
 
 
-def _build_decisions(room: Room) -> Section:
+def _build_decisions(room: Room) -> Part:
     entries = room.entries.filter(kind=EntryKind.DECISION, strike=None).order_by("happened_at", "number")
     rows = [[_format_time(each.happened_at), each.text, each.sender, each.reason] for each in entries]
-    columns = {_("When"): 3, _("Decision"): 7, _("Who"): 3, _("Why"): 5}
+    columns = {_("When"): 4, _("Decision"): 7, _("Who"): 3, _("Why"): 5}
     return _build_table(_("Decisions taken during the crisis"), columns, rows)
 
 
-def _iter_follow_up(situation: Situation) -> Iterator[Section]:
+def _iter_follow_up(situation: Situation) -> Iterator[Part]:
     lessons = queries.select_lessons(situation)
     decisions = {each.lesson_id: each for each in Decision.objects.filter(lesson__in=lessons)}  # the latest wins
     rows = [
@@ -183,7 +176,7 @@ def _format_change(change: Change) -> str:
     return text % {"title": change.section.title, "before": change.before, "after": change.after}
 
 
-def _build_timeline(room: Room) -> Section:
+def _build_timeline(room: Room) -> Part:
     """Build the timeline from the log entries that are not struck out.
 
     Above MAX_TIMELINE_ENTRIES, keep only decisions and urgent entries, and cut that list at the same limit.
@@ -196,4 +189,4 @@ def _build_timeline(room: Room) -> Section:
         )
         note %= {"shown": len(entries), "total": total}
     rows = [[str(each.number), _format_time(each.happened_at), each.text] for each in entries]
-    return _build_table(_("Timeline"), {"#": 1, _("When"): 3, _("Log entry"): 14}, rows, note)
+    return _build_table(_("Timeline"), {"#": 1, _("When"): 3, _("Log entry"): 11}, rows, note)

@@ -2,11 +2,13 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import datetime
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from boucle.before.plans.models import Activation
 from boucle.during.watch.enums import Origin
 from boucle.during.watch.models import Room
 from boucle.foundation.core import clock, formatting
@@ -29,6 +31,12 @@ def list_shortfalls(room: Room) -> list[Shortfall]:
     return [*_iter_unread_injects(room), *_iter_tasks(room)]
 
 
+def find_end(room: Room) -> datetime:
+    """Return when the crisis ended, or now. An unfinished task is judged at that time."""
+    ended_at = Activation.objects.filter(situation=room.situation).values_list("ended_at", flat=True).first()
+    return ended_at or room.situation.closed_at or clock.now()
+
+
 def _iter_unread_injects(room: Room) -> Iterator[Shortfall]:
     unread = room.messages.filter(origin=Origin.INJECT, is_unread=True).order_by("id")
     for text, signal in unread.values_list("text", "signal"):
@@ -37,7 +45,7 @@ def _iter_unread_injects(room: Room) -> Iterator[Shortfall]:
 
 
 def _iter_tasks(room: Room) -> Iterator[Shortfall]:
-    end = room.situation.closed_at or clock.now()
+    end = find_end(room)
 
     def count_late_minutes(task: Task) -> int:
         at = task.ended_at or end

@@ -3,13 +3,13 @@
 from typing import Any
 
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.after.lessons.debrief import actions, exports, queries, report, shortfalls
+from boucle.after.lessons.debrief import actions, queries, report, shortfalls
 from boucle.before.plans.activation.actions import debriefs
 from boucle.before.plans.activation.forms import DebriefForm
 from boucle.before.plans.activation.views.activations import build_debrief_context
@@ -19,19 +19,15 @@ from boucle.during.watch.models import SituationReport
 from boucle.during.watch.reports import privacy
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.core import downloads
 from boucle.foundation.core.fields import FlagField, LineField, TextField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.models import Situation
 
 MAX_SHORTFALLS = 6
-RENDERERS = {
-    "pdf": (exports.render_pdf, "application/pdf"),
-    "odt": (exports.render_odt, "application/vnd.oasis.opendocument.text"),
-}
 
 
 class PublicationForm(ButtonForm):
@@ -140,10 +136,6 @@ def create_lesson(request: HttpRequest, number: int) -> HttpResponseBase:
 @require_safe
 @room_view
 def download_report(request: HttpRequest, number: int, extension: str) -> HttpResponseBase:
-    """Download a crisis's after-action report as PDF or ODT."""
+    """Download a crisis's after-action report as PDF, docx or ODT."""
     room = get_room_context(request, number).room
-    if extension not in RENDERERS:
-        raise Http404
-    render, content_type = RENDERERS[extension]
-    response = HttpResponse(render(report.build_report(room)), content_type=content_type)
-    return downloads.as_file(response, f"{room.situation.slug}.{extension}", inline=extension == "pdf")
+    return send_document(report.build_report(room), room.situation.slug, extension)

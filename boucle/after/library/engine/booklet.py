@@ -1,4 +1,4 @@
-"""Data classes and Markdown helpers for a booklet: chapters and images to export as HTML, PDF, ODT or EPUB."""
+"""Data classes and Markdown helpers for a booklet: chapters and images to export."""
 
 import re
 from collections.abc import Sequence

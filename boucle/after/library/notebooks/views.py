@@ -91,7 +91,7 @@ def notebook_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 @require_safe
 def download_notebook(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
-    """Download a notebook as HTML, PDF, ODT or EPUB."""
+    """Download a notebook as HTML, PDF, docx, ODT or EPUB."""
     notebook = _get_readable_notebook(request, slug)
     response = documents.build_document_response(queries.build_notebook_booklet(notebook), name, notebook.slug)
     return layout.cache_if_anonymous(request, response)

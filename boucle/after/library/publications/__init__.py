@@ -1,1 +1,1 @@
-"""Export sessions and notebooks as HTML, PDF, ODT or EPUB."""
+"""Export sessions and notebooks as HTML, PDF, docx, ODT or EPUB."""

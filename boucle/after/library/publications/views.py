@@ -14,7 +14,7 @@ from boucle.foundation.situations.views import layout
 
 @require_safe
 def download_session(request: HttpRequest, reference: str, name: str) -> HttpResponseBase:
-    """Download a session as HTML, PDF, ODT or EPUB."""
+    """Download a session as HTML, PDF, docx, ODT or EPUB."""
     article = base.get_readable_article(request, reference)
     if article.variety != ArticleType.SESSION:
         raise Http404

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from html import escape
 from string import ascii_uppercase
+from typing import Any, NamedTuple
 
 import shapely
 from django.utils.translation import gettext as _
@@ -18,6 +19,7 @@ from boucle.foundation.core import tiles
 from boucle.foundation.territories.basemap import stylesheet, tilefile
 from boucle.foundation.territories.basemap.kinds import TILE_SIZE
 from boucle.foundation.territories.engine import outlines
+from boucle.foundation.territories.models import Territory
 
 WIDTH, HEIGHT = 720, 540
 MIN_RADIUS_METRES = 400
@@ -27,6 +29,12 @@ STREETS_CREDIT = "© OpenStreetMap contributors"
 TEXT_STYLE = (
     "font-family:Public Sans,sans-serif;font-weight:700;text-anchor:middle;dominant-baseline:central;stroke:none"
 )
+
+
+class Area(NamedTuple):
+    name: str
+    kind: str
+    geometry: dict[str, Any]  # GeoJSON: polygons, lines or points
 
 
 @dataclass(frozen=True)
@@ -52,17 +60,26 @@ def build_map(
         for entry in entries
         if isinstance(entry, Refuge | Stake | Means) and entry.lat is not None and entry.lon is not None
     ]
+    return draw_map(
+        plan.territory, [Area(each.name, each.get_hazard_display(), each.geometry) for each in zones], places
+    )
+
+
+def draw_map(
+    territory: Territory, zones: Sequence[Area], places: Sequence[tuple[str, str, background.Point]]
+) -> PlanMap | None:
+    """Draw lettered zones and numbered (name, kind, point) places, if there are any."""
     if not zones and not places:
         return None
     points = [point for _name, _kind, point in places]
-    box = _choose_box(plan, zones, points)
+    box = _choose_box(territory, zones, points)
     view = outlines.fit_viewport(box, WIDTH, HEIGHT)
-    shapes = [*_draw_background(plan, box, view)]
+    shapes = [*_draw_background(territory, box, view)]
     legend = []
     for index, zone in enumerate(zones):
         mark = ascii_uppercase[index % 26] + str(index // 26 or "")
         shapes.append(_draw_zone(zone, view, mark, COLOURS[index % len(COLOURS)]))
-        legend.append((mark, zone.name, zone.get_hazard_display()))
+        legend.append((mark, zone.name, zone.kind))
     for index, (x, y) in enumerate(background.project_points(view, points)):
         shapes.append(_draw_mark(x, y, str(index + 1), "#1d2129", radius=13))
         legend.append((str(index + 1), *places[index][:2]))
@@ -70,11 +87,11 @@ def build_map(
     return PlanMap(f'<svg xmlns="http://www.w3.org/2000/svg" {size}>{"".join(shapes)}</svg>', legend)
 
 
-def _choose_box(plan: Plan, zones: Sequence[HazardZone], points: Sequence[background.Point]) -> tiles.Box:
+def _choose_box(territory: Territory, zones: Sequence[Area], points: Sequence[background.Point]) -> tiles.Box:
     boxes = [outlines.compute_box(zone.geometry) for zone in zones]
-    boxes += [tiles.box_around(*point, MIN_RADIUS_METRES) for point in points]
+    centres = [((box.south + box.north) / 2, (box.west + box.east) / 2) for box in boxes]
+    boxes += [tiles.box_around(*point, MIN_RADIUS_METRES) for point in (*points, *centres)]
     corners = [corner for box in boxes for corner in ((box.south, box.west), (box.north, box.east))]
-    territory = plan.territory
     if territory.lat is not None and territory.lon is not None:
         limit = tiles.box_around(territory.lat, territory.lon, max(MAX_RADIUS_METRES, 3 * (territory.radius or 0)))
         corners = [
@@ -83,11 +100,11 @@ def _choose_box(plan: Plan, zones: Sequence[HazardZone], points: Sequence[backgr
     return background.compute_padded_box([*corners, *points])
 
 
-def _draw_background(plan: Plan, box: tiles.Box, view: outlines.Viewport) -> Iterator[str]:
+def _draw_background(territory: Territory, box: tiles.Box, view: outlines.Viewport) -> Iterator[str]:
     yield f'<rect width="{WIDTH}" height="{HEIGHT}" fill="#f6f4ee"/>'
     street_tiles = "".join(_inline_tiles(view))
     yield street_tiles
-    ground = background.build_background(plan.territory, box, WIDTH, HEIGHT)
+    ground = background.build_background(territory, box, WIDTH, HEIGHT)
     for path in ground.borders:
         yield f'<path d="{path}" style="fill:none;stroke:#535a66;stroke-width:1.5;stroke-dasharray:6 4"/>'
     if street_tiles:
@@ -122,8 +139,10 @@ def _inline_tiles(view: outlines.Viewport) -> Iterator[str]:
         yield svg.replace("<svg ", f'<svg x="{tile.x}" y="{tile.y}" width="{tile.side}" height="{tile.side}" ', 1)
 
 
-def _draw_zone(zone: HazardZone, view: outlines.Viewport, mark: str, colour: str) -> str:
+def _draw_zone(zone: Area, view: outlines.Viewport, mark: str, colour: str) -> str:
     shape = shapely.transform(shapely.geometry.shape(zone.geometry), view.project).simplify(0.3)
+    if not shape.area and "Polygon" not in shape.geom_type:  # a road, or the houses of a street
+        shape = shape.buffer(6, quad_segs=3)
     visible = shapely.make_valid(shape).intersection(shapely.box(0, 0, WIDTH, HEIGHT))
     rings = shapely.get_rings(shapely.get_parts(shape))
     path = "".join("M" + " ".join(f"{x:.1f} {y:.1f}" for x, y in ring.coords) + "z" for ring in rings)

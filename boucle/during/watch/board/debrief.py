@@ -121,7 +121,7 @@ def list_facts(situation: Situation) -> list[Fact]:
     withdrawn = sum(level != VerificationLevel.DENIED for _pk, level in counts)
     alerts = PublicAlert.objects.filter(room=room, type=CapMessageType.ALERT).exclude(sent_at=None)
     facts = [
-        *_list_people_facts(room),
+        *list_people_facts(room),
         Fact(_("Signals received in the crisis room"), signals.count(), "", page),
         Fact(_("Signals confirmed"), signals.filter(rung=VerificationLevel.CONFIRMED).count(), "", page),
         Fact(_("Signals denied"), len(counts), "", page),
@@ -133,14 +133,14 @@ def list_facts(situation: Situation) -> list[Fact]:
         Fact(_("Median time %(step)s") % {"step": delay.name}, delay.median_minutes, "min", page)
         for delay in delays.measure_delays(room)
     ]
-    facts += _list_shelter_facts(room)
+    facts += list_shelter_facts(room)
     gap = delays.find_longest_gap(room.entries.values_list("happened_at", flat=True))
     if gap is not None:
         facts.append(Fact(_("Longest gap in the log"), gap.minutes, "min", page))
     return facts
 
 
-def _list_people_facts(room: Room) -> list[Fact]:
+def list_people_facts(room: Room) -> list[Fact]:
     tally, page = people_queries.count_parties(room.situation), reverse("watch:people", args=[room.pk])
     declared = room.reports.exclude(signed_at=None).aggregate(most=Max("evacuated"))["most"]
     evacuated = max(declared or 0, count_evacuated(room, tally) or 0)
@@ -156,7 +156,7 @@ def _list_people_facts(room: Room) -> list[Fact]:
     return facts
 
 
-def _list_shelter_facts(room: Room) -> list[Fact]:
+def list_shelter_facts(room: Room) -> list[Fact]:
     shelters, page = list(room.shelters.all()), reverse("watch:shelters", args=[room.pk])
     if not shelters:
         return []

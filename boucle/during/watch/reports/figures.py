@@ -33,6 +33,7 @@ from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
 
 PEOPLE = "people"  # the group of figures shown separately at the top of a report
+PRINTED_PREFIXES = ("people.", "open.", "needs.", "tasks.late")
 GROUP_TITLES = {
     "open": _("Open items"),
     "log": _("Log"),
@@ -69,6 +70,8 @@ class Figure:
     address: str  # path of the page that lists its rows
     unit: Translations = field(default_factory=dict)
     other: int = 0  # the count for other crises, which is not part of `value`
+    # Measures the use of the software, so it is not printed. Stored, so that a signed report keeps what it printed.
+    is_counter: bool = False
 
 
 @dataclass(frozen=True)
@@ -134,7 +137,11 @@ def compute_figures(
         lambda: _build_signal_figures(room),
         lambda: _build_fact_figures(room),
     ]
-    figures = [figure for count in counts for figure in count()]
+    figures = [
+        replace(figure, is_counter=not figure.name.startswith(PRINTED_PREFIXES))
+        for count in counts
+        for figure in count()
+    ]
     at_top = [pick_translation(figure.label) for figure in figures if figure.group == PEOPLE]
     return [each for each in figures if each.group != "more" or pick_translation(each.label) not in at_top]
 

@@ -1,10 +1,9 @@
 """Write a Word document (ECMA-376). The few parts that it needs do not justify a dependency."""
 
 import io
+import uuid
 import zipfile
 from html import escape
-
-from django.utils.translation import get_language
 
 from boucle.foundation.core.text import NOT_XML
 from boucle.foundation.documents.blocks import Document
@@ -18,93 +17,134 @@ NAMESPACES = (
     f'xmlns:w="{SCHEMAS}/wordprocessingml/2006/main" xmlns:r="{RELATIONS}" xmlns:a="{SCHEMAS}/drawingml/2006/main" '
     f'xmlns:wp="{SCHEMAS}/drawingml/2006/wordprocessingDrawing" xmlns:pic="{SCHEMAS}/drawingml/2006/picture"'
 )
-A4_PAGE = (
-    '<w:sectPr><w:headerReference w:type="default" r:id="header"/><w:pgSz w:w="11906" w:h="16838"/><w:pgMar'
-    ' w:top="1418" w:right="1418" w:bottom="1418" w:left="1418" w:header="709" w:footer="709" w:gutter="0"/></w:sectPr>'
+FOOTER = (
+    '<w:p><w:pPr><w:pStyle w:val="Number"/></w:pPr>'
+    '<w:fldSimple w:instr="PAGE"><w:r><w:t>1</w:t></w:r></w:fldSimple></w:p>'
 )
-TEXT_WIDTH = 9070  # twentieths of a point
+RELATED_PARTS = ("styles", "header", "footer", "settings", "fontTable")
+FONT_KEY = uuid.UUID("6f1c2b7e-3d54-4a89-9c10-5e8b7a4d2f63")  # any value will do
+TWIPS_PER_CM = 567
 EMU_PER_CM = 360_000
 RUN_PROPERTIES = {"": "", "strong": "<w:rPr><w:b/></w:rPr>", "em": "<w:rPr><w:i/></w:rPr>"}
 
 
 def render_docx(paper: Document) -> bytes:
-    body, images = [], {}
-    for number, item in enumerate(flow.list_items(paper)):
-        if isinstance(item, Picture):
-            images[f"image{number}"] = item.png
-            body.append(_format_picture(item, number))
-        else:
-            body.append(_format_table(item) if isinstance(item, Grid) else _format_paragraph(item))
-    header = _format_paragraph(Text([Span(f"{paper.header} · {paper.audience}")], "Note"))
-    relations = [("styles", "styles", "styles.xml"), ("header", "header", "header.xml")]
+    pictures: list[Picture] = []
+    width, height = (round(side * TWIPS_PER_CM) for side in flow.get_page_size_cm(paper))
+    text_width = width - 2 * flow.MARGIN_CM * TWIPS_PER_CM
+    body = "".join(
+        _format_table(item, text_width) if isinstance(item, Grid) else _format_paragraph(item, pictures)
+        for item in flow.list_items(paper)
+    ) + _format_page(width, height)
+    header = _format_paragraph(flow.build_header(paper), [])
+    files = {f"image{number}.{each.extension}": each.data for number, each in enumerate(pictures, 1)}
+    relations = [(name, name, f"{name}.xml") for name in RELATED_PARTS]
+    relations += [(name.partition(".")[0], "image", name) for name in files]
+    fonts = flow.load_fonts()
+    files |= {f"{face}.odttf": _obfuscate_font(data) for face, data in fonts.items()}
+    faces = "".join(f'<w:embed{face} r:id="{face}" w:fontKey="{{{str(FONT_KEY).upper()}}}"/>' for face in fonts)
     parts = {
         "[Content_Types].xml": _format_content_types(),
         "_rels/.rels": _format_relations([("document", "officeDocument", "word/document.xml")]),
-        "word/_rels/document.xml.rels": _format_relations(relations + [(at, "image", f"{at}.png") for at in images]),
-        "word/document.xml": f"<w:document {NAMESPACES}><w:body>{''.join(body)}{A4_PAGE}</w:body></w:document>",
+        "word/_rels/document.xml.rels": _format_relations(relations),
+        "word/_rels/fontTable.xml.rels": _format_relations([(face, "font", f"{face}.odttf") for face in fonts]),
+        "word/fontTable.xml": f'<w:fonts {NAMESPACES}><w:font w:name="{flow.FONT}"><w:altName w:val="Arial"/>'
+        f'<w:family w:val="swiss"/>{faces}</w:font></w:fonts>',
+        "word/settings.xml": f"<w:settings {NAMESPACES}><w:embedTrueTypeFonts/></w:settings>",
+        "word/footer.xml": f"<w:ftr {NAMESPACES}>{FOOTER}</w:ftr>",
+        "word/document.xml": f"<w:document {NAMESPACES}><w:body>{body}</w:body></w:document>",
         "word/header.xml": f"<w:hdr {NAMESPACES}>{header}</w:hdr>",
-        "word/styles.xml": f"<w:styles {NAMESPACES}>{_format_styles()}</w:styles>",
+        "word/styles.xml": f"<w:styles {NAMESPACES}>{_format_styles(flow.get_content_language(paper))}</w:styles>",
     }
     buffer = io.BytesIO()
     with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as archive:
         for name, xml in parts.items():
             archive.writestr(name, '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>' + NOT_XML.sub("", xml))
-        for name, png in images.items():
-            archive.writestr(f"word/{name}.png", png)
+        for name, data in files.items():
+            archive.writestr(f"word/{name}", data)
     return buffer.getvalue()
 
 
-def _format_paragraph(text: Text) -> str:
+def _format_page(width: int, height: int) -> str:
+    margins = "".join(f' w:{side}="{flow.MARGIN_CM * TWIPS_PER_CM}"' for side in ("top", "right", "bottom", "left"))
+    return (
+        '<w:sectPr><w:headerReference w:type="default" r:id="header"/>'
+        '<w:footerReference w:type="default" r:id="footer"/>'
+        f'<w:pgSz w:w="{width}" w:h="{height}" w:orient="{"landscape" if width > height else "portrait"}"/>'
+        f'<w:pgMar{margins} w:header="567" w:footer="567" w:gutter="0"/></w:sectPr>'
+    )
+
+
+def _obfuscate_font(data: bytes) -> bytes:
+    """Mask the first 32 bytes with the reversed key, as Word requires of an embedded font."""
+    return bytes(byte ^ mask for byte, mask in zip(data, FONT_KEY.bytes[::-1] * 2, strict=False)) + data[32:]
+
+
+def _format_paragraph(text: Text, pictures: list[Picture]) -> str:
     runs = "".join(
-        f"<w:r>{RUN_PROPERTIES[span.style]}"
-        + "<w:br/>".join(f'<w:t xml:space="preserve">{escape(line)}</w:t>' for line in span.text.split("\n"))
-        + "</w:r>"
-        for span in text.spans
+        _format_span(each) if isinstance(each, Span) else _add_picture(each, pictures) for each in text.spans
     )
-    return f'<w:p><w:pPr><w:pStyle w:val="{text.style}"/></w:pPr>{runs}</w:p>'
+    return (
+        f'<w:p><w:pPr><w:pStyle w:val="{text.style}"/>{"<w:pageBreakBefore/>" * text.begins_page}</w:pPr>{runs}</w:p>'
+    )
 
 
-def _format_table(grid: Grid) -> str:
-    sides = ("top", "left", "bottom", "right", "insideH", "insideV")
-    borders = "".join(f'<w:{side} w:val="single" w:sz="4" w:color="999999"/>' for side in sides)
-    widths = grid.widths
-    columns = "".join(f'<w:gridCol w:w="{TEXT_WIDTH * width // sum(widths)}"/>' for width in widths)
+def _format_span(span: Span) -> str:
+    lines = (f'<w:t xml:space="preserve">{escape(line)}</w:t>' for line in span.text.split("\n"))
+    return f"<w:r>{RUN_PROPERTIES[span.style]}{'<w:br/>'.join(lines)}</w:r>"
+
+
+def _format_table(grid: Grid, width: int) -> str:
+    sides = ["bottom", "insideH"] + ["insideV"] * grid.has_column_rules
+    borders = "".join(f'<w:{side} w:val="single" w:sz="4" w:color="{flow.HAIR}"/>' for side in sides)
+    padding = "".join(f'<w:{side} w:w="70" w:type="dxa"/>' for side in ("top", "left", "bottom", "right"))
+    columns = "".join(f'<w:gridCol w:w="{round(width * share)}"/>' for share in grid.shares)
+    height = f'<w:trHeight w:val="{grid.row_height_mm * TWIPS_PER_CM // 10}"/>'
+    keep = "" if grid.has_tall_rows else "<w:cantSplit/>"
+    shading = f'<w:tcPr><w:shd w:val="clear" w:fill="{flow.TINT}"/></w:tcPr>'
     rows = "".join(
-        f"<w:tr><w:trPr><w:cantSplit/>{'' if index else '<w:tblHeader/>'}</w:trPr>"
-        + "".join(f"<w:tc>{_format_paragraph(Text([Span(cell, '' if index else 'strong')]))}</w:tc>" for cell in row)
+        f"<w:tr><w:trPr>{keep}{'<w:tblHeader/>' if is_head else height}</w:trPr>"
+        + "".join(f"<w:tc>{shading * is_head}{_format_paragraph(cell, [])}</w:tc>" for cell in cells)
         + "</w:tr>"
-        for index, row in enumerate(grid.rows)
+        for is_head, cells in grid.iter_rows()
     )
-    properties = f'<w:tblPr><w:tblW w:w="5000" w:type="pct"/><w:tblBorders>{borders}</w:tblBorders></w:tblPr>'
+    properties = (
+        f'<w:tblPr><w:tblW w:w="{width}" w:type="dxa"/><w:tblBorders>{borders}</w:tblBorders>'
+        f'<w:tblLayout w:type="fixed"/><w:tblCellMar>{padding}</w:tblCellMar></w:tblPr>'
+    )
     # Word merges two tables that have no paragraph between them.
     return f"<w:tbl>{properties}<w:tblGrid>{columns}</w:tblGrid>{rows}</w:tbl><w:p/>"
 
 
-def _format_picture(picture: Picture, number: int) -> str:
-    size = f'cx="{flow.IMAGE_WIDTH_CM * EMU_PER_CM}" cy="{flow.IMAGE_HEIGHT_CM * EMU_PER_CM}"'
+def _add_picture(picture: Picture, pictures: list[Picture]) -> str:
+    pictures.append(picture)
+    number = len(pictures)
+    size = f'cx="{round(picture.width_cm * EMU_PER_CM)}" cy="{round(picture.height_cm * EMU_PER_CM)}"'
     identity = f'id="{number}" name="image{number}" descr="{escape(picture.description)}"'
     return (
-        f"<w:p><w:r><w:drawing><wp:inline><wp:extent {size}/><wp:docPr {identity}/><a:graphic>"
+        f'<w:r><w:drawing><wp:inline distL="0" distR="0"><wp:extent {size}/><wp:docPr {identity}/><a:graphic>'
         f'<a:graphicData uri="{SCHEMAS}/drawingml/2006/picture"><pic:pic>'
         f"<pic:nvPicPr><pic:cNvPr {identity}/><pic:cNvPicPr/></pic:nvPicPr>"
         f'<pic:blipFill><a:blip r:embed="image{number}"/><a:stretch><a:fillRect/></a:stretch></pic:blipFill>'
         f'<pic:spPr><a:xfrm><a:off x="0" y="0"/><a:ext {size}/></a:xfrm><a:prstGeom prst="rect"/></pic:spPr>'
-        "</pic:pic></a:graphicData></a:graphic></wp:inline></w:drawing></w:r></w:p>"
+        "</pic:pic></a:graphicData></a:graphic></wp:inline></w:drawing></w:r>"
     )
 
 
-def _format_styles() -> str:
-    defaults = f'<w:rFonts w:ascii="Arial" w:hAnsi="Arial"/><w:lang w:val="{get_language()}"/>'
+def _format_styles(language: str) -> str:
+    font = f'<w:rFonts w:ascii="{flow.FONT}" w:hAnsi="{flow.FONT}"/>'
+    defaults = f'{font}<w:lang w:val="{escape(language)}"/>'
     styles = [f"<w:docDefaults><w:rPrDefault><w:rPr>{defaults}</w:rPr></w:rPrDefault></w:docDefaults>"]
-    for name, (size, is_bold, indent) in flow.STYLES.items():
+    for name, style in flow.STYLES.items():
         outline = f'<w:outlineLvl w:val="{int(name[-1]) - 1}"/>' if name.startswith("Heading") else ""
         styles.append(
             f'<w:style w:type="paragraph" w:default="{int(name == "Normal")}" w:styleId="{name}">'
             f'<w:name w:val="{name.replace("Heading", "heading ")}"/>'
-            f"<w:qFormat/><w:pPr>{'<w:keepNext/>' * flow.keeps_with_next(name)}"
-            f'<w:spacing w:before="{280 * is_bold}" w:after="100"/>'
-            f'<w:ind w:left="{indent * 20}"/>{outline}</w:pPr>'
-            f'<w:rPr>{"<w:b/>" * is_bold}<w:sz w:val="{size * 2}"/></w:rPr></w:style>'
+            f"<w:qFormat/><w:pPr>{'<w:keepNext/>' * style.keeps_with_next}"
+            f'<w:spacing w:before="{280 * style.is_bold}" w:after="{style.space_after * 20}"/>'
+            f'<w:ind w:left="{style.indent * 20}"/><w:jc w:val="{style.align}"/>{outline}</w:pPr>'
+            f'<w:rPr>{font}{"<w:b/>" * style.is_bold}<w:color w:val="{style.colour}"/>'
+            f'<w:sz w:val="{style.size * 2}"/></w:rPr></w:style>'
         )
     return "".join(styles)
 
@@ -117,10 +157,12 @@ def _format_relations(relations: list[tuple[str, str, str]]) -> str:
 def _format_content_types() -> str:
     overrides = "".join(
         f'<Override PartName="/word/{part}.xml" ContentType="{CONTENT_TYPE.removesuffix("document")}{kind}+xml"/>'
-        for part, kind in (("document", "document.main"), ("styles", "styles"), ("header", "header"))
+        for part, kind in (("document", "document.main"), *((name, name) for name in RELATED_PARTS))
     )
     return (
         f'<Types xmlns="{SCHEMAS}/package/2006/content-types"><Default Extension="png" ContentType="image/png"/>'
+        '<Default Extension="jpeg" ContentType="image/jpeg"/>'
+        '<Default Extension="odttf" ContentType="application/vnd.openxmlformats-officedocument.obfuscatedFont"/>'
         '<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>'
         f"{overrides}</Types>"
     )

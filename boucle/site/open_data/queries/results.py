@@ -80,7 +80,7 @@ def _list_cells(territory: Territory, consultation: Consultation) -> tuple[Cell,
             title = str(section.title)
             if section.paragraphs and not section.files:
                 cells.append((title, "", "", "\n".join(map(str, section.paragraphs))))
-            for (_head, item), *others in section.table.labelled if section.table else ():
+            for (_head, item), *others in section.table.labelled_rows if section.table else ():
                 cells += [(title, str(item), str(measure), str(value)) for measure, value in others]
     return tuple(cells)
 

@@ -6,13 +6,14 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.foundation.core import formatting
+from boucle.foundation.documents.blocks import Table
 from boucle.together.consultations.budget import presentation, results
 from boucle.together.consultations.budget.results import BudgetResults
 from boucle.together.consultations.enums import BallotType
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import checklist, report, sections
-from boucle.together.consultations.results.report import Line, Report, Section, Table
+from boucle.together.consultations.results.report import Line, Report, Section
 from boucle.together.consultations.results.sections import describe_turnout
 
 

@@ -7,6 +7,7 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import formatting
+from boucle.foundation.documents.blocks import Table
 from boucle.together.consultations.consent import process, quorum
 from boucle.together.consultations.consent.process import ConsentResult, NumberedRemark, ProposalHistory
 from boucle.together.consultations.decisions import queries as decisions_queries
@@ -14,7 +15,7 @@ from boucle.together.consultations.enums import ConsentStep, ObjectionOutcome
 from boucle.together.consultations.models import Consultation, Objection, Remark
 from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import checklist, report, sections
-from boucle.together.consultations.results.report import Line, Report, Section, Table
+from boucle.together.consultations.results.report import Line, Report, Section
 from boucle.together.consultations.results.sections import describe_turnout
 from boucle.together.consultations.vote import results
 

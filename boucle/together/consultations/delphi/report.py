@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
+from boucle.foundation.documents.blocks import Table
 from boucle.together.consultations.coding import queries as coding_queries
 from boucle.together.consultations.coding import themes
 from boucle.together.consultations.delphi import labels, queries, verdicts
@@ -14,7 +15,7 @@ from boucle.together.consultations.delphi.verdicts import JudgedItem
 from boucle.together.consultations.enums import ItemType
 from boucle.together.consultations.models import Coding, Consultation, ShownFeedback
 from boucle.together.consultations.results import checklist, report, sections
-from boucle.together.consultations.results.report import Line, Report, Section, Table
+from boucle.together.consultations.results.report import Line, Report, Section
 from boucle.together.consultations.setup import rule_text
 
 

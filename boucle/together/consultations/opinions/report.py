@@ -8,13 +8,14 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.foundation.core import formatting
+from boucle.foundation.documents.blocks import Table
 from boucle.together.consultations.models import Consultation, Item
 from boucle.together.consultations.opinions import charts, group_names, labels, maps, stability_chart
 from boucle.together.consultations.opinions.charts import StatementChart
 from boucle.together.consultations.opinions.maps import OpinionMap
 from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import checklist, report, sections
-from boucle.together.consultations.results.report import Line, Report, Section, Table
+from boucle.together.consultations.results.report import Line, Report, Section
 
 
 @dataclass(frozen=True)

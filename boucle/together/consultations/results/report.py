@@ -1,39 +1,33 @@
-"""A consultation's report and method checklist, rendered as a page, PDF or JSON.
+"""A consultation's report and method checklist, rendered as a page, PDF or JSON."""
 
-Typst builds the PDF from this package's template and bundled fonts, without network access.
-"""
-
-from collections.abc import Iterable
-from dataclasses import asdict, dataclass
-from pathlib import Path
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import asdict, dataclass, replace
 from typing import Any
 
 from django.conf import settings
-from django.utils import translation
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.documents import engine as documents_engine
-from boucle.foundation.documents import exports as documents_exports
+from boucle.foundation.documents.blocks import (
+    Block,
+    Document,
+    Markdown,
+    Paragraph,
+    Part,
+    Prose,
+    Table,
+)
 from boucle.together.consultations.models import Consultation
 
-TEMPLATE = Path(__file__).parents[1] / "templates" / "consultations" / "report.typ"
+FIGURE = re.compile(r"[\W\d]{0,16}")
+TABLE_KEYS = ("caption", "head", "rows")
 
 
 class NotReadyError(Exception):
     """The results are still being computed."""
-
-
-@dataclass(frozen=True)
-class Table:
-    caption: str
-    head: tuple[str, ...]
-    rows: tuple[tuple[str, ...], ...]
-
-    @property
-    def labelled(self) -> list[list[tuple[str, str]]]:
-        return [list(zip(self.head, row, strict=True)) for row in self.rows]
 
 
 @dataclass(frozen=True)
@@ -90,23 +84,41 @@ def build_report(
     )
 
 
-def _get_pdf_labels() -> dict[str, str]:
-    return {
-        "language": (translation.get_language() or "fr")[:2],
-        "origin": settings.ORIGIN,
-        "checklist": _("Method checklist"),
-        "topic": _("Expected report sections"),
-        "said": _("What the data say"),
-        "unsaid": get_missing_label(),
-    }
-
-
 def get_missing_label() -> str:
     return _("Not in the data: to be completed by the facilitator.")
 
 
-def render_pdf(report: Report) -> bytes:
-    return documents_exports.render_pdf(TEMPLATE, {"report": asdict(report), "words": _get_pdf_labels()})
+def serialize_report(report: Report) -> dict[str, Any]:
+    """Return the published JSON, which says nothing of a table's layout."""
+    data = asdict(report)
+    for section in data["sections"]:
+        section["table"] = section["table"] and {key: section["table"][key] for key in TABLE_KEYS}
+    return data
+
+
+def build_document(report: Report) -> Document:
+    rows = [(line.topic, line.said or get_missing_label()) for line in report.checklist]
+    checklist = Table("", (_("Expected report sections"), _("What the data say")), rows, widths=(2, 3))
+    parts = [Part(section.title, blocks=list(_iter_blocks(section))) for section in report.sections]
+    parts.append(Part(_("Method checklist"), blocks=[Paragraph(report.checklist_source), checklist]))
+    return Document(
+        report.title, parts, place=report.place, state=report.method, header=f"{report.title} · {report.reference}"
+    )
+
+
+def _iter_blocks(section: Section) -> Iterator[Block]:
+    yield from map(Paragraph, section.paragraphs)
+    if table := section.table:
+        numbers = [at > 0 and all(FIGURE.fullmatch(row[at]) for row in table.rows) for at in range(len(table.head))]
+        yield replace(table, numbers=numbers, has_row_headers=False)
+    if section.command:
+        yield Paragraph(section.command, "code")
+    if section.files:
+        links = (
+            f"- {documents_engine.escape_markdown(each.name)} · <{settings.ORIGIN}{each.path}>"
+            for each in section.files
+        )
+        yield Prose(Markdown("\n".join(links)))
 
 
 def format_date(timestamp: Any) -> str:

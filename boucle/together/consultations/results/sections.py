@@ -7,12 +7,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from boucle.foundation.core import formatting
+from boucle.foundation.documents.blocks import Table
 from boucle.foundation.figures.engine import figure
 from boucle.together.consultations.decisions import queries as decisions_queries
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import report
-from boucle.together.consultations.results.report import File, Section, Table
+from boucle.together.consultations.results.report import File, Section
 from boucle.together.consultations.setup import rule_text
 
 

@@ -1,13 +1,13 @@
 """Results and report pages, dispatched by method."""
 
 from collections.abc import Callable
-from dataclasses import asdict
 
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_safe
 
-from boucle.foundation.core import downloads, page_cache
+from boucle.foundation.core import page_cache
+from boucle.foundation.documents.responses import send_document
 from boucle.together.consultations.budget.views import results
 from boucle.together.consultations.delphi import views as delphi_views
 from boucle.together.consultations.enums import Method
@@ -61,13 +61,12 @@ def report_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
 def download_report_pdf(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Download the report as PDF."""
     try:
-        content = report.render_pdf(
+        content = report.build_document(
             builders.build_method_report(access.get_published_or_404(request, reference, *Method))
         )
     except report.NotReadyError:
         return access.retry_later_response()
-    response = HttpResponse(content, content_type="application/pdf")
-    return downloads.as_file(response, f"{reference}-report.pdf", inline=True)
+    return send_document(content, f"{reference}-report")
 
 
 @require_safe
@@ -75,7 +74,9 @@ def download_report_json(request: HttpRequest, reference: str) -> HttpResponseBa
     """Download the report as JSON."""
     try:
         return access.json_response(
-            asdict(builders.build_method_report(access.get_published_or_404(request, reference, *Method)))
+            report.serialize_report(
+                builders.build_method_report(access.get_published_or_404(request, reference, *Method))
+            )
         )
     except report.NotReadyError:
         return access.retry_later_response()

@@ -5,10 +5,11 @@ from collections.abc import Iterator
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import formatting
+from boucle.foundation.documents.blocks import Table
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import checklist, report, sections
-from boucle.together.consultations.results.report import Line, Report, Section, Table
+from boucle.together.consultations.results.report import Line, Report, Section
 from boucle.together.consultations.results.sections import describe_turnout
 from boucle.together.consultations.vote import charts, results
 from boucle.together.consultations.vote.charts import VoteSummary

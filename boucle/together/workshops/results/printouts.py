@@ -1,32 +1,53 @@
 """Printable PDFs: a step's board on A3, paper ballots, and the facilitator's kit (agenda and blank cards)."""
 
-from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
+import re
+from pathlib import Path
+from typing import Any
 
+from django.utils.translation import get_language, ngettext
+from django.utils.translation import gettext as _
+
+from boucle.foundation.core import text as core_text
 from boucle.foundation.documents import engine as documents_engine
+from boucle.foundation.documents import exports
+from boucle.foundation.documents.blocks import (
+    Bullet,
+    Bullets,
+    Document,
+    Markdown,
+    Paragraph,
+    Prose,
+    Table,
+    group_parts,
+)
 from boucle.together.workshops.enums import StepType
-from boucle.together.workshops.results import document, report
+from boucle.together.workshops.results import report
 from boucle.together.workshops.results.result import Result, StepResult
 
+TEMPLATE_DIR = Path(__file__).parents[1] / "templates" / "workshops"
+LONG_WORD = re.compile(r"[^ \n]{24,}")
+BREAK_EVERY = 6  # characters of a long word
 
-def render_board_pdf(result: StepResult) -> bytes:
+
+def build_board(result: StepResult) -> Document:
     step = result.step
-    blocks = [report.Block("heading", _format_title(result), 2), report.Block("markdown", step.instruction)]
+    items: list[report.Item] = [Prose(Markdown(step.instruction))]
     if step.is_writing and len(result.inputs) == 1:
-        blocks.append(report.Block("quote", result.inputs[0].text))
+        items.append(Paragraph(result.inputs[0].text, "quote"))
     if step.is_writing and len(step.lanes) > 1 and len(result.rows) == 1:
         cells = result.rows[0].cells
-        rows = [[[entry.card.text for entry in cell.entries] for cell in cells]]
-        blocks.append(report.Block("columns", head=[cell.name for cell in cells], rows=rows))
-    else:
-        blocks += report.build_step(result, 3, set())
-    if step.way == StepType.SUMMARY:
-        blocks.append(
-            report.Block(
-                "list", items=[[one.table.name, *(card.text for card in one.key_cards)] for one in result.tables]
-            )
+        head, row = (
+            [cell.name for cell in cells],
+            ["\n\n".join(one.card.text for one in cell.entries) for cell in cells],
         )
-    return document.render_blocks(result.board.workshop.contribution.title, blocks, paper="a3")
+        items.append(Table("", head, [row], widths=[1] * len(head), has_row_headers=False, row_height_mm=150))
+    else:
+        items += report.build_step(result, 2, set())
+    if step.way == StepType.SUMMARY:
+        items.append(Bullets([Bullet(one.table.name, [card.text for card in one.key_cards]) for one in result.tables]))
+    return Document(
+        _format_title(result), group_parts(items), layout="board", header=result.board.workshop.contribution.title
+    )
 
 
 def render_ballots_pdf(result: StepResult, url: str) -> bytes:
@@ -38,18 +59,18 @@ def render_ballots_pdf(result: StepResult, url: str) -> bytes:
         "boxes": dots,
         "cards": [card.text for card in result.inputs],
     }
-    return document.render_template("ballots.typ", content, _build_qr_file(url))
+    return _render("ballots.typ", content, url)
 
 
 def render_kit_pdf(result: Result, url: str) -> bytes:
     workshop = result.board.workshop
-    times = iter(report.build_programme(result)[1].rows)
+    times = iter(report.build_programme(result).rows)
     steps = [
         {
             "title": _format_title(one),
             "time": f"{one.step.minutes} min"
             if one.step.table
-            else ", ".join(cell[0] for cell in next(times) if cell[0] not in ("", one.step.title)),
+            else ", ".join(cell for cell in next(times) if cell not in ("", one.step.title)),
             "instruction": documents_engine.to_plain_text(one.step.instruction),
             "help": documents_engine.to_plain_text(one.step.help),
         }
@@ -62,7 +83,7 @@ def render_kit_pdf(result: Result, url: str) -> bytes:
         "steps": steps,
         "words": {"join": _("Take part"), "card": _("One idea per card, readable at two metres.")},
     }
-    return document.render_template("kit.typ", content, _build_qr_file(url))
+    return _render("kit.typ", content, url)
 
 
 def _format_title(result: StepResult) -> str:
@@ -70,5 +91,21 @@ def _format_title(result: StepResult) -> str:
     return f"{step.table.name} – {step.title}" if step.table else step.title
 
 
-def _build_qr_file(url: str) -> dict[str, bytes]:
-    return {"code.svg": documents_engine.render_qr_svg(url).encode()}
+def _render(name: str, content: dict[str, Any], url: str) -> bytes:
+    content = {"language": (get_language() or "fr")[:2], **_allow_breaks(content)}
+    return exports.render_pdf(TEMPLATE_DIR / name, content, {"code.svg": documents_engine.render_qr_svg(url).encode()})
+
+
+def _allow_breaks(value: Any) -> Any:
+    """Insert zero-width spaces in long words such as URLs, which would otherwise run off the PDF page.
+
+    Also apply French spacing. `value` may be a string, or nested lists and dicts.
+    """
+    if isinstance(value, dict):
+        return {key: _allow_breaks(item) for key, item in value.items()}
+    if isinstance(value, list):
+        return [_allow_breaks(item) for item in value]
+    if not isinstance(value, str):
+        return value
+    spaced = core_text.apply_french_spacing(value)
+    return LONG_WORD.sub(lambda word: "\u200b".join(re.findall(f".{{1,{BREAK_EVERY}}}", word[0])), spaced)

@@ -1,7 +1,6 @@
-"""Lay out a workshop's result as a list of blocks, which the web page, the PDF and the ODT all render."""
+"""Lay out a workshop's result as a list of blocks, for its web page and its document."""
 
-from collections.abc import Iterator
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Sequence
 from datetime import datetime
 
 from django.utils import formats, timezone
@@ -9,41 +8,50 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.foundation.core import formatting
+from boucle.foundation.documents.blocks import (
+    Block,
+    Bullet,
+    Bullets,
+    Document,
+    Markdown,
+    Paragraph,
+    Part,
+    Prose,
+    Table,
+    group_parts,
+)
 from boucle.together.consultations.models import Quote
 from boucle.together.workshops.enums import StepType
-from boucle.together.workshops.models import Card, Photo
+from boucle.together.workshops.models import Card
+from boucle.together.workshops.results import images
 from boucle.together.workshops.results.result import Entry, ProjectSheet, Result, StepResult, TableResult
 from boucle.together.workshops.steps import programme
 
 MAX_COLUMNS = 4  # models side by side
 
-
-@dataclass(frozen=True)
-class Block:
-    """One block of a report. `kind` is heading, paragraph, markdown, quote, list, table, columns, plane or photo.
-
-    A plane is a chart on two axes. For a list, each entry of `items` is `[text, sub-item, sub-item…]`. For a table,
-    each cell of `rows` is a list of lines.
-    """
-
-    kind: str
-    text: str = ""
-    level: int = 0
-    items: list[list[str]] = field(default_factory=list)
-    head: list[str] = field(default_factory=list)
-    rows: list[list[list[str]]] = field(default_factory=list)
-    wide: list[int] = field(default_factory=list)  # indexes of the columns that hold text rather than figures
-    result: StepResult | None = None
-    photo: Photo | None = None
+Item = Part | Block  # a part is the heading of the blocks that follow it
 
 
-def build_report(result: Result) -> list[Block]:
+def build_document(result: Result, url: str) -> Document:
+    workshop = result.board.workshop
+    held_at = workshop.held_at or workshop.opened_at
+    return Document(
+        workshop.contribution.title,
+        group_parts([Prose(Markdown(workshop.contribution.text)), *build_report(result)]),
+        place=workshop.where,
+        state=formatting.format_date(held_at) if held_at else "",
+        header=workshop.contribution.title,
+        address=url if workshop.has_public_report else "",
+    )
+
+
+def build_report(result: Result) -> list[Item]:
     """Lay out the projects and plan changes, the programme, then each step."""
-    blocks = [Block("paragraph", _format_attendance(result))]
+    blocks: list[Item] = [Paragraph(_format_attendance(result))]
     if result.projects:
-        blocks.append(Block("heading", _("Project sheets"), 2))
+        blocks.append(Part(_("Project sheets")))
         blocks += [block for sheet in result.projects for block in _build_project(sheet)]
-    blocks += [*_build_plan_changes(result), *build_programme(result)]
+    blocks += [*_build_plan_changes(result), Part(_("Programme")), build_programme(result)]
     ranked = {tally.card.pk for vote in result.votes for tally in vote.count.tallies}
     grouped = {
         card.pk
@@ -55,9 +63,9 @@ def build_report(result: Result) -> list[Block]:
     merged = {grid.step.pk for one in result.steps for grid in one.grids}
     for one in result.steps:
         if one.grids and one.entries:
-            blocks += [Block("heading", _("Comparison of the models"), 2), *_build_cards(one, set())]
+            blocks += [Part(_("Comparison of the models")), *_build_cards(one, set())]
         if one.step.table is None:
-            blocks += _build_section(one, 2, ranked, grouped)
+            blocks += _build_section(one, 1, ranked, grouped)
         if one.step.way == StepType.BREAKOUT:
             for table in one.tables:
                 blocks += _build_table_heading(table)
@@ -66,11 +74,11 @@ def build_report(result: Result) -> list[Block]:
                     for other in result.steps
                     if other.step.table_id == table.table.pk and other.step.pk not in merged
                 ]
-                blocks += [block for other in table_steps for block in _build_section(other, 3, ranked, grouped)]
+                blocks += [block for other in table_steps for block in _build_section(other, 2, ranked, grouped)]
     return blocks
 
 
-def build_step(result: StepResult, level: int, skipped: set[int]) -> list[Block]:
+def build_step(result: StepResult, level: int, skipped: set[int]) -> list[Item]:
     """Lay out one step, with headings at `level`. Cards whose ids are in `skipped` are left out of plain lists."""
     step_type = result.step.way
     if result.step.is_vote:
@@ -85,20 +93,28 @@ def build_step(result: StepResult, level: int, skipped: set[int]) -> list[Block]
             *(_build_cards(result, set()) if result.grids else ()),
         ]
     if step_type == StepType.ROLES:
-        return [Block("list", items=[[role, *players] for role, players in result.roles if players])]
-    events = [Block("quote", event) for event in result.step.revealed_events]
-    return events + list(_build_cards(result, skipped))
+        return [Bullets([Bullet(role, players) for role, players in result.roles if players])]
+    events = [Paragraph(event, "quote") for event in result.step.revealed_events]
+    return [*events, *_build_cards(result, skipped)]
 
 
-def build_programme(result: Result) -> list[Block]:
+def build_programme(result: Result) -> Table:
     rows = [
         [[_format_start(slot.starts_at, slot.is_new_day)], [slot.step.title], [f"{slot.step.minutes} min"]]
         for slot in programme.list_slots(result.board)
     ]
     head = [_("Start time"), _("Step of the programme"), _("Planned duration")]
     first = 0 if any(row[0][0] for row in rows) else 1
-    table = Block("table", head=head[first:], rows=[row[first:] for row in rows], wide=[1 - first])
-    return [Block("heading", _("Programme"), 2), table]
+    return _build_table(head=head[first:], rows=[row[first:] for row in rows], wide=[1 - first])
+
+
+def _build_table(*, rows: list[list[list[str]]], wide: list[int], head: Sequence[str] = ()) -> Table:
+    """Build a table whose cells are lists of paragraphs. The columns in `wide` hold sentences."""
+    head = head or ("", "")
+    cells = [["\n\n".join(map(str, cell)) for cell in row] for row in rows]
+    longest = [max(len(row[at]) for row in (head, *cells)) for at in range(len(head))]
+    widths = [max(30, 60 // len(wide)) if at in wide else min(length + 5, 24) for at, length in enumerate(longest)]
+    return Table("", head, cells, widths=widths, has_row_headers=0 not in wide)
 
 
 def _format_start(starts_at: datetime | None, with_day: bool) -> str:
@@ -112,18 +128,18 @@ def _format_attendance(result: Result) -> str:
     ) % {"number": people}
 
 
-def _build_section(result: StepResult, level: int, ranked: set[int], grouped: set[int]) -> list[Block]:
+def _build_section(result: StepResult, level: int, ranked: set[int], grouped: set[int]) -> list[Item]:
     step = result.step
     is_elsewhere = step.way in (StepType.PROJECT, StepType.BREAKOUT, StepType.SUMMARY)
     is_unused = (
         step.began_at is None and not result.board.list_created(step) and not (step.is_vote and result.count.paper)
     )
     blocks = [] if is_elsewhere or is_unused else build_step(result, level + 1, ranked | grouped)
-    blocks += [Block("photo", photo.description, photo=photo) for photo in result.photos]
-    return [Block("heading", step.title, level), *blocks] if blocks else []
+    blocks += [images.build_photo(result, photo) for photo in result.photos]
+    return [Part(step.title, depth=level), *blocks] if blocks else []
 
 
-def _build_project(sheet: ProjectSheet) -> Iterator[Block]:
+def _build_project(sheet: ProjectSheet) -> Iterator[Item]:
     table = sheet.card.step.table
     facts = [
         (_("Working table"), table.name if table else ""),
@@ -137,11 +153,11 @@ def _build_project(sheet: ProjectSheet) -> Iterator[Block]:
     if lineage:
         origins = [f"{line[0].step.title} → {' / '.join(card.text for card in line)}" for line in lineage]
         rows.append([[_("Origin of the project")], origins])
-    yield Block("heading", sheet.card.text, 3)
-    yield Block("table", rows=rows, wide=[1])
+    yield Part(sheet.card.text, depth=2)
+    yield _build_table(rows=rows, wide=[1])
 
 
-def _build_plan_changes(result: Result) -> Iterator[Block]:
+def _build_plan_changes(result: Result) -> Iterator[Item]:
     rows = [
         [
             [change.card.text],
@@ -151,11 +167,11 @@ def _build_plan_changes(result: Result) -> Iterator[Block]:
         for change in result.plan_changes
     ]
     if rows:
-        yield Block("heading", _("Changes proposed to the plan"), 2)
-        yield Block("table", head=[_("Card"), _("Plan section"), _("Follow-up given")], rows=rows, wide=[0, 1, 2])
+        yield Part(_("Changes proposed to the plan"))
+        yield _build_table(head=[_("Card"), _("Plan section"), _("Follow-up given")], rows=rows, wide=[0, 1, 2])
 
 
-def _build_table_heading(result: TableResult) -> Iterator[Block]:
+def _build_table_heading(result: TableResult) -> Iterator[Item]:
     table = result.table
     topic = table.topic.text if table.topic and not table.topic.is_aside else ""
     seated = len(result.board.seats[table.pk])
@@ -164,22 +180,22 @@ def _build_table_heading(result: TableResult) -> Iterator[Block]:
         _("Led by %(name)s") % {"name": table.host} if table.host else "",
         _("Rapporteur: %(name)s") % {"name": table.rapporteur} if table.rapporteur else "",
     ]
-    yield Block("heading", " – ".join(filter(None, [table.name, topic])), 2)
-    yield Block("paragraph", " · ".join(filter(None, facts)))
+    yield Part(" – ".join(filter(None, [table.name, topic])))
+    yield Paragraph(" · ".join(filter(None, facts)))
     if table.summary:
-        yield Block("markdown", table.summary)
+        yield Prose(Markdown(table.summary))
 
 
-def _build_model_sheets(result: StepResult, level: int) -> Iterator[Block]:
+def _build_model_sheets(result: StepResult, level: int) -> Iterator[Item]:
     for sheet in result.sheets:
-        yield Block("heading", sheet.card.text, level)
+        yield Part(sheet.card.text, depth=level)
         for criterion, text in sheet.texts:
-            yield Block("markdown", f"**{criterion}**\n{text}" if criterion else text)
-        yield from (Block("quote", _format_quote(quote)) for quote in sheet.quotes)
-        yield from (Block("photo", photo.description, photo=photo) for photo in sheet.photos)
+            yield Prose(Markdown(f"**{criterion}**\n{text}" if criterion else text))
+        yield from (Paragraph(_format_quote(quote), "quote") for quote in sheet.quotes)
+        yield from (images.build_photo(result, photo) for photo in sheet.photos)
 
 
-def _build_cards(result: StepResult, skipped: set[int]) -> Iterator[Block]:
+def _build_cards(result: StepResult, skipped: set[int]) -> Iterator[Item]:
     cells = result.rows[0].cells
     if not result.entries:
         return
@@ -188,13 +204,11 @@ def _build_cards(result: StepResult, skipped: set[int]) -> Iterator[Block]:
             part = slice(start, start + MAX_COLUMNS)
             rows = [[[row.name], *(_list_lines(cell.entries) for cell in row.cells[part])] for row in result.rows]
             head = [_("Criterion"), *(cell.name for cell in cells[part])]
-            yield Block("table", head=head, rows=rows, wide=list(range(1, len(head))))
+            yield _build_table(head=head, rows=rows, wide=list(range(1, len(head))))
     elif len(cells) > 1:
-        yield Block(
-            "table", rows=[[[cell.name], _list_lines(cell.entries)] for cell in cells if cell.entries], wide=[1]
-        )
+        yield _build_table(rows=[[[cell.name], _list_lines(cell.entries)] for cell in cells if cell.entries], wide=[1])
     elif items := [item for entry in result.entries if (item := _build_item(result, entry, skipped))]:
-        yield Block("list", items=items)
+        yield Bullets([Bullet(text, children) for text, *children in items])
 
 
 def _build_item(result: StepResult, entry: Entry, skipped: set[int]) -> list[str]:
@@ -220,7 +234,7 @@ def _format_quote(quote: Quote) -> str:
     return _("“%(text)s” (%(source)s)") % {"text": quote.text, "source": quote.answer.item.consultation}
 
 
-def _build_vote(result: StepResult) -> Iterator[Block]:
+def _build_vote(result: StepResult) -> Iterator[Item]:
     count, step = result.count, result.step
     voters = ngettext("%(number)d online voter", "%(number)d online voters", count.voters)
     if step.way in (StepType.CONSENT, StepType.PLANE):  # for these steps, paper ballots are entered one by one
@@ -232,19 +246,19 @@ def _build_vote(result: StepResult) -> Iterator[Block]:
         facts.append(_("votes on paper or by show of hands: %(number)d") % {"number": count.paper})
     if step.closed_at is None:
         facts.append(_("provisional result"))
-    yield Block("paragraph", " · ".join(facts))
+    yield Paragraph(" · ".join(facts))
     if step.way == StepType.DOTS:
         rows = [
             [[str(one.rank or "–")], [_format_card(one.card)], [str(one.dots)], [one.outcome]] for one in count.ranked
         ]
-        yield Block("table", head=[_("Rank"), _("Card"), _("Dots"), _("Result")], rows=rows, wide=[1])
+        yield _build_table(head=[_("Rank"), _("Card"), _("Dots"), _("Result")], rows=rows, wide=[1])
     elif step.way == StepType.CONSENT:
         yield _build_consent_table(result)
     else:
-        yield from (Block("plane", result=result), _build_plane_table(result))
+        yield from (images.build_plane(result), _build_plane_table(result))
 
 
-def _build_consent_table(result: StepResult) -> Block:
+def _build_consent_table(result: StepResult) -> Table:
     rows = [
         [
             [
@@ -256,12 +270,10 @@ def _build_consent_table(result: StepResult) -> Block:
         ]
         for one in result.count.tallies
     ]
-    return Block(
-        "table", head=[_("Card"), _("Yes"), _("No objection"), _("Objection"), _("Result")], rows=rows, wide=[0]
-    )
+    return _build_table(head=[_("Card"), _("Yes"), _("No objection"), _("Objection"), _("Result")], rows=rows, wide=[0])
 
 
-def _build_plane_table(result: StepResult) -> Block:
+def _build_plane_table(result: StepResult) -> Table:
     axes = result.step.settings
     rows = [
         [
@@ -277,4 +289,4 @@ def _build_plane_table(result: StepResult) -> Block:
         f"{axes['bottom']} → {axes['top']}",
         _("People"),
     ]
-    return Block("table", head=head, rows=rows, wide=[0, 1, 2])
+    return _build_table(head=head, rows=rows, wide=[0, 1, 2])

@@ -11,6 +11,7 @@ from django.views.decorators.http import require_safe
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import csv_writer, downloads, page_cache
 from boucle.foundation.core.shortcuts import build_shared_url
+from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
@@ -18,7 +19,7 @@ from boucle.foundation.situations.views import layout
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import Stage, StepType
 from boucle.together.workshops.models import Photo, Workshop
-from boucle.together.workshops.results import document, exports, printouts, queries, report
+from boucle.together.workshops.results import exports, printouts, queries, report
 from boucle.together.workshops.results.result import Result, StepResult
 from boucle.together.workshops.steps import programme
 from boucle.together.workshops.steps.access import get_facilitated_or_404
@@ -140,7 +141,7 @@ def download_json(request: HttpRequest, reference: str) -> HttpResponse:
 def download_board(request: HttpRequest, reference: str, number: int) -> HttpResponse:
     """Download a step's board as PDF."""
     result = _get_step_result_or_404(_load_visible_result(request, reference), number)
-    return _attachment_response(printouts.render_board_pdf(result), "application/pdf", f"board-{number}.pdf")
+    return page_cache.mark_private(send_document(printouts.build_board(result), f"board-{number}", is_attachment=True))
 
 
 @require_safe
@@ -156,13 +157,11 @@ def download_ballots(request: HttpRequest, reference: str, number: int) -> HttpR
 
 @require_safe
 def download_report(request: HttpRequest, reference: str, form: str) -> HttpResponse:
-    """Download a workshop's report as PDF or ODT."""
+    """Download a workshop's report as PDF, docx or ODT."""
     result = _load_visible_result(request, reference)
     url = build_shared_url(request, reverse("workshops:workshop", args=[reference]))
-    if form == "pdf":
-        return _attachment_response(document.render_pdf(result, url), "application/pdf", "report.pdf")
-    return _attachment_response(
-        document.render_odt(result, url), "application/vnd.oasis.opendocument.text", "report.odt"
+    return page_cache.mark_private(
+        send_document(report.build_document(result, url), "report", form, is_attachment=True)
     )
 
 

@@ -1,14 +1,11 @@
 """Views and PDFs of debrief formats: roles, agenda and questions."""
 
-from collections.abc import Sequence
-from pathlib import Path
-from typing import Any
+from collections.abc import Iterator, Sequence
 from urllib.parse import urlencode
 
 from django.conf import settings
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import Http404, HttpRequest, HttpResponseBase
 from django.urls import reverse
-from django.utils import translation
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 from django.views.decorators.http import require_safe
@@ -16,50 +13,87 @@ from django.views.decorators.http import require_safe
 from boucle.after.lessons import catalogue, rules
 from boucle.after.lessons.queries import facts, lookups
 from boucle.after.lessons.views import base
-from boucle.foundation.core import clock, downloads, formatting, page_cache
-from boucle.foundation.core.text import apply_french_spacing
-from boucle.foundation.documents import engine as documents_engine
-from boucle.foundation.documents import exports as documents_exports
+from boucle.foundation.core import formatting, page_cache
+from boucle.foundation.documents.blocks import (
+    Bullet,
+    Bullets,
+    Document,
+    Lines,
+    Paragraph,
+    Part,
+    Table,
+)
+from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle.registry import Fact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
-TYPST_TEMPLATE = Path(__file__).parents[2] / "templates" / "lessons" / "paper" / "format.typ"
 EMPTY_ROWS = 6
+HANDWRITING_FACTOR = 1.3  # handwriting needs more lines than text on a screen
 
 
-def build_typst_data(
+def build_worksheet(
     meeting_format: catalogue.MeetingFormat, place: Territory, event: Situation | None, facts: Sequence[Fact], url: str
-) -> dict[str, Any]:
-    content = {
-        "title": str(meeting_format.title),
-        "purpose": str(meeting_format.purpose),
-        "place": place.name,
-        "event": event.name if event else "",
-        "is_exercise": event is not None and event.nature not in PUBLIC_NATURES,
-        "marks": [format_duration(meeting_format.minutes), str(meeting_format.people), str(meeting_format.needs)],
-        "roles": [[str(role.who), str(role.does)] for role in meeting_format.roles],
-        "course": [
-            [_format_elapsed(at), format_duration(step.minutes), str(step.what), str(step.who)]
-            for at, step in meeting_format.agenda
-        ],
-        "steps": [_serialize_step(number, step) for number, step in enumerate(meeting_format.steps, 1) if step.lines],
-        "facts": [[str(fact.what), _format_fact(fact)] for fact in facts],
-        "meter": [str(label) for _name, label in catalogue.VALIDITY_QUESTIONS],
-    }
-    verbatim = {"address": url, "qr": documents_engine.render_qr_svg(url), "rows": EMPTY_ROWS}
-    return {**_add_french_spaces(content), **verbatim, "words": _add_french_spaces(_get_static_labels())}
+) -> Document:
+    return Document(
+        str(meeting_format.title),
+        [*_iter_preparation(meeting_format, facts), *_iter_questions(meeting_format)],
+        place=place.name,
+        state=event.name if event else "",
+        lede=str(meeting_format.purpose),
+        header=f"{meeting_format.title} · {place.name}",
+        audience=_("Exercise") if event is not None and event.nature not in PUBLIC_NATURES else "",
+        address=url,
+        qr_label=_("This worksheet’s page, for entering the review afterwards:"),
+    )
 
 
-def _serialize_step(number: int, step: catalogue.Step) -> dict[str, Any]:
-    return {
-        "title": f"{number}. {step.what}",
-        "marks": [format_duration(step.minutes), str(step.who)],
-        "questions": [str(question) for question in step.questions],
-        "lines": step.lines,
-    }
+def _iter_preparation(meeting_format: catalogue.MeetingFormat, facts: Sequence[Fact]) -> Iterator[Part]:
+    blanks = [
+        (_("Event"), _("Date and times")),
+        (pgettext("debrief", "Place"), _("Facilitation")),
+        (_("Note-taker"), _("Number of participants")),
+    ]
+    marks = f"{format_duration(meeting_format.minutes)} · {meeting_format.people} · {meeting_format.needs}"
+    yield Part(
+        "", marks=marks, blocks=[Table("", ("", ""), blanks, widths=(1, 1), has_row_headers=False, row_height_mm=9)]
+    )
+    roles = [(str(role.who), str(role.does)) for role in meeting_format.roles]
+    yield Part(_("Who does what"), blocks=[Table("", ("", ""), roles, widths=(1, 2))])
+    head = (pgettext("debrief", "From"), pgettext("duration", "Time"), _("What"), _("Who"))
+    agenda = [
+        (_format_elapsed(at), format_duration(step.minutes), str(step.what), str(step.who))
+        for at, step in meeting_format.agenda
+    ]
+    yield Part(_("Agenda"), blocks=[Table("", head, agenda, widths=(1, 1, 5, 3))])
+    if rows := [(str(fact.what), _format_fact(fact)) for fact in facts]:
+        yield Part(_("The event in figures"), blocks=[Table("", ("", ""), rows, (False, True), has_row_headers=False)])
+
+
+def _iter_questions(meeting_format: catalogue.MeetingFormat) -> Iterator[Part]:
+    steps = [(number, step) for number, step in enumerate(meeting_format.steps, 1) if step.lines]
+    for index, (number, step) in enumerate(steps):
+        yield Part(
+            f"{number}. {step.what}",
+            marks=f"{format_duration(step.minutes)} · {step.who}",
+            blocks=[
+                Bullets([Bullet(str(each)) for each in step.questions]),
+                Lines(round(step.lines * HANDWRITING_FACTOR)),
+            ],
+            begins_page=not index,
+            is_unbroken=True,
+        )
+    head = (_("Lessons identified"), _("Recommendation"), _("Who"), _("Deadline"))
+    outcomes = Table("", head, [[""] * len(head)] * EMPTY_ROWS, widths=(5, 5, 3, 2), row_height_mm=15)
+    yield Part(_("Session outcomes"), blocks=[outcomes], is_unbroken=True)
+    criteria = [[str(label)] for _name, label in catalogue.VALIDITY_QUESTIONS]
+    source = Paragraph(_("Based on the World Health Organization’s guidance for after action reviews (2019)."), "note")
+    yield Part(
+        _("Reliability: tick the criteria met."),
+        blocks=[Table("", [""], criteria, is_ticked=True, has_row_headers=False), source],
+    )
 
 
 def _format_elapsed(minutes: int) -> str:
@@ -75,39 +109,6 @@ def _format_fact(fact: Fact) -> str:
         return "–"
     number = formatting.format_number(fact.figure)
     return f"{number} {fact.unit}".strip()
-
-
-def _add_french_spaces(value: Any) -> Any:
-    if isinstance(value, str):
-        return apply_french_spacing(value)
-    if isinstance(value, dict):
-        return {name: _add_french_spaces(each) for name, each in value.items()}
-    return [_add_french_spaces(each) for each in value] if isinstance(value, list) else value
-
-
-def _get_static_labels() -> dict[str, Any]:
-    return {
-        "language": (translation.get_language() or "fr")[:2],
-        "printed": _("Generated on %(day)s") % {"day": formatting.format_date(clock.now())},
-        "scan": _("This worksheet’s page, for entering the review afterwards:"),
-        "exercise": _("Exercise"),
-        "known": [
-            _("Event"),
-            _("Date and times"),
-            pgettext("debrief", "Place"),
-            _("Facilitation"),
-            _("Note-taker"),
-            _("Number of participants"),
-        ],
-        "roles": _("Who does what"),
-        "course": _("Agenda"),
-        "course_head": [pgettext("debrief", "From"), pgettext("duration", "Time"), _("What"), _("Who")],
-        "facts": _("The event in figures"),
-        "leaves": _("Session outcomes"),
-        "leaves_head": [_("Lessons identified"), _("Recommendation"), _("Who"), _("Deadline")],
-        "meter": _("Reliability: tick the criteria met."),
-        "source": _("Based on the World Health Organization’s guidance for after action reviews (2019)."),
-    }
 
 
 @require_safe
@@ -143,13 +144,8 @@ def download_format(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     place, meeting_format = _get_format_or_404(request, slug, name)
     event = _get_requested_event(request, _list_readable_events(request, place))
     url = settings.ORIGIN + reverse("lessons:format", args=[slug, name]) + _build_event_query_string(event)
-    body = documents_exports.render_pdf(
-        TYPST_TEMPLATE, build_typst_data(meeting_format, place, event, facts.get_event_facts(event), url)
-    )
-    response = HttpResponse(body, content_type="application/pdf")
-    return page_cache.mark_public_if_anonymous(
-        request, downloads.as_file(response, f"{slug}-{name}.pdf", inline=True), place
-    )
+    worksheet = build_worksheet(meeting_format, place, event, facts.get_event_facts(event), url)
+    return page_cache.mark_public_if_anonymous(request, send_document(worksheet, f"{slug}-{name}"), place)
 
 
 def _get_format_or_404(request: HttpRequest, slug: str, name: str) -> tuple[Territory, catalogue.MeetingFormat]:

@@ -24,8 +24,8 @@
 )
 #text(weight: "bold", words.danger)
 #blank(words.need, 10mm)
-#grid(columns: (1fr, 1fr), row-gutter: 2mm, ..content.themes.map(theme => [☐ #theme]))
-#block(above: 4mm)[#text(weight: "bold", words.involves) \ #content.sensitivities.map(each => [☐ #each]).join(linebreak())]
+#grid(columns: (1fr, 1fr), row-gutter: 2mm, ..content.themes.map(theme => [#square #theme]))
+#block(above: 4mm)[#text(weight: "bold", words.involves) \ #content.sensitivities.map(each => [#square #each]).join(linebreak())]
 #blank(words.when, 6mm)
 #grid(columns: (1fr, 1fr), gutter: 5mm, blank(words.name, 5mm), blank(words.phone, 5mm))
 #blank(words.street, 5mm)

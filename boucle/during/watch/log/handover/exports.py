@@ -1,11 +1,8 @@
-"""Render the handover as a PDF of at most two pages."""
+"""The handover as a document of at most two pages."""
 
 from collections.abc import Sequence
-from pathlib import Path
-from typing import Any
 
 from django.utils.text import Truncator
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.log.handover import queries
@@ -14,30 +11,38 @@ from boucle.during.watch.models import LogEntry, Room
 from boucle.during.watch.open_items import ranking
 from boucle.during.watch.queries import is_exercise
 from boucle.foundation.core import formatting
-from boucle.foundation.documents import exports
+from boucle.foundation.documents.blocks import (
+    Boxes,
+    Bullet,
+    Bullets,
+    Document,
+    Paragraph,
+    Part,
+    Table,
+)
 
-TEMPLATE = Path(__file__).parents[2] / "templates" / "watch" / "handover" / "handover.typ"
 MAX_LINES, MAX_TITLE_LENGTH, MAX_DETAIL_LENGTH = 30, 200, 400
 
 
-def render_handover_pdf(room: Room, handover: queries.Handover, briefing: Briefing) -> bytes:
-    situation = room.situation
-    content = {
-        "language": (get_language() or "fr")[:2],
-        "title": f"{_('Handover')} · {situation.name}",
-        "subtitle": f"{situation.territory.name} · {formatting.format_compact_datetime(handover.now)}",
-        "trial": _("THIS IS AN EXERCISE. None of it is real.") if is_exercise(room) else "",
-        "people": [(each.label, each.value) for each in briefing.people],
-        "summary": _("Open: %(open)s.") % {"open": handover.summary},
-        "sections": [each for each in _list_sections(room, handover, briefing) if each["total"]],
-        "more": _("Not printed, see the site:"),
-        "signatures": [_("Handed over by"), _("Taken over by")],
-        "privacy": _("Confidential. For the crisis team only."),
-    }
-    return exports.render_pdf(TEMPLATE, content)
+def build_document(room: Room, handover: queries.Handover, briefing: Briefing) -> Document:
+    people = [Boxes([[(each.value, each.label) for each in briefing.people]])] if briefing.people else []
+    signatures = Table("", (_("Handed over by"), _("Taken over by")), [("", "")], widths=(1, 1), row_height_mm=12)
+    return Document(
+        f"{_('Handover')} · {room.situation.name}",
+        [
+            Part("", blocks=[*people, Paragraph(_("Open: %(open)s.") % {"open": handover.summary})]),
+            *(part for part in _list_sections(room, handover, briefing) if part.blocks),
+            Part("", blocks=[signatures], is_unbroken=True),
+        ],
+        layout="brief",
+        place=room.situation.territory.name,
+        state=formatting.format_compact_datetime(handover.now),
+        header=_("Confidential. For the crisis team only."),
+        audience=_("THIS IS AN EXERCISE. None of it is real.") if is_exercise(room) else "",
+    )
 
 
-def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing) -> list[dict[str, Any]]:
+def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing) -> list[Part]:
     rows = ranking.rank_items(handover.groups)
     urgent_count = sum(group.urgent_count for group in handover.groups)
     other_count = sum(group.count for group in handover.groups) - urgent_count
@@ -60,12 +65,12 @@ def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing) -
     ]
 
 
-def _build_section(title: str, lines: Sequence[Line], total: int = 0, *, weight: int = 1) -> dict[str, Any]:
-    """Build a section. When the pages are full, each section keeps a number of lines in proportion to its `weight`."""
+def _build_section(title: str, lines: Sequence[Line], total: int = 0, *, weight: int = 1) -> Part:
     shown = [
-        (_shorten(each.title, MAX_TITLE_LENGTH), _shorten(each.detail, MAX_DETAIL_LENGTH)) for each in lines[:MAX_LINES]
+        Bullet(_shorten(each.title, MAX_TITLE_LENGTH), note=_shorten(each.detail, MAX_DETAIL_LENGTH))
+        for each in lines[:MAX_LINES]
     ]
-    return {"title": title, "lines": shown, "total": max(total, len(lines)), "weight": weight}
+    return Part(title, blocks=[Bullets(shown, max(total, len(lines)), weight)] if total or lines else [])
 
 
 def _shorten(text: str, length: int) -> str:

@@ -1,6 +1,6 @@
 """The shift handover page."""
 
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
@@ -8,6 +8,7 @@ from django.views.decorators.http import require_http_methods
 from boucle.during.watch.log.handover import actions, briefing, exports, queries
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core.params import get_post_int
+from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle.views import form_actions
 
 
@@ -23,7 +24,7 @@ def handover_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     handover = queries.load_handover(ctx.room, limit=exports.MAX_LINES) if is_pdf else queries.load_handover(ctx.room)
     state = briefing.load_briefing(ctx.room, handover)
     if is_pdf:
-        return HttpResponse(exports.render_handover_pdf(ctx.room, handover, state), content_type="application/pdf")
+        return send_document(exports.build_document(ctx.room, handover, state), "handover")
     context = {"handover": handover, "briefing": state, "places": queries.list_role_seats(ctx.room)}
     return render_room(request, ctx, "watch/handover/handover.html", context)
 

@@ -26,6 +26,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import page_cache, text
 from boucle.foundation.core.params import get_post_int
+from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.queries import match_within
@@ -73,7 +74,7 @@ def _serve_register(
     request: HttpRequest, shelter: Shelter, user: User | None, render_page: Renderer
 ) -> HttpResponseBase:
     if "paper" in request.GET:
-        return HttpResponse(exports.render_register_pdf(shelter), content_type="application/pdf")
+        return send_document(exports.build_register(shelter), "register")
     post, country = request.POST, shelter.territory.country
     stays = shelter.households.filter(is_superseded=False).exclude(name="")
     household = stays.filter(pk=get_post_int(request, "household")).first()

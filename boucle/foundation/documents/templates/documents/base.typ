@@ -33,13 +33,7 @@
   [#note #h(1fr) #counter(page).display("1 / 1", both: true)]
 }
 
-// The header of every page except the first.
-#let page-header(note) = context if counter(page).get().first() > 1 {
-  set text(size: 8.5pt, fill: grey)
-  note
-  v(-0.6em)
-  line(length: 100%, stroke: hair)
-}
+#let picture(item) = image(item.file, width: item.cm * 1cm, alt: item.description)
 
 // Render Markdown that was parsed into a tree of nodes.
 #let inline(nodes) = nodes.map(node => {
@@ -50,6 +44,7 @@
   else if node.kind == "em" { emph(inside()) }
   else if node.kind == "struck" { strike(inside()) }
   else if node.kind == "link" { link(node.href, underline(inside())) }
+  else if node.kind == "photo" { box(picture(node)) }
   else if node.kind == "break" { linebreak() }
   else { inside() }
 }).join()

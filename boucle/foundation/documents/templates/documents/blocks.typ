@@ -9,7 +9,23 @@
     #block(sticky: true, strong(label(words.staff_text)))
     #markdown(item.text)
   ]
+} else if content.paper.layout == "booklet" {
+  markdown(item.text, custom: (heading: node => heading(level: calc.max(2, node.level - 1), outlined: false, inline(node.children))))
 } else { markdown(item.text) }
+
+#let paragraph(item, words) = {
+  if item.style == "quote" { block(inset: (left: 1em, y: 2pt), stroke: (left: 2pt + brand), emph(item.text)) }
+  else if item.style == "code" { block(width: 100%, inset: 6pt, radius: 3pt, fill: tint, raw(item.text)) }
+  else if item.style == "note" { par(label(item.text)) }
+  else { par(item.text) }
+}
+
+#let bullets(item, words) = {
+  list(..item.items.map(each => [#each.text #text(size: 0.9em, fill: grey, each.note)#if each.children != () { list(..each.children) }]))
+  if item.total > item.items.len() { par(strong[#words.more #(item.total - item.items.len())]) }
+}
+
+#let photo(item, words) = figure(picture(item), caption: label(item.description), numbering: none)
 
 // Tables. Text columns share the width by length; number columns fit their content and header.
 #let characters(value) = value.clusters().len()
@@ -37,7 +53,8 @@
 }
 #let grid(item, words) = {
   if item.caption != "" { block(above: 1.4em, below: 0.6em, sticky: true, strong(item.caption)) }
-  let is-blank = item.rows.all(row => row.all(value => value.trim() == ""))
+  let has-head = item.head.any(name => name != "")
+  let is-blank = item.row_height_mm > 0 or item.rows.all(row => row.all(value => value.trim() == ""))
   let ticked = item.is_ticked
   let columns = range(item.head.len()).map(at => if item.widths != () { item.widths.at(at) * 1fr } else { width(item, at) })
   set text(size: if ticked { 1em } else { 0.9em }, hyphenate: false)
@@ -47,11 +64,12 @@
     columns: if ticked { (1.6em,) + columns } else { columns },
     align: (x, y) => if item.numbers.at(x - int(ticked), default: false) and x >= int(ticked) { right } else { left },
     stroke: (x, y) => (bottom: hair, left: if x > 0 and is-blank { hair }),
-    fill: (x, y) => if y == 0 { tint },
+    fill: (x, y) => if y == 0 and has-head { tint },
     inset: (x: 4pt, y: 5pt),
-    table.header(..(if ticked { ([],) } else { () }), ..item.head.map(name => text(weight: "bold", size: 0.9em, hyphenate: false, name))),
+    ..if has-head { (table.header(..(if ticked { ([],) } else { () }), ..item.head.map(name => text(weight: "bold", size: 0.9em, hyphenate: false, name))),) },
     ..item.rows.map(row => {
-      let cells = row.enumerate().map(((at, value)) => if at == 0 { named(value) } else { cell(value) })
+      let cells = row.enumerate().map(((at, value)) => if at == 0 and item.has_row_headers { named(value) } else { cell(value) })
+      if item.row_height_mm > 0 { cells.at(0) = std.grid(columns: (0pt, 1fr), block(height: item.row_height_mm * 1mm - 10pt), cells.at(0)) }
       if ticked { (square,) + cells } else { cells }
     }).flatten(),
   )
@@ -127,9 +145,10 @@
   )))
 })
 
-#let drawing(item, words) = block(stroke: if item.is_framed { hair }, image(bytes(item.svg), format: "svg", width: 100%, alt: item.description))
+#let drawing(item, words) = block(width: if content.paper.layout == "board" { 60% } else { auto }, stroke: if item.is_framed { hair }, image(bytes(item.svg), format: "svg", width: 100%, alt: item.description))
 
 #let any(item, words) = {
-  let known = (prose: prose, table: grid, card: card, message: message, directory: directory, lines: lines, drawing: drawing, boxes: boxes)
+  let known = (prose: prose, paragraph: paragraph, bullets: bullets, photo: photo,
+    table: grid, card: card, message: message, directory: directory, lines: lines, drawing: drawing, boxes: boxes)
   (known.at(item.kind))(item, words)
 }

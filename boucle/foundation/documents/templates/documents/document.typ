@@ -4,12 +4,15 @@
 #let paper = content.paper
 #let words = content.words
 #let has-cover = paper.layout == "plan"
+#let (is-board, is-brief) = (paper.layout == "board", paper.layout == "brief")
+#let is-compact = is-board or is-brief or paper.layout == "landscape"
 #let scan = if paper.qr_label == "" { words.scan } else { paper.qr_label }
 #let qr(side) = if paper.qr != "" { image(bytes(paper.qr), format: "svg", width: side, alt: scan + " " + paper.address) }
 #let logo(height) = if content.has_logo { block(width: 3 * height, image("logo.png", height: height, fit: "contain")) }
 
 #set document(title: dotted(paper.title, paper.place), description: paper.audience)
-#show: base.with(language: words.language, size: 11pt)
+#show: base.with(language: if paper.language == "" { words.language } else { paper.language },
+  size: if is-board { 17pt } else if is-brief { 10pt } else { 11pt })
 #set par(leading: 0.62em, spacing: 0.95em, justify: false)
 #set list(spacing: 0.65em, indent: 0.4em)
 #set enum(spacing: 0.65em, indent: 0.4em)
@@ -26,6 +29,9 @@
   header: context if not (has-cover and counter(page).get().first() == 1) { head },
   footer: context if not (has-cover and counter(page).get().first() == 1) { foot },
 )
+#set page(margin: (x: 15mm, top: 19mm, bottom: 16mm), flipped: not is-brief) if is-compact
+#set page(paper: "a3") if is-board
+#set page(foreground: rotate(-35deg, text(size: 80pt, weight: "bold", fill: luma(0, 8%), paper.watermark))) if paper.watermark != ""
 
 #show heading: set block(sticky: true)
 #show heading.where(level: 1): set text(size: 15pt)
@@ -36,7 +42,7 @@
 #show heading: it => block(if it.numbering != none { it } else { it.body })
 
 #let titled(part) = if part.title != "" {
-  heading(level: calc.min(part.depth, 4), outlined: has-cover, {
+  heading(level: calc.min(part.depth, 4), outlined: has-cover or paper.layout == "booklet", {
     if part.number != "" [#part.number#h(0.6em)]
     part.title
   })
@@ -59,16 +65,16 @@
   if part.title != "" and part.blocks.any(item => item.at("is_ticked", default: false)) {
     let rows = part.blocks.map(item => item.at("rows", default: ()).len()).sum()
     if rows + count-lines(part) > 40 { body } else { block(above: 2.4em, breakable: false, body) }
-  } else { body }
+  } else if part.is_unbroken { block(width: 100%, above: 2.2em, breakable: false, body) } else { body }
   if part.ends_page { pagebreak(weak: true) }
 }
 
 // The URL of the online page, as a QR code and as text.
-#let here(side) = grid(columns: (side, 1fr), column-gutter: 0.8em, align: horizon, qr(side), [
+#let here(side) = if paper.address == "" { none } else { grid(columns: (side, 1fr), column-gutter: 0.8em, align: horizon, qr(side), [
   #set par(justify: false)
   #set text(size: 9pt)
   #strong(scan) \ #link(paper.address, paper.address)
-])
+]) }
 
 #let banner(size, note) = block(width: 100%, inset: (x: 0.7 * size, y: size), radius: 6pt, fill: brand, {
   set text(fill: white, hyphenate: false)
@@ -98,16 +104,16 @@
   if paper.parts.len() == 0 { words.nothing } else { outline(title: none, indent: 1.2em); pagebreak() }
 }
 
-#let opening = block(below: 1.6em, grid(columns: (1fr, 2.4cm), column-gutter: 1em)[
+#let opening = block(below: 1.6em, grid(columns: (1fr, auto), column-gutter: 1em)[
   #set par(justify: false)
-  #logo(1.1cm)
+  #if paper.qr != "" { logo(1.1cm) }
   #blocks.label(dotted(paper.place, paper.state))
   #v(-0.3em)
-  #text(size: 21pt, fill: brand, weight: "bold", hyphenate: false, paper.title)
+  #text(size: if is-board { 28pt } else if is-compact { 15pt } else { 21pt }, fill: brand, weight: "bold", hyphenate: false, paper.title)
   #if paper.lede != "" [#v(-0.4em) #paper.lede]
   #v(-0.2em)
   #if paper.qr != "" { blocks.label[#scan #link(paper.address, paper.address)] }
-][#qr(2.4cm)])
+][#if paper.qr != "" { qr(2.4cm) } else { align(right, logo(1.1cm)) }])
 
 // Each action card fills one page, in the largest font size that fits.
 #let one-page(part) = {
@@ -132,6 +138,15 @@
   here(2cm)
 }
 
+#let shortened(limit) = {
+  let cut(item) = if item.kind != "bullets" { item } else {
+    let count = item.items.len()
+    (..item, total: calc.max(item.total, count), items: item.items.slice(0, calc.min(count, limit * item.weight)))
+  }
+  opening
+  for part in paper.parts { set-part((..part, blocks: part.blocks.map(cut))) }
+}
+
 #if paper.layout == "plan" {
   cover
   contents
@@ -148,7 +163,15 @@
   for part in paper.parts { if part.begins_page { colbreak(weak: true) }; part-body(part) }
 } else if paper.layout == "card" {
   for part in paper.parts { one-page(part) }
+} else if is-brief {
+  show heading.where(level: 1): set text(size: 11pt)
+  show heading.where(level: 1): set block(above: 1.2em, below: 0.6em)
+  // Two pages hold 524 mm; the rest is left for the page break.
+  let fits(limit) = limit == 1 or measure(shortened(limit), width: 180mm).height < 495mm
+  context shortened((30, 20, 15, 10, 8, 6, 5, 4, 3, 2, 1).find(fits))
 } else {
+  show heading: it => { set text(size: 19pt) if is-board; it }
   opening
+  if paper.layout == "booklet" { outline(title: words.contents) }
   for part in paper.parts { set-part(part) }
 }

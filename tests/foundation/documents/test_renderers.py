@@ -1,0 +1,88 @@
+"""One document, rendered as PDF, docx and ODT."""
+
+import io
+import re
+import zipfile
+from dataclasses import replace
+from xml.etree import ElementTree
+
+import pytest
+from PIL import Image
+from pypdf import PdfReader
+
+from boucle.foundation.documents import blocks, registry
+from boucle.foundation.documents.blocks import Bullet, Document, Markdown, Part
+from boucle.foundation.documents.responses import send_document
+
+TYPED = "*a* <b> #panic() [c](d)"
+
+
+def draw_jpeg() -> bytes:
+    buffer = io.BytesIO()
+    Image.new("RGB", (600, 300), "teal").save(buffer, "JPEG")
+    return buffer.getvalue()
+
+
+@pytest.fixture
+def document(monkeypatch) -> Document:
+    monkeypatch.setattr(registry, "logo_getters", [draw_jpeg])
+    table = blocks.Table("", ("Qui", "Quoi"), [("Maire", TYPED)], widths=(1, 3))
+    texts = [blocks.Paragraph(TYPED), blocks.Bullets([Bullet("Liste", [TYPED])]), table]
+    parts = [
+        Part("Textes", blocks=texts, ends_page=True),
+        Part(
+            "Images",
+            blocks=[
+                blocks.Photo("Le pont", 600, 300, draw_jpeg),
+                blocks.Card("Feu", "", "", [Markdown("Sortir")], "flame"),
+            ],
+        ),
+        Part("Notes", blocks=[blocks.Lines(3)], begins_page=True),
+    ]
+    return Document("Essai", parts, layout="landscape", lede="En bref", address="https://bron.example/")
+
+
+def test_a_pdf_prints_plain_text_as_typed(document):
+    pages = PdfReader(io.BytesIO(send_document(document, "a").content)).pages
+    assert [len(page.images) for page in pages] == [1, 1, 0]
+    assert pages[0].extract_text().count(TYPED) == 3 and pages[0].mediabox.width > pages[0].mediabox.height
+
+
+@pytest.mark.parametrize(
+    ("extension", "body", "size", "column", "page_break", "row"),
+    [
+        (
+            "odt",
+            "content.xml",
+            r'svg:width="(.*?)cm" svg:height="(.*?)cm',
+            r'column-width="(.*?)cm',
+            'Break" text:',
+            "</table:table-row>",
+        ),
+        (
+            "docx",
+            "word/document.xml",
+            r'extent cx="(\d+)" cy="(\d+)',
+            r'gridCol w:w="(\d+)',
+            "pageBreakBefore",
+            "</w:tr>",
+        ),
+    ],
+    ids=["odt", "docx"],
+)
+def test_an_editable_version_keeps_the_text_images_and_layout(document, extension, body, size, column, page_break, row):
+    archive = zipfile.ZipFile(io.BytesIO(send_document(document, "a", extension).content))
+    trees = {name: ElementTree.fromstring(archive.read(name)) for name in archive.namelist() if ".xml" in name}
+    text, xml = "".join(trees[body].itertext()), archive.read(body).decode()
+    assert text.count(TYPED) == 3 and "En bref" in text
+    logo, qr, photo, pictogram = (round(float(width) / float(height), 1) for width, height in re.findall(size, xml))
+    assert (logo, qr, photo, pictogram) == (2, 1, 2, 1)
+    narrow, wide, _lines = map(float, re.findall(column, xml))
+    assert (round(wide / narrow), xml.count(page_break), xml.count(row)) == (3, 2, 5)
+
+
+def test_a_brief_shortens_its_lists_to_two_pages_and_counts_what_is_left_out(document):
+    parts = [Part("Liste", blocks=[blocks.Bullets([Bullet("Rappeler " + "avant la nuit " * 20)] * 30)])] * 5
+    pages = PdfReader(io.BytesIO(send_document(replace(document, parts=parts, layout="brief"), "a").content)).pages
+    text = " ".join(" ".join(page.extract_text() for page in pages).split())
+    assert len(pages) == 2 and text.count(f"site : {30 - text.count('Rappeler') // 5}") == 5
