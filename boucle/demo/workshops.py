@@ -1,6 +1,6 @@
-"""Seed two finished demo workshops.
+"""Seed three finished demo workshops.
 
-The first turns participants' questions into three projects. The second compares four models on two axes. Both use the
+They turn participants' questions into projects, compare four models on two axes, and write four futures. All use the
 regular actions, with fictional participants and the clock set back.
 """
 
@@ -70,10 +70,12 @@ def seed_workshops(
         _seed_models_workshop(_create_demo_workshop(territory, situation, user, "models"))
     with clock.freeze(clock.now() - timedelta(days=DAYS_AGO)):
         _seed_questions_workshop(_create_demo_workshop(territory, situation, user, "innovation"))
+    with clock.freeze(clock.now() - timedelta(days=DAYS_AGO - 10)):
+        _seed_foresight_workshop(_create_demo_workshop(territory, None, user, "foresight"))
 
 
 def _load_data(chain: str) -> dict[str, Any]:
-    name = {"innovation": "questions", "models": "models"}[chain]
+    name = "questions" if chain == "innovation" else chain
     content: dict[str, Any] = json.loads((DATA_DIR / f"{name}.json").read_text(encoding="utf-8"))
     return content
 
@@ -155,5 +157,17 @@ def _seed_models_workshop(demo: DemoWorkshop) -> None:
             x, y = (min(100, max(0, round(rng.gauss(model[axis], PLACEMENT_SD)))) for axis in ("x", "y"))
             marks.place_on_plane(step=plane, participant=participant, card_id=card.pk, x=x, y=y)
     demo.add_cards(demo.go_to(5), content["debrief"])
+    steps_workshop.end_workshop(workshop=demo.workshop, user=demo.user)
+    steps_workshop.set_report_public(workshop=demo.workshop, user=demo.user, is_public=True)
+
+
+def _seed_foresight_workshop(demo: DemoWorkshop) -> None:
+    content = _load_data("foresight")
+    listed = cards.create_cards_from_paper(step=demo.go_to(1), user=demo.user, text="\n".join(content["uncertainties"]))
+    _seed_dot_vote(demo, demo.go_to(3), listed, [12, 9, 2])
+    demo.add_cards(demo.go_to(4), content["outcomes"], listed)
+    futures = list(demo.go_to(5).cards.all())
+    demo.add_cards(demo.go_to(6), content["stories"], futures)
+    demo.add_cards(demo.go_to(7), content["recommendations"], futures)
     steps_workshop.end_workshop(workshop=demo.workshop, user=demo.user)
     steps_workshop.set_report_public(workshop=demo.workshop, user=demo.user, is_public=True)

@@ -22,6 +22,7 @@ declare(
     PARTICIPATION,
     Table("workshops.Participant", "nickname role"),
     Table("workshops.Card", text="text role sheet reason project", territory="step__workshop__contribution__territory"),
+    Table("workshops.Wording", text="text project", territory="card__step__workshop__contribution__territory"),
     Table("workshops.Mark", text="reason", territory="step__workshop__contribution__territory"),
     Table("workshops.Table", text="host summary", territory="breakout__workshop__contribution__territory"),
     Table("workshops.Photo", "image", "description", "step__workshop__contribution__territory"),

@@ -10,9 +10,11 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.tasks.models import Task
+from boucle.together.consultations.engine import decision
 from boucle.together.consultations.models import Consultation, Quote
 from boucle.together.workshops.enums import VOTING_TYPES, WRITING_TYPES, AccessNeed, DateAnswer, Stage, StepType
 
+AXES = ("left", "right", "bottom", "top")  # the settings that name the ends of two axes
 AXIS_MAX = 100  # axes run from 0
 
 
@@ -77,7 +79,8 @@ class Step(models.Model):
     starts_at = models.DateTimeField(null=True, blank=True)  # planned; None: when the previous step ends
     lanes = models.JSONField(default=list)  # names of the columns, criteria or roles; empty: a single unnamed column
     settings = models.JSONField(default=dict)  # options of its type, such as the dots per person
-    progress = models.JSONField(default=dict)  # who has spoken, who holds each worksheet, and how a tie was settled
+    # Who has spoken, who holds each worksheet, how a tie was settled, and a closed vote's electorate and ballot.
+    progress = models.JSONField(default=dict)
     source = models.ForeignKey(
         "self", models.SET_NULL, null=True, blank=True, related_name="uses"
     )  # the step that provides its input cards
@@ -123,6 +126,19 @@ class Step(models.Model):
     @property
     def dots(self) -> int:
         return int(self.settings.get("dots", 2))
+
+    @property
+    def quorum_percent(self) -> int:
+        return int(self.settings.get("quorum", decision.DEFAULT_QUORUM_PERCENT))
+
+    @property
+    def is_legacy_vote(self) -> bool:
+        """Whether the vote ended before electorates were recorded. It keeps its verdicts, which ignored silence."""
+        return "electorate" not in self.progress and bool(self.closed_at or self.workshop.ended_at)
+
+    def get_version(self, card: "Card") -> int:
+        """Return the version of a card that this vote is about: the latest or, once closed, the one at the close."""
+        return int(self.progress.get("versions", {}).get(str(card.pk), 1)) if self.closed_at else card.version
 
     @property
     def winner_count(self) -> int:
@@ -263,7 +279,9 @@ class Card(models.Model):
     """A note written during a workshop step. Grouping it never changes its text or column."""
 
     step = models.ForeignKey(Step, models.CASCADE, related_name="cards")
+    number = models.PositiveIntegerField(default=0)  # in its workshop, from 1; it never changes
     text = models.TextField(max_length=2000)
+    version = models.PositiveIntegerField(default=1)  # increases when it is reworded after being put to a vote
     lane = models.PositiveSmallIntegerField(default=0)  # column index
     subject = models.ForeignKey(
         "self", models.SET_NULL, null=True, blank=True, related_name="+"
@@ -313,12 +331,42 @@ class Card(models.Model):
         return " · ".join(filter(None, [self.author.nickname if self.author else "", self.role]))
 
 
+class CardCounter(models.Model):
+    """A workshop's last card number. It has its own row so that writing a card does not lock the workshop."""
+
+    workshop = models.OneToOneField(Workshop, models.CASCADE, primary_key=True, related_name="+")
+    last = models.PositiveIntegerField(default=0)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return str(self.last)
+
+
+class Wording(models.Model):
+    """An earlier version of a card, kept because it was put to a vote."""
+
+    card = models.ForeignKey(Card, models.CASCADE, related_name="wordings")
+    version = models.PositiveIntegerField()
+    text = models.TextField(max_length=2000)
+    project = models.JSONField(default=dict)
+
+    class Meta:
+        ordering = ["id"]
+        constraints = [models.UniqueConstraint(fields=["card", "version"], name="workshop_wording_once")]
+
+    def __str__(self) -> str:
+        return self.text[:60]
+
+
 class Mark(models.Model):
     """A participant's vote on a card in a step. A mark with no participant counts paper votes and raised hands."""
 
     step = models.ForeignKey(Step, models.CASCADE, related_name="marks")
     card = models.ForeignKey(Card, models.CASCADE, related_name="marks")
     participant = models.ForeignKey(Participant, models.CASCADE, null=True, blank=True, related_name="marks")
+    version = models.PositiveIntegerField(default=1)  # of the card
     value = models.SmallIntegerField(default=0)  # dots, a ConsentAnswer, or a number of hands
     x = models.PositiveSmallIntegerField(null=True, blank=True)
     y = models.PositiveSmallIntegerField(null=True, blank=True)
@@ -329,9 +377,9 @@ class Mark(models.Model):
     class Meta:
         ordering = ["id"]
         constraints = [
-            models.UniqueConstraint(fields=["step", "card", "participant"], name="workshop_mark_once"),
+            models.UniqueConstraint(fields=["step", "card", "version", "participant"], name="workshop_mark_once"),
             models.UniqueConstraint(
-                fields=["step", "card"], condition=Q(participant__isnull=True), name="workshop_hands_once"
+                fields=["step", "card", "version"], condition=Q(participant__isnull=True), name="workshop_hands_once"
             ),
             models.CheckConstraint(
                 condition=Q(x__isnull=True, y__isnull=True) | Q(x__lte=AXIS_MAX, y__lte=AXIS_MAX),

@@ -59,3 +59,10 @@ def test_it_prompts_until_the_answers_are_valid(monkeypatch: pytest.MonkeyPatch)
     monkeypatch.setattr("sys.stdin.isatty", lambda: True, raising=False)
     monkeypatch.setattr("builtins.input", lambda question: next(answers))
     assert insert_no_break_spaces("Bron est ouvert ; moi@bron.example coordonne.") in start()
+
+
+def test_a_code_shared_by_france_and_belgium_is_a_question() -> None:
+    Territory.objects.filter(code="69266").update(code="BE-69029", country="BE")
+    with pytest.raises(CommandError, match=r"(?s)lequel.*bron .*\(FR\).*\(BE\)"):
+        start("--territory", "69029", "--email", "moi@bron.example")
+    assert not Territory.objects.filter(is_open=True).exists()

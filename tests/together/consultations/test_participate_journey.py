@@ -123,17 +123,13 @@ def test_offline_votes_are_queued_and_sent_when_the_network_is_back(page: Page) 
     first = page.locator(".statement").inner_text()
     page.context.set_offline(True)
     page.get_by_role("button", name="D’accord", exact=True).click()
-    expect(page.get_by_text("votre réponse est conservée sur cet appareil")).to_be_visible()
+    expect(page.get_by_role("complementary").filter(has_text="En attente")).to_be_visible()
     expect(page.locator(".statement")).not_to_have_text(first)
     expect(page.get_by_text("2 phrases restantes")).to_be_visible()
     page.get_by_role("button", name="Pas d’accord").click()
     assert Vote.objects.count() == 0
     page.context.set_offline(False)
-    expect(page.get_by_text("Le réseau est rétabli")).to_be_visible()
-    for _ in range(100):
-        if page.evaluate("Object.keys(localStorage).length") == 0:
-            break
-        page.wait_for_timeout(100)
+    expect(page.get_by_text("Tout a été envoyé")).to_be_visible()
     assert sorted(Vote.objects.values_list("value", flat=True)) == [-1, 1]
 
 
@@ -157,10 +153,26 @@ def test_an_offline_answer_is_sent_when_the_network_is_back(page: Page) -> None:
     page.get_by_role("radio", name="7", exact=True).check()
     page.context.set_offline(True)
     page.get_by_role("button", name="Envoyer ma réponse").click()
-    expect(page.get_by_text("votre réponse est conservée sur cet appareil")).to_be_visible()
+    expect(page.get_by_role("complementary").filter(has_text="En attente")).to_be_visible()
     assert Answer.objects.count() == 0
     page.context.set_offline(False)
-    expect(page.get_by_text("Le réseau est rétabli")).to_be_visible()
+    expect(page.get_by_text("Tout a été envoyé")).to_be_visible()
+    assert Answer.objects.get().value == 7
+
+
+def test_an_answer_queued_by_an_earlier_release_is_sent_and_a_late_one_is_told(page: Page) -> None:
+    row, [item] = delphi()
+    address = f"/take-part/{consultations_factories.participant(row)[1]}/{item.number}/"
+    page.goto(address)
+    page.evaluate("url => localStorage['boucle:part:waiting'] = JSON.stringify([{url, body: 'value=7'}])", address)
+    page.reload()
+    expect(page.get_by_text("Tout a été envoyé")).to_be_visible()
+    page.context.set_offline(True)
+    page.get_by_role("radio", name="2", exact=True).check()
+    page.get_by_role("button", name="Envoyer ma réponse").click()
+    consultations_factories.close_round(row.rounds.get())
+    page.context.set_offline(False)
+    expect(page.get_by_text("Non enregistré")).to_be_visible()
     assert Answer.objects.get().value == 7
 
 

@@ -100,7 +100,7 @@ def test_reversed_ideas_are_on_the_ballot_and_worst_ideas_are_not() -> None:
     assert [card.text for card in workshops.result(workshop, 3).inputs] == ["Soupe", "Prévenir"]
 
 
-def test_no_objection_is_consent_and_a_unanimous_yes_is_consensus() -> None:
+def test_no_objection_is_consent_until_somebody_objects() -> None:
     workshop, user = workshops.workshop("free")
     (proposal,) = workshops.written(workshops.step_under_way(workshop, user, 1), "Une radio par palier")
     step = workshops.step_under_way(
@@ -113,7 +113,7 @@ def test_no_objection_is_consent_and_a_unanimous_yes_is_consensus() -> None:
     for person, answer in zip((heron, gingko, gingko), ConsentAnswer, strict=True):
         marks.answer_proposal(step=step, participant=person, card_id=proposal.pk, answer=answer, reason="Trop cher")
         verdicts.append(workshops.result(workshop, 2).count.tallies[0].verdict)
-    assert verdicts == ["", "consensus", "consent", "objection"]
+    assert verdicts == ["", "consent", "consent", "objection"]
     assert board.load_board(workshop).list_outputs(step) == []
 
 

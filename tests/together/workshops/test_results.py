@@ -156,4 +156,4 @@ def test_the_upgrade_keeps_the_order_of_steps_and_closes_past_votes() -> None:
 
 @pytest.mark.parametrize(("dots", "expected"), [([], 0), ([2, 7, 0], 7)])
 def test_the_bars_of_a_vote_are_scaled_to_the_card_with_most_dots(dots: list[int], expected: int) -> None:
-    assert Count([Tally(Card(), [], dots=number) for number in dots]).max_dots == expected
+    assert Count([Tally(Card(), Card(), 1, dots=number) for number in dots]).max_dots == expected

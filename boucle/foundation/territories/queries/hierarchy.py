@@ -55,6 +55,11 @@ def find_by_code(code: str) -> Territory | None:
     return fast_select.get_by_unique_field(Territory, "code", codes.resolve_current_code(code))
 
 
+def list_by_national_code(code: str) -> list[Territory]:
+    """Return the territories with this code in France or in Belgium, whose five-digit codes overlap."""
+    return [found for prefix in ("", "BE-") if (found := find_by_code(prefix + code))]
+
+
 def _is_printable_ascii(text: str) -> bool:
     # Reject unusual characters, which could make PostgreSQL or the UTF-8 encoder raise.
     return bool(text) and text.isascii() and text.isprintable()

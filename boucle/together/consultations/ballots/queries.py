@@ -2,8 +2,10 @@
 
 from dataclasses import dataclass
 
+from django.db.models import Count
+
 from boucle.together.consultations.enums import ItemType
-from boucle.together.consultations.models import Answer, Ballot, Item, Participant, Round
+from boucle.together.consultations.models import Answer, Ballot, Consultation, Item, Participant, Round
 from boucle.together.consultations.queries import lookups
 
 
@@ -94,3 +96,11 @@ def list_own_source_answers(participant: Participant, item: Item) -> list[str]:
 def list_submitted_ballots(participant: Participant) -> list[Ballot]:
     ballots = Ballot.objects.filter(voice=participant, is_sent=True).select_related("round")
     return list(ballots.prefetch_related("answers__item").order_by("round__number"))
+
+
+def list_unsent(consultation: Consultation, participant: Participant | None = None) -> list[Round]:
+    """Return the rounds with answers that were saved but not submitted. Each has its number of ballots in `unsent`."""
+    ballots = Ballot.objects.filter(round__consultation=consultation, is_sent=False, answers__isnull=False)
+    if participant is not None:
+        ballots = ballots.filter(voice=participant)
+    return list(consultation.rounds.filter(sheets__in=ballots).annotate(unsent=Count("sheets")).order_by("number"))

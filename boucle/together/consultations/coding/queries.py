@@ -172,6 +172,10 @@ class ItemReasons:
     item: Item
     reasons: tuple[GivenReason, ...]
 
+    @property
+    def has_quotable(self) -> bool:
+        return any(reason.may_quote for reason in self.reasons)
+
 
 def list_reasons(consultation: Consultation) -> list[ItemReasons]:
     """Return the reasons given in closed rounds, by item.

@@ -9,7 +9,6 @@ from django.utils.translation import gettext_lazy, ngettext, pgettext
 
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.stacks import Stack, StackedBarChart
-from boucle.together.consultations.consent import quorum
 from boucle.together.consultations.engine import pseudonyms, tally, word_diff
 from boucle.together.consultations.enums import (
     AGREE,
@@ -21,7 +20,7 @@ from boucle.together.consultations.enums import (
     RemarkType,
 )
 from boucle.together.consultations.models import Answer, Consultation, Objection, Participant, Remark, Version
-from boucle.together.consultations.vote import results
+from boucle.together.consultations.queries import electorate
 
 TALLY_VALUES = {AGREE: tally.YES, DISAGREE: tally.NO, PASS: tally.ABSTAIN}
 
@@ -135,15 +134,9 @@ def compute_result(consultation: Consultation) -> ConsentResult:
     """Tally the final votes. The caller must check that the result may be shown."""
     values = _select_final_votes(consultation).values_list("value", flat=True)
     votes = [TALLY_VALUES[value] if value is not None else tally.ABSTAIN for value in values]
-    poll = tally.poll(votes, (tally.YES, tally.NO, tally.ABSTAIN), consultation.panel.filter(left_on=None).count())
-    quorate = results.compute_quorum(consultation, poll.cast, quorum.count_expected_panellists(consultation))
     upheld = Counter(consultation.objections.values_list("fate", flat=True))[ObjectionOutcome.UPHELD]
-    return ConsentResult(
-        compared=tally.compare(poll, quorate=quorate),
-        answered=poll.cast,
-        upheld=upheld,
-        is_shown=poll.cast >= consultation.minimum_cell,
-    )
+    judged = electorate.judge(consultation, votes, electorate.count_electorate(consultation), is_blocked=bool(upheld))
+    return ConsentResult(judged.compared, judged.answered, upheld, judged.answered >= consultation.minimum_cell)
 
 
 def _select_final_votes(consultation: Consultation) -> QuerySet[Answer]:
@@ -221,7 +214,7 @@ def list_verdicts(result: ConsentResult) -> list[tuple[str, str, bool, str]]:
 
 
 def _explain_consent_verdict(verdict: tally.Verdict, result: ConsentResult, passes: bool) -> str:
-    if verdict is result.compared.consent and result.upheld:
+    if result.upheld and (verdict is result.compared.consent or (verdict.reason == "objected" and not verdict.no)):
         return _("an objection is upheld")
     return str(FAILURE_REASONS[verdict.reason]) if not passes else _("yes")
 

@@ -2,9 +2,9 @@
 
 from dataclasses import dataclass
 
-from boucle.together.consultations.enums import Access, ConsentStep, RemarkType
+from boucle.together.consultations.enums import ConsentStep, RemarkType
 from boucle.together.consultations.models import Consultation, Participant, Version
-from boucle.together.consultations.vote import results
+from boucle.together.consultations.queries import electorate
 
 
 @dataclass(frozen=True)
@@ -32,8 +32,10 @@ def count_responses(consultation: Consultation) -> ResponseCounts:
         consultation.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number)).values_list("voice", flat=True)
     )
     objecting = set(consultation.objections.filter(version=version).values_list("voice", flat=True))
-    people = count_expected_panellists(consultation)
-    return ResponseCounts(len(no_objection | objecting), people, results.compute_quorum(consultation, 0, people).needed)
+    people = electorate.count_electorate(consultation)
+    return ResponseCounts(
+        len(no_objection | objecting), people, electorate.compute_quorum(consultation, 0, people).needed
+    )
 
 
 def has_responded(participant: Participant, version: Version) -> bool:
@@ -46,8 +48,3 @@ def has_declared_no_objection(participant: Participant) -> bool:
     if version is None or participant.consultation.step != ConsentStep.OBJECT:
         return False
     return participant.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number)).exists()
-
-
-def count_expected_panellists(consultation: Consultation) -> int:
-    """Return the number of active panellists, or 0 if the consultation is not limited to an invited panel."""
-    return consultation.panel.filter(left_on=None).count() if consultation.access == Access.PANEL else 0

@@ -8,16 +8,15 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.core import formatting
 from boucle.foundation.documents.blocks import Table
-from boucle.together.consultations.consent import process, quorum
+from boucle.together.consultations.consent import process
 from boucle.together.consultations.consent.process import ConsentResult, NumberedRemark, ProposalHistory
 from boucle.together.consultations.decisions import queries as decisions_queries
 from boucle.together.consultations.enums import ConsentStep, ObjectionOutcome
 from boucle.together.consultations.models import Consultation, Objection, Remark
-from boucle.together.consultations.queries import public
+from boucle.together.consultations.queries import electorate, public
 from boucle.together.consultations.results import checklist, report, sections
 from boucle.together.consultations.results.report import Line, Report, Section
 from boucle.together.consultations.results.sections import describe_turnout
-from boucle.together.consultations.vote import results
 
 
 def build_consent_report(consultation: Consultation) -> Report:
@@ -193,7 +192,7 @@ def _list_rule_lines(consultation: Consultation) -> Iterator[Line]:
     harm = _("A reason why the proposal would do harm, and, if its owner knows, what would lift it.")
     yield Line(_("Definition of an objection"), harm)
     yield Line(_("Who judged that an objection is upheld, and how"), "")
-    needed = results.compute_quorum(consultation, 0, quorum.count_expected_panellists(consultation)).needed
+    needed = electorate.compute_quorum(consultation, 0, electorate.count_electorate(consultation)).needed
     quorum_note = _("%(count)s people must answer.") % {"count": formatting.format_integer(needed)}
     yield Line(_("Quorum"), quorum_note if needed else _("No quorum."))
 

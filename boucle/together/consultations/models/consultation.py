@@ -29,6 +29,7 @@ class Consultation(models.Model):
     # True in a crisis: the consultation is one session with two short rounds.
     is_fast = models.BooleanField(default=False)
     minimum_cell = models.PositiveSmallIntegerField(default=5)  # people; smaller groups are hidden everywhere
+    electorate = models.PositiveIntegerField(null=True, blank=True)  # recorded at the close, which fixes the verdict
     quorum = models.PositiveIntegerField(null=True, blank=True)  # minimum number of participants
     # Number of people concerned, if they are not the whole territory.
     population = models.PositiveIntegerField(null=True, blank=True)

@@ -16,6 +16,7 @@ from boucle.foundation.accounts.views.current_user import MemberRequest, member_
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import Principal
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.consultations.ballots import queries as ballots_queries
 from boucle.together.consultations.delphi import verdicts
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, Item, Round
@@ -135,6 +136,7 @@ def _render_rounds(
         "form": form,
         "end_form": DeadlineForm(initial={"closes_at": current_round.closes_at if current_round else None}),
         "people": turnout.get_display_turnout(consultation, current_round) if current_round else None,
+        "unsent_rounds": ballots_queries.list_unsent(consultation),
         "on_paper": turnout.list_letter_recipients(consultation).count() if current_round else 0,
         "rule_description": rule_text.describe_rule(consultation) if consultation.rule_locked_at is None else [],
         "has_results": access.can_read_results(consultation, request) and access.has_closed_round(consultation),
@@ -198,5 +200,9 @@ def close_consultation(request: MemberRequest, reference: str) -> HttpResponseBa
         request,
         consultation,
         "facilitate/close",
-        {"people": turnout.get_display_turnout(consultation, last), "current_round": last},
+        {
+            "people": turnout.get_display_turnout(consultation, last),
+            "current_round": last,
+            "unsent_rounds": ballots_queries.list_unsent(consultation),
+        },
     )

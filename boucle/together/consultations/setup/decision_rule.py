@@ -6,7 +6,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.together.consultations.engine import delphi_rule, errors
+from boucle.together.consultations.engine import decision, delphi_rule, errors
 from boucle.together.consultations.enums import BallotType, Method
 
 ALLOCATIONS = ("most-votes", "greedy", "greedy-no-skip", "equal-shares")
@@ -23,7 +23,7 @@ DEFAULT_RULES: dict[Method, dict[str, Any]] = {
     },
     Method.OPINIONS: {"minimum_votes": 7, "minimum_group": 5, "resamples": 100},
     Method.BUDGET: {"ballot": "dots", "points": 2, "per_item": 2, "allocation": "most-votes", "winners": 4},
-    Method.CONSENT: {"review_months": 12, "quorum_share": 50},
+    Method.CONSENT: {"review_months": 12, "quorum_share": decision.DEFAULT_QUORUM_PERCENT},
     Method.VOTE: {"majority": "simple"},
 }
 

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from boucle.foundation.core import formatting
 from boucle.foundation.documents.blocks import Table
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.queries import public
+from boucle.together.consultations.queries import electorate, public
 from boucle.together.consultations.results import checklist, report, sections
 from boucle.together.consultations.results.report import Line, Report, Section
 from boucle.together.consultations.results.sections import describe_turnout
@@ -129,7 +129,9 @@ def _list_secrecy_lines(turnout: public.PublicTurnout, paper_count: int) -> Iter
 
 def _list_rule_lines(consultation: Consultation, turnout: public.PublicTurnout) -> Iterator[Line]:
     yield checklist.build_rule_line(consultation)
-    needed = results.compute_quorum(consultation, turnout.respondents, results.count_electorate(consultation)).needed
+    needed = electorate.compute_quorum(
+        consultation, turnout.respondents, electorate.count_electorate(consultation)
+    ).needed
     quorum = _("%(count)s people must vote; abstentions count.") % {"count": formatting.format_integer(needed)}
     yield Line(_("Quorum"), quorum if needed else _("No quorum."))
     abstention = _("Whoever says neither yes nor no counts for the quorum, and not for the majority.")

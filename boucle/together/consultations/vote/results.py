@@ -3,13 +3,12 @@
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass
-from fractions import Fraction
 from typing import Any
 
 from boucle.together.consultations.engine import tally
-from boucle.together.consultations.enums import AGREE, DISAGREE, Access, ItemType
+from boucle.together.consultations.enums import AGREE, DISAGREE, ItemType
 from boucle.together.consultations.models import Answer, Ballot, Consultation, Item
-from boucle.together.consultations.queries import lookups, small_cells
+from boucle.together.consultations.queries import electorate, lookups, small_cells
 
 ANSWER_BY_VALUE = {AGREE: tally.YES, DISAGREE: tally.NO, 0: tally.ABSTAIN, None: tally.ABSTAIN}
 ANSWER_KEYS = (tally.YES, tally.NO, tally.ABSTAIN)
@@ -72,7 +71,7 @@ def compute_results(consultation: Consultation, cast: list[CastVote]) -> list[Pr
     round_ = lookups.find_round_for_results(consultation)
     if round_ is None:
         return []
-    panel = count_electorate(consultation)
+    panel = electorate.count_electorate(consultation)
     results: list[ProposalResult | ChoiceResult] = []
     for item in lookups.list_round_items(round_):
         if item.type in (ItemType.PROPOSAL, ItemType.STATEMENT):
@@ -81,21 +80,6 @@ def compute_results(consultation: Consultation, cast: list[CastVote]) -> list[Pr
             results.append(_compute_choice_result(consultation, item, cast, panel))
     options = [item for item in lookups.list_round_items(round_) if item.type == ItemType.OPTION]
     return [*results, _count_options_as_one_choice(consultation, options, cast, panel)] if options else results
-
-
-def count_electorate(consultation: Consultation) -> int:
-    """Return the number of people on which the quorum is based.
-
-    This is the number invited if the vote is by invitation only, and otherwise the population concerned.
-    """
-    if consultation.access == Access.PANEL:
-        return consultation.panel.filter(invited_on__isnull=False).count()
-    return consultation.population or consultation.contribution.territory.population or 0
-
-
-def compute_quorum(consultation: Consultation, people: int, panel: int) -> tally.Quorum:
-    share = Fraction(consultation.rule.get("quorum_share") or 0, 100)
-    return tally.quorum(people, panel, share=share, number=consultation.quorum or 0)
 
 
 def _compute_proposal_result(
@@ -107,10 +91,11 @@ def _compute_proposal_result(
         if item.number in cast_vote.answers
     ]
     poll = tally.poll([answer for _group, answer in group_answers], ANSWER_KEYS, panel)
-    quorum = compute_quorum(consultation, poll.cast, panel)
+    quorum = electorate.compute_quorum(consultation, poll.cast, panel)
     verdict = tally.decide(poll, majority=MAJORITIES[consultation.rule.get("majority", "simple")], quorate=quorum)
     by_group = _count_by_group(consultation, [(group, [answer]) for group, answer in group_answers])
-    return ProposalResult(item, poll, quorum, verdict, tally.compare(poll, quorate=quorum), by_group)
+    judged = electorate.judge(consultation, [answer for _group, answer in group_answers], panel)
+    return ProposalResult(item, poll, quorum, verdict, judged.compared, by_group)
 
 
 def _compute_choice_result(consultation: Consultation, item: Item, cast: list[CastVote], panel: int) -> ChoiceResult:
@@ -145,7 +130,7 @@ def _build_choice_result(
 ) -> ChoiceResult:
     tallied = Counter(index for _group, chosen in group_answers for index in chosen)
     counts = [tallied[index] for index in range(len(options))]
-    quorum = compute_quorum(consultation, len(group_answers), panel)
+    quorum = electorate.compute_quorum(consultation, len(group_answers), panel)
     top_count = max(counts, default=0)
     leading = [index for index, count in enumerate(counts) if top_count and count == top_count]
     by_group = _count_by_group(

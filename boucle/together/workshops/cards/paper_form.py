@@ -26,10 +26,12 @@ def parse_answers(data: QueryDict, card_ids: Iterable[int]) -> dict[int, PaperAn
 
 
 def render_with_error(request: HttpRequest, step: Step, error: str, back_url: str) -> HttpResponse:
-    cards = load_board(step.workshop, step).list_inputs(step)
+    rows = load_board(step.workshop, step).count(step).tallies
     context = {
         "step": step,
-        "cards": [{"pk": card.pk, "text": card.text, "entered": _get_entries(request.POST, card.pk)} for card in cards],
+        "options": [
+            {"card": one.card, "text": one.text, "entered": _get_entries(request.POST, one.card.pk)} for one in rows
+        ],
         "nickname": request.POST.get("nickname", ""),
         "error_message": error,
         "back_url": back_url,

@@ -14,7 +14,7 @@ TOPIC = 0  # a special value in `FormatStep.takes`: the table's question, or els
 class FormatStep:
     """One step of a workshop format.
 
-    `kind` is the key of a preset in `STEP_KINDS`; the title, instruction, minutes and settings override the preset's.
+    `kind` is the key of a preset in `ALL_STEP_KINDS`; the texts, minutes and settings override the preset's.
     `takes` lists the earlier steps whose cards this step works on, by position from 1.
     """
 
@@ -135,6 +135,31 @@ FORMATS: dict[str, Format] = {
             FormatStep("debrief"),
             FormatStep("choose", (5,)),
             FormatStep("project", (6,)),
+        ),
+    ),
+    "foresight": Format(
+        _("Prospective scenarios"),
+        _("Half a day. Two uncertainties give four futures, then recommendations for before, during and after."),
+        (
+            FormatStep(
+                "collect",
+                title=_("List the uncertainties"),
+                instruction=_("What could change how we face a crisis in ten years, and could go either way?"),
+            ),
+            FormatStep("group", (1,)),
+            FormatStep(
+                "choose",
+                (2,),
+                title=_("Choose two uncertainties"),
+                instruction=_("Vote for those that matter most and are hardest to predict. Two become the axes."),
+                settings={"kept": 2},
+            ),
+            FormatStep("outcomes", (3,)),
+            FormatStep("futures", (4,)),
+            FormatStep("stories", (5,)),
+            FormatStep("recommendations", (5,)),
+            FormatStep("choose", (7,), title=_("Choose the priorities"), settings={"dots": 3, "kept": 3}),
+            FormatStep("project", (8,)),
         ),
     ),
     "focus": Format(

@@ -4,6 +4,7 @@ The acronym stands for specific, measurable, adapted, realistic, time-bound, ind
 solidarity-based.
 """
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -28,3 +29,8 @@ PROJECT_FIELDS = (
     ProjectField("solidary", _("Supportive"), _("Who helps whom?")),
 )
 MAX_FIELD_LENGTH = 4000
+
+
+def list_lines(project: Mapping[str, str]) -> list[tuple[Any, str]]:
+    """Return the label and text of each criterion that is filled in."""
+    return [(line.label, project[line.name]) for line in PROJECT_FIELDS if project.get(line.name)]

@@ -209,3 +209,40 @@ STEP_KINDS: dict[str, StepKind] = {
         _("Each rapporteur presents their table’s summary and key points."),
     ),
 }
+# These only make sense in sequence, so they are offered as a format and not one by one.
+FORESIGHT_KINDS: dict[str, StepKind] = {
+    "outcomes": StepKind(
+        StepType.GRID,
+        _("Name the ends of the two axes"),
+        _("For each uncertainty, write two opposite and plausible outcomes, in a few words."),
+        _("Where several outcomes are proposed, mark the one that the room prefers as the key point."),
+        lanes=(_("One outcome"), _("The opposite outcome")),
+        settings={"names_axes": True},
+    ),
+    "futures": StepKind(
+        StepType.MODELS,
+        _("The four futures"),
+        _("Each future combines one outcome of each uncertainty. None is a forecast."),
+        _("The futures appear when this step opens. Edit a sheet to give it a memorable name."),
+        10,
+        (_("First uncertainty"), _("Second uncertainty")),
+        {"crosses_axes": True},
+    ),
+    "stories": StepKind(
+        StepType.GRID,
+        _("Write the four futures"),
+        _("Choose a future and describe it in the present tense, as if you lived there."),
+        _("Give each future to a quarter of the room, then read them aloud."),
+        45,
+        (_("Daily life"), _("When a crisis strikes"), _("Early signs")),
+    ),
+    "recommendations": StepKind(
+        StepType.GRID,
+        _("Draw recommendations"),
+        _("In this future, what should be done before, during and after a crisis? Begin with a verb."),
+        _("A recommendation that holds in several futures is a priority."),
+        30,
+        (_("Before the crisis"), _("During the crisis"), _("After the crisis")),
+    ),
+}
+ALL_STEP_KINDS = STEP_KINDS | FORESIGHT_KINDS

@@ -18,9 +18,10 @@ from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.personal_data.engine import MASK
 from boucle.together.workshops import rules
+from boucle.together.workshops.cards.actions import duplicates
 from boucle.together.workshops.enums import AccessNeed, StepType
-from boucle.together.workshops.models import NeedCount, Participant, Step, Table, Workshop
-from boucle.together.workshops.steps.actions import base
+from boucle.together.workshops.models import Mark, NeedCount, Participant, Step, Table, Workshop
+from boucle.together.workshops.steps.actions import base, topics
 from boucle.together.workshops.tables import actions as tables_actions
 
 MAX_NICKNAME_LENGTH, MAX_ROLE_LENGTH = 40, 80
@@ -165,19 +166,21 @@ def anonymize_participants(participants: QuerySet[Participant]) -> None:
 
 
 @transaction.atomic
-def merge_participants(*, duplicate: Participant, into: Participant, user: User) -> None:
+def merge_participants(*, duplicate: Participant, into: Participant, user: User) -> list[Mark]:
     """Move the cards, votes and seats of somebody who joined twice to `into`, then delete `duplicate`.
 
-    If both voted in a step, only the votes of `into` are kept.
+    Return the votes that were dropped because they would count twice.
     """
     workshop = base.lock_workshop(into.workshop, user)
     if duplicate == into:
         raise NotAllowedError(_("Choose two different participants."))
+    dropped = duplicates.merge_votes(duplicate, into)
     base.reload_pages(workshop)
     duplicate.cards.update(author=into)
-    duplicate.marks.exclude(step__in=list(into.marks.values_list("step", flat=True))).update(participant=into)
     duplicate.seats.exclude(breakout__in=list(into.seats.values_list("breakout", flat=True))).update(participant=into)
     Table.objects.filter(rapporteur=duplicate).update(rapporteur=into)
     into.contact = into.contact or duplicate.contact
     into.save(update_fields=["contact"])
     duplicate.delete()
+    topics.reassign_topics(workshop)
+    return dropped

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+from django.utils.translation import gettext as _
+
 from boucle.foundation.core import clock
 from boucle.together.workshops.enums import DateAnswer, Stage, StepType
 from boucle.together.workshops.meeting import dates
@@ -32,6 +34,7 @@ def build_context(board: Board, participant: Participant, number: int | None) ->
         "participant": participant,
         "resume_code": actions.get_resume_code(participant),
         "seat": seat,
+        "vote_notices": [*_list_merge_notices(board, participant), *_list_ballot_notices(board, step, participant)],
         "is_elsewhere": step is not None and step != own_step,
         "is_rapporteur": any(table.rapporteur_id == participant.pk and table.step for table in board.tables),
         "scopes": " ".join(["all", f"person-{participant.pk}", *_list_scopes(board, step)]),
@@ -57,6 +60,34 @@ def _find_seat(board: Board, participant: Participant) -> Table | None:
     if step is None or step.way != StepType.BREAKOUT:
         return None
     return next((table for table in board.list_tables(step) if participant.pk in board.seats[table.pk]), None)
+
+
+def _list_merge_notices(board: Board, participant: Participant) -> list[str]:
+    message = _("“%(step)s”: your two nicknames were merged, and your extra answers removed (cards: %(numbers)s).")
+    return [
+        message % {"step": step.title, "numbers": ", ".join(map(str, numbers))}
+        for step in board.steps
+        if (numbers := step.progress.get("dropped", {}).get(str(participant.pk)))
+    ]
+
+
+def _list_ballot_notices(board: Board, step: Step | None, participant: Participant) -> list[str]:
+    """Say which of the participant's answers in this step no longer count, and why."""
+    if step is None or not step.is_vote:
+        return []
+    own = {mark for mark in board.list_marks(step) if mark.participant_id == participant.pk}
+    notices = []
+    for tally in board.count(step).tallies:
+        earlier = {mark for marks in tally.earlier.values() for mark in marks}
+        if own & earlier and own.isdisjoint(tally.marks):
+            message = _("Card %(number)d has changed: your earlier answer does not count for the new text.")
+            if not own.isdisjoint(tally.objections):
+                message = _("Card %(number)d has changed: your objection stands until you answer again.")
+            notices.append(message % {"number": tally.number})
+        own -= {*earlier, *tally.marks}
+    message = _("Card %(number)d has left the ballot: your answer on it no longer counts.")
+    numbers = {card.number for mark in own if (card := board.cards.get(mark.card_id))}
+    return notices + [message % {"number": number} for number in sorted(numbers)]
 
 
 def _list_scopes(board: Board, step: Step | None) -> list[str]:
@@ -91,6 +122,7 @@ def _build_participant_input_context(result: StepResult, participant: Participan
             {
                 "card": tally.card,
                 "members": members,
+                "lines": tally.lines,
                 "mark": marks[-1] if marks else None,
                 "dots": sum(mark.value for mark in marks),
             }

@@ -1,5 +1,6 @@
 """The facilitator's list of participants, with their tables and resume codes."""
 
+from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
@@ -11,6 +12,7 @@ from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.workshops import rules
 from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Participant, Table, Workshop
 from boucle.together.workshops.people import actions
@@ -21,6 +23,7 @@ from boucle.together.workshops.tables import actions as tables_actions
 
 class RosterForm(ButtonForm):
     duplicate = FlagField()
+    absent = FlagField()
     table = IdField()
 
 
@@ -30,7 +33,7 @@ def participant_list(request: MemberRequest, reference: str) -> HttpResponseBase
     workshop, user = access.get_facilitated_or_404(request, reference)
     if request.method == "POST":
         form_actions.run_with_message(
-            request, _("Your changes are saved."), lambda: _merge_or_seat(request, workshop, user)
+            request, _("Your changes are saved."), lambda: _update_participant(request, workshop, user)
         )
         return redirect(request.get_full_path())
     board = load_board(workshop)
@@ -48,12 +51,17 @@ def participant_list(request: MemberRequest, reference: str) -> HttpResponseBase
     )
 
 
-def _merge_or_seat(request: HttpRequest, workshop: Workshop, user: User) -> None:
+def _update_participant(request: HttpRequest, workshop: Workshop, user: User) -> None:
     participant = _get_posted_participant(request, workshop, "participant")
     data = RosterForm.parse(request)
     if data["duplicate"]:
         duplicate = _get_posted_participant(request, workshop, "duplicate")
-        actions.merge_participants(duplicate=duplicate, into=participant, user=user)
+        for mark in actions.merge_participants(duplicate=duplicate, into=participant, user=user):
+            message = _("“%(step)s”, card %(number)d: an answer was removed so that this person counts once.")
+            messages.warning(request, message % {"step": mark.step.title, "number": mark.card.number})
+    elif data["absent"]:
+        rules.check_not_ended(workshop)
+        actions.leave_workshop(participant=participant)
     elif data["table"]:
         table = get_object_or_404(Table, breakout__workshop=workshop, pk=data["table"])
         tables_actions.assign_table(table=table, user=user, participant=participant)

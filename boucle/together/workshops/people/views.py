@@ -215,7 +215,7 @@ def place_dots(request: HttpRequest, step: Step, participant: Participant) -> st
     tapped = get_post_int(request, "add") or get_post_int(request, "remove")
     if tapped:
         dots[tapped] = max(0, dots.get(tapped, 0) + (1 if "add" in request.POST else -1))
-    marks.place_dots(step=step, participant=participant, dots=dots)
+    marks.place_dots(step=step, participant=participant, dots=dots, seen=_parse_versions(request))
     return f"#card-{tapped}"
 
 
@@ -226,7 +226,9 @@ def answer_proposal(request: HttpRequest, step: Step, participant: Participant) 
     if not form.is_valid():
         raise NotAllowedError(_("Choose an answer."))
     card_id = get_post_int(request, "card")
-    marks.answer_proposal(step=step, participant=participant, card_id=card_id, **form.cleaned_data)
+    marks.answer_proposal(
+        step=step, participant=participant, card_id=card_id, seen=_parse_versions(request), **form.cleaned_data
+    )
     return f"#card-{card_id}"
 
 
@@ -234,8 +236,13 @@ def answer_proposal(request: HttpRequest, step: Step, participant: Participant) 
 def place_on_plane(request: HttpRequest, step: Step, participant: Participant) -> str:
     """Place a card on the two axes."""
     card_id, x, y = get_post_int(request, "card"), get_post_int(request, "x", 50), get_post_int(request, "y", 50)
-    marks.place_on_plane(step=step, participant=participant, card_id=card_id, x=x, y=y)
+    marks.place_on_plane(step=step, participant=participant, card_id=card_id, x=x, y=y, seen=_parse_versions(request))
     return f"#card-{card_id}"
+
+
+def _parse_versions(request: HttpRequest) -> dict[int, int]:
+    names = [name for name in request.POST if name.startswith("version_")]
+    return {parse_int(name.removeprefix("version_"), 0): get_post_int(request, name) for name in names}
 
 
 @_participant_action

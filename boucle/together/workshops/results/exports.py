@@ -14,11 +14,11 @@ from boucle.together.workshops.steps.tallies import Tally
 
 COLUMNS = (
     *("card", "step", "column", "text", "author", "group", "origins", "dots", "aside", "written_at"),
-    *("table", "subject", "role", "key_point", "owner", "due_on", "x", "y"),
+    *("table", "subject", "role", "key_point", "owner", "due_on", "x", "y", "number"),
 )
 VOTE_COLUMNS = (
     *("step_number", "step", "table", "method", "closed", "card", "text", "rank", "dots", "paper", "selected", "tied"),
-    *("yes", "no_objection", "objections", "verdict", "x", "y", "placements"),
+    *("yes", "no_objection", "objections", "verdict", "x", "y", "placements", "number", "version", "electorate"),
 )
 
 
@@ -64,6 +64,7 @@ def _serialize_card(card: Card) -> dict[str, Any]:
     has_column = step.is_writing and card.lane < len(step.lanes)
     return {
         "card": card.pk,
+        "number": card.number,
         "step": step.title,
         "column": step.lanes[card.lane] if has_column else "",
         "text": card.text,
@@ -86,7 +87,8 @@ def _list_votes(result: Result) -> list[dict[str, Any]]:
         dict.fromkeys(VOTE_COLUMNS)
         | {"step_number": vote.step.number, "step": vote.step.title, "method": vote.step.way}
         | {"table": vote.step.table.name if vote.step.table else "", "closed": vote.step.closed_at is not None}
-        | {"card": tally.card.pk, "text": tally.card.text}
+        | {"card": tally.card.pk, "text": tally.text, "number": tally.card.number, "version": tally.wording.version}
+        | {"electorate": vote.count.electorate or None}
         | _serialize_figures(vote.step, tally)
         for vote in result.votes
         for tally in vote.count.ranked

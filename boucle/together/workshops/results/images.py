@@ -33,11 +33,11 @@ def build_plane(result: StepResult) -> Plane:
     tallies = result.count.tallies
     shapes = ['<path d="M0 -50h100M50 0v-100M0 0h100v-100h-100z" fill="none" stroke="#bbb" stroke-width=".3"/>']
     shapes += [f'<circle cx="{x}" cy="{-y}" r="1" fill="#aaa"/>' for tally in tallies for x, y in tally.places]
-    for number, tally in enumerate(tallies, 1):
+    for tally in tallies:
         if tally.median:
             x, y = tally.median
             shapes.append(f'<circle cx="{x}" cy="{-y}" r="3.5" fill="#0b5f58"/>')
-            shapes.append(f'<text x="{x}" y="{1.4 - y}" fill="#fff">{number}</text>')
+            shapes.append(f'<text x="{x}" y="{1.4 - y}" fill="#fff">{tally.number}</text>')
     for side, (x, y, length) in LABELS.items():
         lines = textwrap.wrap(result.step.settings[side], length)
         top = y + 4 - 2.5 * len(lines)

@@ -38,7 +38,7 @@ def build_board(result: StepResult) -> Document:
         cells = result.rows[0].cells
         head, row = (
             [cell.name for cell in cells],
-            ["\n\n".join(one.card.text for one in cell.entries) for cell in cells],
+            ["\n\n".join(f"{one.card.number}. {one.card.text}" for one in cell.entries) for cell in cells],
         )
         items.append(Table("", head, [row], widths=[1] * len(head), has_row_headers=False, row_height_mm=150))
     else:
@@ -57,7 +57,7 @@ def render_ballots_pdf(result: StepResult, url: str) -> bytes:
         "title": _format_title(result),
         "rule": rule % {"dots": dots},
         "boxes": dots,
-        "cards": [card.text for card in result.inputs],
+        "cards": [f"{tally.number}. {tally.text}" for tally in result.count.tallies],
     }
     return _render("ballots.typ", content, url)
 

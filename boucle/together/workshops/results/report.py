@@ -25,7 +25,7 @@ from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Card
 from boucle.together.workshops.results import images
 from boucle.together.workshops.results.result import Entry, ProjectSheet, Result, StepResult, TableResult
-from boucle.together.workshops.steps import programme
+from boucle.together.workshops.steps import futures, programme, tallies
 
 MAX_COLUMNS = 4  # models side by side
 
@@ -186,7 +186,16 @@ def _build_table_heading(result: TableResult) -> Iterator[Item]:
         yield Prose(Markdown(table.summary))
 
 
+def _build_matrix(matrix: futures.Matrix) -> Table:
+    across, down = matrix.horizontal.uncertainty.text, matrix.vertical.uncertainty.text
+    head = [down, *(f"{across} → {outcome.text}" for outcome in matrix.horizontal.outcomes)]
+    rows = [[[card.text] for card in (outcome, *cards)] for outcome, cards in matrix.rows]
+    return _build_table(head=head, rows=rows, wide=[1, 2])
+
+
 def _build_model_sheets(result: StepResult, level: int) -> Iterator[Item]:
+    if result.matrix:
+        yield _build_matrix(result.matrix)
     for sheet in result.sheets:
         yield Part(sheet.card.text, depth=level)
         for criterion, text in sheet.texts:
@@ -225,8 +234,12 @@ def _list_lines(entries: list[Entry]) -> list[str]:
     return [line for entry in entries for line in [_format_card(entry.card), *map(_format_quote, entry.quotes)]]
 
 
-def _format_card(card: Card) -> str:
-    text = f"{card.text} ({card.byline})" if card.byline else card.text
+def _list_tally_lines(tally: tallies.Tally) -> list[str]:
+    return [_format_card(tally.card, tally.text), *tally.notes]
+
+
+def _format_card(card: Card, voted_text: str = "") -> str:
+    text = (voted_text or card.text) + (f" ({card.byline})" if card.byline else "")
     return _("Key point: %(text)s") % {"text": text} if card.is_highlighted else text
 
 
@@ -249,7 +262,7 @@ def _build_vote(result: StepResult) -> Iterator[Item]:
     yield Paragraph(" · ".join(facts))
     if step.way == StepType.DOTS:
         rows = [
-            [[str(one.rank or "–")], [_format_card(one.card)], [str(one.dots)], [one.outcome]] for one in count.ranked
+            [[str(one.rank or "–")], _list_tally_lines(one), [str(one.dots)], [one.outcome]] for one in count.ranked
         ]
         yield _build_table(head=[_("Rank"), _("Card"), _("Dots"), _("Result")], rows=rows, wide=[1])
     elif step.way == StepType.CONSENT:
@@ -262,7 +275,7 @@ def _build_consent_table(result: StepResult) -> Table:
     rows = [
         [
             [
-                _format_card(one.card),
+                *_list_tally_lines(one),
                 *(_("Objection: %(reason)s") % {"reason": mark.reason} for mark in one.objections),
             ],
             *([str(number)] for number in (one.yes, one.no_objection, len(one.objections))),
@@ -277,11 +290,11 @@ def _build_plane_table(result: StepResult) -> Table:
     axes = result.step.settings
     rows = [
         [
-            [f"{number}. {one.card.text}"],
+            [f"{one.number}. {one.text}", *one.notes],
             *([[formatting.format_number(value)] for value in one.median] if one.median else [["–"], ["–"]]),
             [str(len(one.places))],
         ]
-        for number, one in enumerate(result.count.tallies, 1)
+        for one in result.count.tallies
     ]
     head = [
         _("Median position, from 0 to 100"),

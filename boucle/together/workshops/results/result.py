@@ -12,10 +12,10 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.together.consultations.models import Quote
 from boucle.together.workshops.cards import projects
 from boucle.together.workshops.enums import StepType
-from boucle.together.workshops.formats.projects import PROJECT_FIELDS
+from boucle.together.workshops.formats.projects import list_lines
 from boucle.together.workshops.lineage import queries as lineage_queries
 from boucle.together.workshops.models import Card, Photo, Step, Table
-from boucle.together.workshops.steps import tallies
+from boucle.together.workshops.steps import futures, tallies
 from boucle.together.workshops.steps.board import Board
 
 
@@ -48,6 +48,10 @@ class Row:
 
     name: str
     cells: list[Cell]
+
+    @property
+    def is_empty(self) -> bool:
+        return not any(cell.entries for cell in self.cells)
 
 
 @dataclass(frozen=True)
@@ -217,13 +221,27 @@ class StepResult:
         ]
 
     @cached_property
+    def reference_sheets(self) -> list[ModelSheet]:
+        """The sheets to read beside the step. A table has all those of the plenary, whatever its method."""
+        if self.step.table is None:
+            return [] if self.step.way == StepType.MODELS else self.sheets
+        earlier = self.board.steps[: self.board.steps.index(self.step)]
+        return [sheet for one in earlier if one.way == StepType.MODELS for sheet in StepResult(self.board, one).sheets]
+
+    @cached_property
+    def matrix(self) -> futures.Matrix | None:
+        """The four futures that the step presents or works on."""
+        step = futures.find_crossing(self.board, self.step)
+        return futures.load_matrix(self.board, step) if step else None
+
+    @cached_property
     def projects(self) -> list[ProjectSheet]:
         return [
             ProjectSheet(
                 card,
                 projects.get_fields(card).get("carrier", ""),
                 projects.get_deadline(card),
-                [(line.label, card.project[line.name]) for line in PROJECT_FIELDS if card.project.get(line.name)],
+                list_lines(card.project),
                 self.board.list_lineage(card)[:-1],
             )
             for card in (self.board.list_created(self.step) if self.step.way == StepType.PROJECT else [])

@@ -58,5 +58,6 @@ def build_dashboard_url(workshop: Workshop, number: int) -> str:
 
 def render_refusal(request: HttpRequest, message: str, back_url: str) -> HttpResponse:
     """Render an error page that repeats the submitted text, so that the user can copy it."""
-    context = {"error_message": message, "submitted_text": request.POST.get("text", ""), "back_url": back_url}
+    text = request.POST.get("text") or request.POST.get("reason", "")
+    context = {"error_message": message, "submitted_text": text, "back_url": back_url}
     return page_cache.mark_private(render(request, "workshops/people/error.html", context, status=422))

@@ -11,7 +11,7 @@ from django.db.models import Q
 
 from boucle.foundation.live import queries as live_queries
 from boucle.together.workshops.enums import TYPES_WITH_OWN_CARDS, StepType
-from boucle.together.workshops.models import Card, Mark, Participant, Photo, Seat, Step, Table, Workshop
+from boucle.together.workshops.models import Card, Mark, Participant, Photo, Seat, Step, Table, Wording, Workshop
 from boucle.together.workshops.steps import tallies
 
 
@@ -120,6 +120,8 @@ class Board:
         A table's step may have the enclosing breakout step as its source. It then works on the table's topic card. If
         the table has no topic, or if the step compares models, it works on the breakout step's inputs instead.
         """
+        if step.way == StepType.CONSENT and step.closed_at and "ballot" in step.progress:
+            return [card for pk in step.progress["ballot"] if (card := self.cards.get(pk)) and not card.is_aside]
         cards: list[Card] = []
         for source in self.list_sources(step):
             if step.table is None or source.pk != step.table.breakout_id:
@@ -143,7 +145,10 @@ class Board:
 
     def list_members(self, card: Card) -> list[Card]:
         """Return the cards of a group, including the cards of the groups nested in it."""
-        return [member for member in self._list_descendants(card) if member.step.way != StepType.GROUP]
+        return [member for member in self.list_descendants(card) if member.step.way != StepType.GROUP]
+
+    def list_descendants(self, card: Card) -> list[Card]:
+        return [one for member in self._by_group[card.pk] for one in [member, *self.list_descendants(member)]]
 
     def list_key_cards(self, table: Table) -> list[Card]:
         """Return what a table brings to the plenary: its highlighted cards, vote winners and projects."""
@@ -158,15 +163,22 @@ class Board:
 
     def count(self, step: Step) -> tallies.Count:
         if step.pk not in self._counts:
-            rows = [
-                tallies.Tally(
-                    card,
-                    [mark for one in [*self._list_descendants(card), card] for mark in self._marks[step.pk, one.pk]],
-                )
-                for card in self.list_inputs(step)
-            ]
-            self._counts[step.pk] = tallies.count_votes(step, rows)
+            rows = [self._build_tally(step, card) for card in self.list_inputs(step)]
+            self._counts[step.pk] = tallies.count_votes(step, rows, len(self.list_electors(step)))
         return self._counts[step.pk]
+
+    def list_electors(self, step: Step) -> set[int]:
+        """Return the ids of those asked: whoever is present, or was at the close, and whoever has answered."""
+        if step.is_legacy_vote:
+            return set()
+        present = (
+            step.progress["electorate"] if step.closed_at else [one.pk for one in self.list_present(step.table_id)]
+        )
+        return {*present, *(mark.participant_id for mark in self.list_marks(step) if mark.participant_id)}
+
+    def list_marks(self, step: Step) -> list[Mark]:
+        """Return every answer given in a step, including those on earlier texts or on cards that left the ballot."""
+        return [mark for marks in self._marks[step.pk].values() for mark in marks]
 
     def find_ballot_card(self, step: Step, card_id: int) -> Card | None:
         """Return the card if it is on the step's ballot. Otherwise return its group if on the ballot, or else None."""
@@ -190,6 +202,21 @@ class Board:
         lines = ([one for one in earlier if one.step_id == step.pk] for step in self.steps)
         return [*filter(None, lines), [card]]
 
+    def _build_tally(self, step: Step, card: Card) -> tallies.Tally:
+        tally = tallies.Tally(card, self._get_wording(card, step.get_version(card)), card.number)
+        for one in [*self.list_descendants(card), card]:
+            # Agreeing to a card is not agreeing to the group that it joins later.
+            is_same_text = one == card or step.way != StepType.CONSENT or step.is_legacy_vote
+            for mark in self._marks[step.pk].get(one.pk, ()):
+                if is_same_text and mark.version == step.get_version(one):
+                    tally.marks.append(mark)
+                else:
+                    tally.add_earlier(self._get_wording(one, mark.version), mark)
+        return tally
+
+    def _get_wording(self, card: Card, version: int) -> Card | Wording:
+        return card if version >= card.version else self._wordings[card.pk, version]
+
     def _list_table_inputs(self, step: Step, breakout: Step) -> list[Card]:
         topic, inputs = self.cards.get(step.table.topic_id or 0) if step.table else None, self.list_inputs(breakout)
         # When a table compares models, the models stay its input even if the table has its own question.
@@ -206,7 +233,9 @@ class Board:
             is_open = count.has_open_tie
             return [tally.card for tally in count.ranked if tally.is_chosen or (tally.is_tied and is_open)]
         if step.way == StepType.CONSENT:
-            return [tally.card for tally in self.count(step).tallies if not tally.objections]
+            needs_quorum = step.began_at is not None and not step.is_legacy_vote  # a skipped step holds nothing back
+            rows = self.count(step).tallies
+            return [tally.card for tally in rows if (tally.is_adopted if needs_quorum else not tally.objections)]
         lane = step.settings.get("passed_lane")
         return [card for card in self.list_shown(step) if lane is None or card.lane == lane]
 
@@ -215,18 +244,19 @@ class Board:
             card = group
         return card
 
-    def _list_descendants(self, card: Card) -> list[Card]:
-        return [one for member in self._by_group[card.pk] for one in [member, *self._list_descendants(member)]]
-
     @property
     def _scope(self) -> Q:
         return Q() if self.only_table is None else Q(step__table=None) | Q(step__table=self.only_table)
 
     @cached_property
-    def _marks(self) -> dict[tuple[int, int], list[Mark]]:
-        marks = defaultdict(list)
+    def _wordings(self) -> dict[tuple[int, int], Wording]:
+        return {(one.card_id, one.version): one for one in Wording.objects.filter(card__step__workshop=self.workshop)}
+
+    @cached_property
+    def _marks(self) -> dict[int, dict[int, list[Mark]]]:
+        marks: dict[int, dict[int, list[Mark]]] = defaultdict(lambda: defaultdict(list))
         for mark in Mark.objects.filter(self._scope, step__workshop=self.workshop).select_related("participant"):
-            marks[mark.step_id, mark.card_id].append(mark)
+            marks[mark.step_id][mark.card_id].append(mark)
         return marks
 
     @cached_property

@@ -135,9 +135,18 @@ def _move_card(command: Command) -> None:
     cards.move_card(card=command.card, user=command.user, place=command.place, seen_lane=seen_lane)
 
 
+def _reword_card(command: Command) -> str | None:
+    cards.update_card_text(card=command.card, user=command.user, text=command.get_text("text"))
+    if command.card.wordings.filter(version=command.card.version).exists():
+        return _("Earlier answers stay with the earlier text. An open vote asks again; reopen a closed one to do so.")
+    return None
+
+
 def _set_aside(command: Command) -> str:
     is_aside = not command.get_text("back")
     cards.set_aside(card=command.card, user=command.user, reason=command.get_text("reason"), is_aside=is_aside)
+    if is_aside and command.card.marks.exists():
+        return _("The card is set aside, and its votes no longer count. You can put it back.")
     return _("The card is set aside. You can put it back.") if is_aside else _("The card is back on the board.")
 
 
@@ -191,9 +200,7 @@ HANDLERS: dict[str, Handler] = {
     "ballot": _record_paper_ballot,
     "summary": _save_summary,
     "ungroup": lambda command: cards.ungroup_card(card=command.card, user=command.user),
-    "reword": lambda command: cards.update_card_text(
-        card=command.card, user=command.user, text=command.get_text("text")
-    ),
+    "reword": _reword_card,
     "highlight": lambda command: cards.set_highlighted(card=command.card, user=command.user, is_highlighted=True),
     "unhighlight": lambda command: cards.set_highlighted(card=command.card, user=command.user, is_highlighted=False),
     "close": lambda command: running.set_vote_closed(step=command.step, user=command.user, is_closed=True),

@@ -11,7 +11,7 @@ from boucle.together.workshops.cards import suggestions
 from boucle.together.workshops.enums import TYPES_WITH_OWN_CARDS, TYPES_WITH_THEMES, StepType
 from boucle.together.workshops.models import Participant, Step, Table
 from boucle.together.workshops.results.result import StepResult
-from boucle.together.workshops.steps import programme
+from boucle.together.workshops.steps import futures, programme
 from boucle.together.workshops.steps.actions import topics
 from boucle.together.workshops.steps.board import Board
 
@@ -71,7 +71,7 @@ def build_dashboard_context(board: Board, step: Step) -> dict[str, Any]:
         "aside": [card for card in board.cards.values() if card.step_id == step.pk and card.is_aside],
         "takes_paper": step.way in TYPES_WITH_OWN_CARDS and board.workshop.ended_at is None,
         "takes_themes": step.way in TYPES_WITH_THEMES and board.workshop.ended_at is None,
-        "topic_warnings": topics.list_warnings(board) if board.workshop.is_open else [],
+        "topic_warnings": topics.list_warnings(board) + futures.list_warnings(board) if board.workshop.is_open else [],
         "open_ties": [
             one for one in context["steps"] if one != step and one.closed_at and board.count(one).has_open_tie
         ],

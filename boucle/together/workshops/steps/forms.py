@@ -8,13 +8,13 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from boucle.foundation.core.fields import DateTimeField, ImageField, LineField, TextField, textarea
+from boucle.foundation.situations.models import Situation
 from boucle.together.workshops.enums import TYPES_WITH_INPUTS, StepType
 from boucle.together.workshops.formats.presets import FORMATS
-from boucle.together.workshops.models import Step
+from boucle.together.workshops.models import AXES, Step
 from boucle.together.workshops.steps.board import Board
 
 MAX_DOTS = 10
-AXES = ("left", "right", "bottom", "top")
 FIELDS_BY_TYPE: dict[str, tuple[str, ...]] = {
     StepType.CARDS: ("lanes", "passed_lane", "events"),
     StepType.REWRITE: ("lanes",),
@@ -24,6 +24,7 @@ FIELDS_BY_TYPE: dict[str, tuple[str, ...]] = {
     StepType.TURNS: ("lanes", "turn_minutes"),
     StepType.ROTATION: ("turn_minutes",),
     StepType.DOTS: ("dots", "kept"),
+    StepType.CONSENT: ("quorum",),
     StepType.PLANE: AXES,
     StepType.BREAKOUT: ("assigns_seats", "deals_topics"),
 }
@@ -74,6 +75,19 @@ class WorkshopForm(DetailsForm):
     )
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
 
+    def __init__(self, data: Any, *, situation: Situation | None, **options: Any) -> None:
+        super().__init__(data, **options)
+        self.current_situation = situation
+        if situation is not None:
+            self.fields["situation"] = forms.BooleanField(
+                label=_("This workshop is part of “%(name)s”") % {"name": situation.name},
+                help_text=_("It is then archived with it."),
+                required=False,
+            )
+
+    def clean_situation(self) -> Situation | None:
+        return self.current_situation if self.cleaned_data["situation"] else None
+
     def format_choices(self) -> list[tuple[Any, Any]]:
         return [(button, FORMATS[str(button.data["value"])]) for button in self["chain"]]
 
@@ -106,6 +120,9 @@ class StepForm(forms.Form):
     turn_minutes = forms.IntegerField(label=_("Minutes per turn"), min_value=1, max_value=60)
     dots = forms.IntegerField(label=_("Dots per person"), min_value=1, max_value=MAX_DOTS)
     kept = forms.IntegerField(label=_("Number of cards selected"), min_value=1, max_value=40)
+    quorum = forms.IntegerField(
+        label=_("Quorum, as a percentage of those present"), min_value=1, max_value=100, required=False
+    )
     left = LineField(label=_("Horizontal axis, left"), max_length=60)
     right = LineField(label=_("Horizontal axis, right"), max_length=60)
     bottom = LineField(label=_("Vertical axis, bottom"), max_length=60)
@@ -118,7 +135,7 @@ class StepForm(forms.Form):
     )
 
     def __init__(self, data: Any, *, board: Board, step: Step) -> None:
-        initial = {name: getattr(step, name) for name in STEP_FIELDS} | step.settings
+        initial = {name: getattr(step, name) for name in STEP_FIELDS} | step.settings | {"quorum": step.quorum_percent}
         super().__init__(data, initial=initial | {"sources": [one.number for one in board.list_sources(step)]})
         self.earlier = {
             one.number: one
@@ -141,6 +158,8 @@ class StepForm(forms.Form):
     def get_changes(self) -> dict[str, Any]:
         data = dict(self.cleaned_data)
         changes = {name: data.pop(name) for name in STEP_FIELDS if name in data}
+        if data.get("quorum") is None:
+            data.pop("quorum", None)
         if "sources" in data:
             first, *others = data.pop("sources") or [0]
             changes |= {"source": self.earlier.get(first), "other_sources": others}

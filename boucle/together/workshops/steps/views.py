@@ -45,11 +45,13 @@ def create_workshop(request: MemberRequest, slug: str) -> HttpResponseBase:
     territory, user = get_coordinated_territory(request, slug)
     return form_actions.form_page(
         request,
-        forms.WorkshopForm,
-        title=_("Prepare a workshop"),
-        save=lambda data: steps_workshop.create_workshop(
-            territory=territory, user=user, situation=situations_queries.get_current_situation(territory), **data
+        forms.WorkshopForm(
+            form_actions.get_post_data(request),
+            situation=situations_queries.get_current_situation(territory),
+            initial={"chain": request.GET.get("format", "innovation")},
         ),
+        title=_("Prepare a workshop"),
+        save=lambda data: steps_workshop.create_workshop(territory=territory, user=user, **data),
         success=_("The workshop is created. Adjust its programme, then open the first step."),
         next_url=lambda workshop: reverse("workshops:lead", args=[workshop.contribution.reference]),
         template="workshops/steps/new.html",

@@ -8,9 +8,10 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.workshops import rules
+from boucle.together.workshops.cards.actions import wording
 from boucle.together.workshops.engine import merge
 from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Card, Participant, Seat, Step, Table
@@ -60,11 +61,10 @@ def update_table(*, table: Table, user: User, details: TableDetails) -> None:
 
 
 def _save_question(table: Table, question: str) -> Card:
-    is_own = table.topic is not None and table.topic.step_id == table.breakout_id
-    card = table.topic if table.topic and is_own else Card(step=table.breakout, written_at=clock.now())
-    card.text = question
-    card.save()
-    return card
+    if table.topic is None or table.topic.step_id != table.breakout_id:
+        return editing.create_prepared_card(table.breakout, question)
+    wording.reword(table.topic, question)
+    return table.topic
 
 
 @transaction.atomic

@@ -89,7 +89,7 @@ const outbox = (() => {
 
   function extractError({ error, warning, html }) {
     const page = parse(html);
-    const reasons = [...page.querySelectorAll("main .error-summary p:not(.small), main p[role=alert]")].map(one => one.textContent.trim());
+    const reasons = [...page.querySelectorAll("main .error-summary p:not(.small), main :is(p, .notice:not(.error-summary))[role=alert]")].map(one => one.textContent.trim());
     return [error || reasons.join(" ") || page.querySelector("main h1")?.textContent || settings.rejected, warning].filter(Boolean).join(" ");
   }
 

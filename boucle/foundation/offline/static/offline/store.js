@@ -52,8 +52,14 @@ const outboxStore = (() => {
     await use(items => items.put(row));
   }
 
-  // Earlier releases kept log entries in a database of their own, and other forms in sessionStorage.
+  // Earlier releases kept log entries in a database of their own, ballots in localStorage, and other forms in
+  // sessionStorage.
   async function importLegacyItems() {
+    const ballots = JSON.parse(localStorage.getItem("boucle:part:waiting") || "[]"), start = Date.now() - ballots.length;
+    for (const [index, { url, body }] of ballots.entries()) {
+      await put({ key: makeUuid(), user: "", at: start + index, url, page: url, label: "", fields: [...new URLSearchParams(body)], files: [] });
+    }
+    localStorage.removeItem("boucle:part:waiting");
     for (const { url, page, body, label } of JSON.parse(sessionStorage.getItem(`boucle:writes:${userId}`) || "[]")) {
       if (url) await put({ key: makeUuid(), user, at: Date.now(), url, page, label, fields: [...new URLSearchParams(body)], files: [] });
     }

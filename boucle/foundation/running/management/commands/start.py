@@ -89,6 +89,12 @@ class Command(BaseCommand):
                 self.stdout.write(str(error))
 
     def resolve_territory(self, query: str) -> Territory:
+        coded = territories_queries.list_by_national_code(query.strip())
+        if len(coded) > 1:
+            lines = [f"  {territory.slug}  {territory.name} ({territory.country})" for territory in coded]
+            raise CommandError(
+                "\n".join([_("Several places have this code: which is yours? Enter its identifier."), *lines])
+            )
         named = territories_queries.find_by_code(query.strip()) or territories_queries.find_by_slug(query.strip())
         if named:
             return named
@@ -96,6 +102,8 @@ class Command(BaseCommand):
         exact = [candidate for candidate in candidates if candidate.is_exact]
         if len(exact) == 1:
             return exact[0].territory
+        if coded and not exact:
+            return coded[0]
         if not candidates:
             raise CommandError(_("No territory is called “%(query)s”.") % {"query": query})
         several = _("Several places match: enter the code of yours.")

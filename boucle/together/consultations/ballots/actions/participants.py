@@ -104,7 +104,7 @@ def merge_codes(*, code: str, former: str) -> Participant:
 def _merge_participants(participant: Participant, earlier: Participant) -> None:
     """Move a participant's answers to `earlier`, then delete that participant.
 
-    If both have a ballot in the same round, a submitted ballot wins over a draft.
+    If both have a ballot in the same round, a submitted ballot wins over a draft, and two drafts are combined.
     """
     if participant.votes.exists():
         raise NotAllowedError(_("You voted with both codes: each of them keeps its votes."))
@@ -113,6 +113,8 @@ def _merge_participants(participant: Participant, earlier: Participant) -> None:
         if other is not None and (other.is_sent or not ballot.answers.exists()):
             continue
         if other is not None:
+            if not ballot.is_sent:
+                other.answers.exclude(item__in=ballot.answers.values("item")).update(sheet=ballot)
             other.delete()
         ballot.voice = earlier
         ballot.save(update_fields=["voice"])

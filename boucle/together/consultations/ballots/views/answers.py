@@ -82,7 +82,6 @@ def _render_question(
         else [],
         "is_statement": line.item.type in STATEMENT_TYPES,
         "has_single_question": progress.has_single_question,
-        "share": round(100 * line.place / len(progress.lines)),
     }
     return render(request, "consultations/participate/item.html", context, status=form_actions.get_form_status(form))
 

@@ -104,6 +104,7 @@ def render_overview(
         "next_round": consultation.rounds.filter(opened_at=None).first() if round_ is None else None,
         "queue": opinions_queries.build_voting_queue(participant) if consultation.method == Method.OPINIONS else None,
         "sent": queries.list_submitted_ballots(participant),
+        "unsent_rounds": queries.list_unsent(consultation, participant),
         "is_invited": consultation.access != Access.PUBLIC,
         "has_ballot": progress is not None
         and bool(progress.total)

@@ -222,7 +222,7 @@ def choose_quotes(request: MemberRequest, reference: str, number: int) -> HttpRe
             error_message = str(error)
         else:
             messages.success(request, _("These quotes accompany the proposal."))
-            return layout.redirect_to_route("coding", consultation)
+            return layout.redirect_to_route("reasons" if "reasons" in request.GET else "coding", consultation)
     context = {
         "item": item,
         "lines": [_build_candidate_row(candidate, request.POST if error_message else {}) for candidate in candidates],
@@ -248,7 +248,11 @@ def _build_candidate_row(candidate: queries.QuoteCandidate, data: Any) -> dict[s
 @member_view("GET")
 def reason_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List the reasons given with the answers of closed rounds, by item."""
-    consultation, _user = layout.get_facilitated_or_404(request, reference, check=rules.check_code_answers)
+    consultation, user = layout.get_facilitated_or_404(request, reference, check=rules.check_code_answers)
+    can_quote = consultation.method == Method.DELPHI and rules.can_facilitate(consultation, user)
     return layout.render_page(
-        request, consultation, "facilitate/reasons", {"lines": queries.list_reasons(consultation)}
+        request,
+        consultation,
+        "facilitate/reasons",
+        {"lines": queries.list_reasons(consultation), "can_quote": can_quote},
     )

@@ -24,7 +24,7 @@ from boucle.together.consultations.engine import delphi_verdict
 from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.models import Consultation, Item, Round, RoundItem
 from boucle.together.consultations.panel import emails
-from boucle.together.consultations.queries import lookups
+from boucle.together.consultations.queries import electorate, lookups
 from boucle.together.consultations.setup import decision_rule
 from boucle.together.consultations.setup.actions.consultation import lock_consultation
 
@@ -156,7 +156,8 @@ def close_consultation(*, consultation: Consultation, by: lifecycle_rules.Princi
     if current_round is not None:
         close_round(round=current_round, by=by)
     locked.stage, locked.closed_at, locked.link_key = Stage.CLOSED, clock.now(), None
-    locked.save(update_fields=["stage", "closed_at", "link_key"])
+    locked.electorate = electorate.count_electorate(locked)
+    locked.save(update_fields=["stage", "closed_at", "link_key", "electorate"])
     territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
     return locked
 

@@ -1,14 +1,8 @@
 // Optional enhancements for participants: drafts and votes survive a lost network, and totals update live.
 (function () {
   'use strict';
-  var said = document.getElementById('hors-ligne');
   var prefix = 'boucle:part:';
 
-  function tell(which) {
-    if (!said) return;
-    said.textContent = said.dataset[which];
-    said.hidden = false;
-  }
   function read(key) {
     try { return JSON.parse(localStorage.getItem(prefix + key)); } catch (error) { return null; }
   }
@@ -18,41 +12,10 @@
       else localStorage.setItem(prefix + key, JSON.stringify(value));
     } catch (error) { /* no storage here: the page in hand keeps it */ }
   }
-  function token() {
-    var field = document.querySelector('[name=csrfmiddlewaretoken]');
-    return field ? field.value : '';
-  }
 
-  // Requests waiting for the network, oldest first: {url, body}. Each is removed once the server has answered it.
-  function queue(url, body) {
-    var waiting = read('waiting') || [];
-    waiting.push({ url: url, body: body });
-    write('waiting', waiting);
-    tell('kept');
-  }
-  var isSending = false, wasRefused = false;
-  function sendWaiting() {
-    var waiting = read('waiting') || [];
-    if (!waiting.length || isSending || !token()) return;
-    isSending = true;
-    var first = waiting[0];
-    var body = new URLSearchParams(first.body);
-    body.set('csrfmiddlewaretoken', token());
-    fetch(first.url, { method: 'POST', body: body, credentials: 'same-origin' }).then(function (answer) {
-      isSending = false;
-      if (answer.status >= 500 || answer.status === 429) return;
-      var rest = (read('waiting') || []).slice(1);
-      write('waiting', rest.length ? rest : null);
-      if (answer.ok) write('typed:' + first.url, null);
-      wasRefused = wasRefused || !answer.ok;
-      tell(wasRefused ? 'refused' : rest.length ? 'kept' : 'sent');
-      sendWaiting();
-    }).catch(function () { isSending = false; });
-  }
-  window.addEventListener('online', sendWaiting);
-  if (read('waiting')) tell('kept');
-  sendWaiting();
-  setInterval(sendWaiting, 20000);
+  document.addEventListener('outbox:settled', function (event) {
+    if (!event.detail.answer.error) write('typed:' + event.detail.item.url, null);
+  });
 
   // Keep a form's draft until the server accepts it, which shows as a different page without errors.
   var gone = read('submitted');
@@ -78,7 +41,7 @@
         if (field.type === 'radio' || field.type === 'checkbox') field.checked = values.indexOf(field.value) >= 0;
         else field.value = values[0] || '';
       });
-      tell('found');
+      document.getElementById('restored-draft').hidden = false;
     } else {
       write(key, null);
       if (read('submitted') === form.dataset.keep) write('submitted', null);
@@ -91,8 +54,7 @@
         return;
       }
       event.preventDefault();
-      var body = new URLSearchParams(new FormData(form, event.submitter || undefined));
-      queue(form.getAttribute('action') || location.pathname, body.toString());
+      outbox.send(form, document.querySelector('h1').textContent.trim(), event.submitter);
     });
   });
 
@@ -113,10 +75,8 @@
   function keepVote(event) {
     var form = event.target.closest ? event.target.closest('form[data-votes]') : null;
     if (!form) return;
-    var body = new URLSearchParams(new FormData(form));
     var pressed = event.detail.requestConfig && event.detail.requestConfig.triggeringEvent;
-    if (pressed && pressed.submitter) body.set(pressed.submitter.name, pressed.submitter.value);
-    queue(form.getAttribute('action'), body.toString());
+    outbox.send(form, form.querySelector('.statement').textContent, pressed && pressed.submitter);
     nextOffline(form);
   }
   document.addEventListener('htmx:sendError', keepVote);

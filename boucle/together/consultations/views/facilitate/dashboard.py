@@ -5,6 +5,7 @@ from uuid import uuid4
 from django.http import HttpResponseBase
 
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.together.consultations.ballots import queries as ballots_queries
 from boucle.together.consultations.panel import turnout
 from boucle.together.consultations.rounds import next_step
 from boucle.together.consultations.setup import rule_text
@@ -24,6 +25,7 @@ def dashboard(request: MemberRequest, reference: str) -> HttpResponseBase:
         "rounds": rounds,
         "current_round": current_round,
         "people": turnout.get_display_turnout(consultation, current_round),
+        "unsent_rounds": ballots_queries.list_unsent(consultation),
         "late": turnout.format_nonrespondent_count(consultation),
         "co_facilitators": consultation.coders.filter(is_facilitator=True).select_related("user"),
         "copy_key": uuid4(),

@@ -13,6 +13,7 @@ from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 from boucle.together.workshops import rules
+from boucle.together.workshops.cards.actions import wording
 from boucle.together.workshops.enums import TYPES_WITH_OWN_CARDS, WRITING_TYPES, StepType
 from boucle.together.workshops.models import Card, Participant, Step
 from boucle.together.workshops.steps.actions import base
@@ -61,6 +62,7 @@ def insert_card(step: Step, text: str, place: Place, author: Participant | None,
         card.worksheet = (place.worksheet or step.get_worksheet(author.pk)) if step.way == StepType.ROTATION else None
     try:
         with transaction.atomic():
+            card.number = base.take_card_number(step)
             card.save()
             if place.about is not None and card.subject is None:
                 card.origins.add(place.about)
@@ -131,12 +133,15 @@ def update_own_card(*, card: Card, author: Participant, text: str | None) -> Non
     if text is None:
         _save_and_broadcast(locked, is_aside=True, reason=_("Withdrawn by its author."))
     else:
-        _save_and_broadcast(locked, text=clean_card_text(text))
+        wording.reword(locked, clean_card_text(text))
+        broadcast_card(locked)
 
 
 @transaction.atomic
 def update_card_text(*, card: Card, user: rules.Leader, text: str) -> None:
-    _save_and_broadcast(_lock_for_leader(card, user), text=clean_card_text(text))
+    locked = _lock_for_leader(card, user)
+    wording.reword(locked, clean_card_text(text))
+    broadcast_card(locked)
 
 
 @transaction.atomic
@@ -172,7 +177,7 @@ def set_highlighted(*, card: Card, user: rules.Leader, is_highlighted: bool) -> 
 def group_cards(*, step: Step, user: rules.Leader, cards: Iterable[Card], name: str) -> Card:
     """Group cards under a name. If one of the cards is already a group, the others join that group.
 
-    Votes on the cards then count for the group.
+    Dots, placements and objections on the cards then count for the group.
     """
     step = base.lock_step(step, user)
     rules.check_step_type(step, StepType.GROUP)
@@ -184,10 +189,11 @@ def group_cards(*, step: Step, user: rules.Leader, cards: Iterable[Card], name: 
     group = next((card for card in chosen if card.step_id == step.pk), None)
     if not chosen or len(ids) < 2:
         raise NotAllowedError(_("Choose at least two cards to group."))
-    cleaned = core_text.clean_line(name) or (group or chosen[0]).text
-    group = group or Card(step=step, written_at=clock.now())
-    group.text = cleaned[:MAX_CARD_LENGTH]
-    group.save()
+    cleaned = (core_text.clean_line(name) or (group or chosen[0]).text)[:MAX_CARD_LENGTH]
+    if group is None:
+        group = Card.objects.create(step=step, number=base.take_card_number(step), text=cleaned, written_at=clock.now())
+    else:
+        wording.reword(group, cleaned)
     Card.objects.filter(pk__in=[card.pk for card in chosen]).exclude(pk=group.pk).update(group=group)
     base.reload_step_pages(step)
     return group
@@ -250,6 +256,7 @@ def broadcast_card(card: Card) -> None:
         step.workshop.channel,
         card=card.pk,
         on=step.number,
+        number=card.number,
         cell=card.cell,
         text="" if card.is_aside else card.text,
         by=card.byline,

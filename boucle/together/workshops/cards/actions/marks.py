@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from datetime import timedelta
 
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import F, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, text
@@ -21,9 +21,12 @@ from boucle.together.workshops.steps.board import Board, load_board
 MAX_PAPER_VOTES = 10_000
 MAX_NETWORK_DELAY = timedelta(seconds=4)  # tolerance when comparing the times of two answers
 
+# The version of each card, by id, that the voter's page showed. Version 1 is left out. None skips the check.
+Seen = Mapping[int, int] | None
+
 
 @transaction.atomic
-def place_dots(*, step: Step, participant: Participant, dots: Mapping[int, int]) -> None:
+def place_dots(*, step: Step, participant: Participant, dots: Mapping[int, int], seen: Seen = None) -> None:
     """Replace a participant's dot vote.
 
     `dots` maps card ids to numbers of dots. Raise NotAllowedError if it is invalid.
@@ -32,15 +35,23 @@ def place_dots(*, step: Step, participant: Participant, dots: Mapping[int, int])
     ballot: Counter[str] = Counter()
     for card_id, number in dots.items():
         if number:
+            _check_seen(board, card_id, seen)
             ballot[str(_get_ballot_card(board, step, card_id).pk)] += number
     if ballots.check(ballot, tallies.build_ballot_rule(step, board.list_inputs(step))):
         raise NotAllowedError(
             _("You have %(dots)d dots and placed %(placed)d: remove some.")
             % {"dots": step.dots, "placed": ballot.total()}
         )
-    _delete_earlier(Mark.objects.filter(step=step, participant=participant))
+    _delete_earlier(Mark.objects.filter(step=step, participant=participant, version=F("card__version")))
     Mark.objects.bulk_create(
-        Mark(step=step, card_id=int(card_id), participant=participant, value=number, cast_at=clock.acted_at())
+        Mark(
+            step=step,
+            card_id=int(card_id),
+            version=board.cards[int(card_id)].version,
+            participant=participant,
+            value=number,
+            cast_at=clock.acted_at(),
+        )
         for card_id, number in ballot.items()
     )
     base.refresh_counts(step.workshop)
@@ -60,7 +71,7 @@ def record_paper_votes(*, step: Step, user: rules.Leader, totals: Mapping[int, i
             raise NotAllowedError(_("Invalid number of votes."))
         if number != by_card[card_id].paper:
             Mark.objects.filter(pk__in=[mark.pk for mark in by_card[card_id].marks], participant=None).delete()
-            Mark.objects.create(step=step, card_id=card_id, value=number)
+            Mark.objects.create(step=step, card_id=card_id, version=by_card[card_id].wording.version, value=number)
     if step.closed_at is None:
         base.refresh_counts(step.workshop)
     else:
@@ -70,9 +81,12 @@ def record_paper_votes(*, step: Step, user: rules.Leader, totals: Mapping[int, i
 
 @transaction.atomic
 def answer_proposal(
-    *, step: Step, participant: Participant, card_id: int, answer: ConsentAnswer, reason: str = ""
+    *, step: Step, participant: Participant, card_id: int, answer: ConsentAnswer, reason: str = "", seen: Seen = None
 ) -> None:
     step, board = _lock_vote(step, participant, StepType.CONSENT)
+    _check_seen(board, card_id, seen)
+    if answer != ConsentAnswer.OBJECTION and _get_ballot_card(board, step, card_id).pk != card_id:
+        raise NotAllowedError(_("This card is no longer on the ballot. Reload the page."))
     save_answer(board, step, participant, card_id, answer, reason)
 
 
@@ -87,9 +101,10 @@ def save_answer(
 
 
 @transaction.atomic
-def place_on_plane(*, step: Step, participant: Participant, card_id: int, x: int, y: int) -> None:
+def place_on_plane(*, step: Step, participant: Participant, card_id: int, x: int, y: int, seen: Seen = None) -> None:
     """Record a participant's position for a card, from 0 to 100 on each axis."""
     step, board = _lock_vote(step, participant, StepType.PLANE)
+    _check_seen(board, card_id, seen)
     save_placement(board, step, participant, card_id, x, y)
 
 
@@ -103,7 +118,16 @@ def save_placement(board: Board, step: Step, participant: Participant, card_id: 
 def _lock_vote(step: Step, participant: Participant, step_type: StepType) -> tuple[Step, Board]:
     locked = base.lock_step(step)  # so that no answer arrives after the close
     rules.check_accepts_vote(locked, participant, step_type)
+    if locked.progress.get("dropped", {}).pop(str(participant.pk), None):  # they have read the notice of a merge
+        locked.save(update_fields=["progress"])
     return locked, load_board(locked.workshop, locked)
+
+
+def _check_seen(board: Board, card_id: int, seen: Seen) -> None:
+    card = board.cards.get(card_id)
+    if card is not None and seen is not None and seen.get(card_id, 1) != card.version:
+        message = _("Card %(number)d has been reworded: this answer was not counted. Read it and answer again.")
+        raise NotAllowedError(message % {"number": card.number})
 
 
 def _get_ballot_card(board: Board, step: Step, card_id: int) -> Card:
@@ -115,8 +139,12 @@ def _get_ballot_card(board: Board, step: Step, card_id: int) -> Card:
 
 def _replace_mark(board: Board, step: Step, participant: Participant, card_id: int, **fields: object) -> None:
     card = _get_ballot_card(board, step, card_id)
-    _delete_earlier(Mark.objects.filter(step=step, participant=participant, card__in=[card, *board.list_members(card)]))
-    Mark.objects.create(step=step, card=card, participant=participant, cast_at=clock.acted_at(), **fields)
+    version = step.get_version(card)
+    replaced = Q(card=card, version=version) | Q(card__in=board.list_descendants(card))
+    _delete_earlier(Mark.objects.filter(replaced, step=step, participant=participant))
+    Mark.objects.create(
+        step=step, card=card, version=version, participant=participant, cast_at=clock.acted_at(), **fields
+    )
     base.refresh_counts(step.workshop)
 
 

@@ -14,7 +14,7 @@ from boucle.foundation.core import formatting, text
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.together.workshops import rules
 from boucle.together.workshops.cards import projects
-from boucle.together.workshops.cards.actions import cards
+from boucle.together.workshops.cards.actions import cards, wording
 from boucle.together.workshops.engine import merge
 from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.formats.projects import PROJECT_FIELDS
@@ -92,9 +92,8 @@ def _save_project_sheet(step: Step, edit: SheetEdit, author: Participant | None)
             "day": formatting.format_date(datetime.fromisoformat(replaced))
         }
         fields["timed"] = f"{fields.get('timed', '')}\n{note}".strip()
-    card.text = cards.clean_card_text(fields.pop("title"))
-    card.project = {name: value for name, value in fields.items() if value}
-    card.save(update_fields=["text", "project"])
+    title = cards.clean_card_text(fields.pop("title"))
+    wording.reword(card, title, {name: value for name, value in fields.items() if value})
     cards.broadcast_card(card)
     return card
 

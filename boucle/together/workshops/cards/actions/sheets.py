@@ -8,7 +8,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.together.consultations.models import Quote
 from boucle.together.workshops import rules
-from boucle.together.workshops.cards.actions import cards
+from boucle.together.workshops.cards.actions import cards, wording
 from boucle.together.workshops.engine import merge
 from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Card
@@ -26,13 +26,13 @@ def save_model_sheet(
     rules.check_lead(locked.step, user)
     rules.check_step_type(locked.step, StepType.MODELS)
     current = dict(enumerate(locked.sheet))
-    locked.text = cards.clean_card_text(name)
+    wording.reword(locked, cards.clean_card_text(name))
     locked.sheet = [
         merge.merge_text(text.clean(seen), current.get(index, ""), text.clean(edited))
         for index, (seen, edited) in enumerate(texts)
     ]
     if quotes:
         locked.consultation_id = quotes[0].answer.item.consultation_id
-    locked.save(update_fields=["text", "sheet", "consultation"])
+    locked.save(update_fields=["sheet", "consultation"])
     locked.quotes.set(quotes)
     cards.broadcast_card(locked)

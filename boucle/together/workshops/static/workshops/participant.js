@@ -33,6 +33,7 @@
     card.id = `card-${event.card}`;
     card.classList.toggle("highlighted", event.highlighted);
     card.querySelector(".text").textContent = event.text;
+    card.querySelector(".card-number").textContent = `${event.number}.`;
     card.querySelector(".by").textContent = event.by;
     if (String(event.author) !== page.dataset.participant) card.querySelector("details")?.remove();
     const form = card.querySelector("form");

@@ -3,7 +3,7 @@
 from boucle.foundation.accounts.models import User
 from boucle.foundation.live import actions as live_actions
 from boucle.together.workshops import rules
-from boucle.together.workshops.models import Step, Workshop
+from boucle.together.workshops.models import CardCounter, Step, Workshop
 
 
 def lock_workshop(workshop: Workshop, user: User) -> Workshop:
@@ -26,6 +26,14 @@ def lock_step(step: Step, leader: rules.Leader | None = None) -> Step:
     if leader is not None:
         rules.check_lead(locked, leader)
     return locked
+
+
+def take_card_number(step: Step) -> int:
+    """Return the number of the workshop's next card. Call this inside a transaction."""
+    counter, _is_new = CardCounter.objects.select_for_update().get_or_create(workshop_id=step.workshop_id)
+    counter.last += 1
+    counter.save(update_fields=["last"])
+    return counter.last
 
 
 def reload_pages(workshop: Workshop, scope: str = "all") -> None:

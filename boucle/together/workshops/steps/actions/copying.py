@@ -12,6 +12,7 @@ from boucle.foundation.core import clock
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Card, Photo, Step, Table, Workshop
+from boucle.together.workshops.steps.actions import base
 from boucle.together.workshops.steps.actions import workshop as steps_workshop
 from boucle.together.workshops.steps.board import load_board
 
@@ -65,8 +66,15 @@ def _copy_cards(workshop: Workshop, steps: dict[int, Step], tables: dict[Table, 
     )
     cards: dict[int | None, Card] = {}
     for card in rows.filter(is_aside=False).exclude(step__way=StepType.GROUP).prefetch_related("quotes"):
+        if steps[card.step_id].settings.get("crosses_axes"):
+            continue  # the four futures come from the participants' vote
         cards[card.pk] = _copy_row(
-            card, CARD_FIELDS, step=steps[card.step_id], subject=cards.get(card.subject_id), written_at=clock.now()
+            card,
+            CARD_FIELDS,
+            step=steps[card.step_id],
+            number=base.take_card_number(steps[card.step_id]),
+            subject=cards.get(card.subject_id),
+            written_at=clock.now(),
         )
         cards[card.pk].quotes.add(*card.quotes.all())
     for photo in Photo.objects.filter(card__in=list(cards)):

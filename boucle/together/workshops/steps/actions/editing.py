@@ -11,8 +11,8 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.workshops.enums import TYPES_WITH_OWN_CARDS, StepType
 from boucle.together.workshops.formats.presets import ALL_FORMATS, TOPIC, FormatStep
-from boucle.together.workshops.formats.step_kinds import STEP_KINDS
-from boucle.together.workshops.models import Card, Mark, Participant, Step, Table, Workshop
+from boucle.together.workshops.formats.step_kinds import ALL_STEP_KINDS, STEP_KINDS
+from boucle.together.workshops.models import AXES, Card, Mark, Participant, Step, Table, Workshop
 from boucle.together.workshops.steps.actions import base
 
 MAX_STEPS = 40  # in the plenary, and at each table
@@ -30,8 +30,13 @@ def create_format_steps(workshop: Workshop, format_code: str, table: Table | Non
     return created
 
 
+def create_prepared_card(step: Step, text: str, sheet: list[str] | None = None) -> Card:
+    number = base.take_card_number(step)
+    return Card.objects.create(step=step, number=number, text=text, sheet=sheet or [], written_at=clock.now())
+
+
 def create_table(breakout: Step, name: str, format_code: str, question: str = "") -> Table:
-    topic = Card.objects.create(step=breakout, text=question, written_at=clock.now()) if question else None
+    topic = create_prepared_card(breakout, question) if question else None
     table = Table.objects.create(breakout=breakout, name=name, topic=topic)
     create_format_steps(breakout.workshop, format_code, table)
     return table
@@ -62,7 +67,7 @@ def add_step(*, workshop: Workshop, user: User, kind: str, table: Table | None =
 
 
 def _create_step(workshop: Workshop, table: Table | None, preset: FormatStep, sources: list[Step]) -> Step:
-    kind = STEP_KINDS[preset.kind]
+    kind = ALL_STEP_KINDS[preset.kind]
     last = workshop.steps.aggregate(
         last_number=Max("number", default=0), last_position=Max("position", filter=Q(table=table), default=0)
     )
@@ -85,7 +90,7 @@ def _create_step(workshop: Workshop, table: Table | None, preset: FormatStep, so
         other_sources=[source.number for source in sources[1:]],
     )
     for name, *sheet in preset.models:
-        Card.objects.create(step=step, text=str(name), sheet=_translate_lazy(tuple(sheet)), written_at=clock.now())
+        create_prepared_card(step, str(name), _translate_lazy(tuple(sheet)))
     for number, (name, format_code) in enumerate(preset.tables, 1):
         create_table(step, str(name) or format_table_name(number), format_code, str(preset.question))
     return step
@@ -114,11 +119,23 @@ def update_step(*, step: Step, user: User, **fields: Any) -> Step:
         raise NotAllowedError(_("People have already voted: the number of dots cannot be lowered."))
     if fields.get("lanes", locked.lanes) != locked.lanes:
         _update_lanes(locked, fields["lanes"])
+    terms, sources = _list_terms(locked), _list_source_numbers(locked)
     for name, value in (fields | {"settings": settings}).items():
         setattr(locked, name, value)
+    if (terms != _list_terms(locked) or sources - _list_source_numbers(locked)) and locked.marks.exists():
+        raise NotAllowedError(_("People have already voted: add a new step to change the quorum, axes or cards."))
     locked.save()
     base.reload_step_pages(locked)
     return locked
+
+
+def _list_terms(step: Step) -> list[object]:
+    """Return the settings that give a vote's answers their meaning."""
+    return [step.quorum_percent, *(step.settings.get(name) for name in AXES)]
+
+
+def _list_source_numbers(step: Step) -> set[int]:
+    return {*step.other_sources, *([step.source.number] if step.source else [])}
 
 
 def _update_lanes(step: Step, lanes: list[str]) -> None:

@@ -29,7 +29,22 @@ def start_step(step: Step) -> None:
 
 
 def close_votes(steps: QuerySet[Step]) -> None:
-    steps.filter(way__in=VOTING_TYPES, began_at__isnull=False, closed_at=None).update(closed_at=clock.now())
+    for step in steps.filter(way__in=VOTING_TYPES, began_at__isnull=False, closed_at=None):
+        _close_vote(base.lock_step(step))
+
+
+def _close_vote(step: Step) -> None:
+    """Record who was asked, and about which texts, so that later arrivals and edits do not change the result."""
+    if step.closed_at is not None:
+        return
+    board = load_board(step.workshop, step)
+    step.progress |= {
+        "electorate": sorted(board.list_electors(step)),
+        "ballot": [card.pk for card in board.list_inputs(step)],
+        "versions": {str(card.pk): card.version for card in board.cards.values() if card.version > 1},
+    }
+    step.closed_at = clock.now()
+    step.save(update_fields=["progress", "closed_at"])
 
 
 @transaction.atomic
@@ -65,10 +80,12 @@ def set_vote_closed(*, step: Step, user: rules.Leader, is_closed: bool) -> None:
     rules.check_accepts_input(locked)
     if not is_closed and not load_board(locked.workshop).is_current(locked):
         raise NotAllowedError(_("Go back to this step to reopen its vote."))
-    locked.closed_at = (locked.closed_at or clock.now()) if is_closed else None
-    locked.save(update_fields=["closed_at"])
     if is_closed:
+        _close_vote(locked)
         topics.reassign_topics(locked.workshop)
+    else:
+        locked.closed_at = None
+        locked.save(update_fields=["closed_at"])
     base.reload_step_pages(locked)
 
 

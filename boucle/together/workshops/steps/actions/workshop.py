@@ -28,7 +28,7 @@ from boucle.together.workshops import rules
 from boucle.together.workshops.enums import Stage, StepType
 from boucle.together.workshops.models import Workshop
 from boucle.together.workshops.people import emails
-from boucle.together.workshops.steps.actions import base, editing, running
+from boucle.together.workshops.steps.actions import base, crossing, editing, running
 from boucle.together.workshops.tables import actions as tables_actions
 
 CODE_LENGTH = 4  # a million codes
@@ -112,6 +112,7 @@ def go_to_step(*, workshop: Workshop, user: User, number: int) -> Workshop:
     if locked.stage == Stage.PREPARED:
         _open_workshop(locked)
     running.close_votes(locked.steps.all())
+    crossing.prepare_futures(step)
     running.start_step(step)
     if step.way == StepType.BREAKOUT:
         tables_actions.open_tables(step)
