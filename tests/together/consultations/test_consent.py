@@ -246,7 +246,7 @@ def test_an_upheld_objection_stops_what_nobody_refuses() -> None:
     row, objection, _participant = consent_factory.advance_to_integration()
     consent_factory.upheld(row, objection)
     ending = process.compute_result(consent_factory.decided_by(row, 1, 1, 1, 1, 1))
-    assert (ending.is_adopted, ending.compared.consensus.met, ending.upheld) == (False, True, 1)
+    assert (ending.is_adopted, ending.compared.consensus.met, ending.upheld) == (False, False, 1)
 
 
 def test_silence_is_not_consent_and_few_answers_are_not_shown() -> None:

@@ -130,7 +130,7 @@ def test_the_cnfpt_process_leads_from_a_vote_to_a_table_and_back(browser: Browse
         desk.goto(f"/workshops/{made.contribution.reference}/lead/")
         join(phone, made.code, "Héron")
         for _ in range(2):
-            phone.get_by_role("button", name=re.compile("^Assumer l’erreur")).click()
+            phone.get_by_role("button", name=re.compile(r"^2\. Assumer l’erreur")).click()
         expect(phone.locator(".remaining")).to_contain_text(re.compile(r"0 / 2\s+Enregistré"))
         desk.get_by_role("button", name="Passer à l’étape 5").click()
         phone.get_by_role("button", name="Rejoindre cette table").first.click()
@@ -162,10 +162,13 @@ def test_the_liege_process_compares_four_models_at_one_of_three_tables(
         join(phone, made.code, "Héron")  # seated at the emptiest table
         phone.get_by_label("Modèle").select_option(label="Démarche Living Lab")
         write(phone, "Le citoyen coproducteur")
-        expect(wall.locator(".lane", has_text="coproducteur").locator(".name")).to_have_text(
-            "Enjeux Démarche Living Lab"
-        )
+        expect(wall.get_by_role("row", name="Enjeux").get_by_role("cell").last).to_contain_text("coproducteur")
+        last_row = wall.get_by_role("rowheader", name="Inconvénients")
+        expect(last_row).to_be_in_viewport()
         assert wall.locator(".card .text").evaluate("node => parseFloat(getComputedStyle(node).fontSize)") >= 28
+        workshops.written(table.steps.get(way="grid"), *["Une grille pleine tourne ses pages"] * 7)
+        wall.get_by_role("button", name="Page précédente").click()
+        expect(last_row).to_be_in_viewport()
         plane = table.steps.get(way="plane")
         running.go_to_table_step(step=plane, user=user)
         phone.get_by_label("linéaire circulaire").last.fill("92")

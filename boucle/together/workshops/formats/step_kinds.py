@@ -215,7 +215,7 @@ FORESIGHT_KINDS: dict[str, StepKind] = {
         StepType.GRID,
         _("Name the ends of the two axes"),
         _("For each uncertainty, write two opposite and plausible outcomes, in a few words."),
-        _("Where several outcomes are proposed, mark the one that the room prefers as the key point."),
+        _("Where several outcomes are proposed, choose for the axis the one that the room prefers."),
         lanes=(_("One outcome"), _("The opposite outcome")),
         settings={"names_axes": True},
     ),

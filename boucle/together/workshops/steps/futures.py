@@ -65,7 +65,7 @@ def _require_outcome(board: Board, grid: Step, uncertainty: Card, lane: int) -> 
     cards = [card for card in board.list_created(grid) if (card.subject_id, card.lane) == (uncertainty.pk, lane)]
     chosen = [card for card in cards if card.is_highlighted] or cards
     if len(chosen) != 1:
-        message = _("“%(text)s” needs two opposite outcomes. Where several are proposed, mark one as the key point.")
+        message = _("“%(text)s” needs two opposite outcomes. Where several are proposed, choose one for the axis.")
         raise NotAllowedError(message % {"text": uncertainty.text})
     return chosen[0]
 
