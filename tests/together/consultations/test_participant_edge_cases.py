@@ -96,7 +96,7 @@ def test_a_second_round_of_a_vote_promises_no_answer_of_the_group() -> None:
     jobs.send_due(50)
     assert one.panellist.contact is not None
     invitation, again = (str(each.body) for each in mail.outbox if each.to == [one.panellist.contact.email])
-    assert "13\u00a0h." in invitation  # where the platform lives, as people write it
+    assert "13 h." in invitation  # where the platform lives, as people write it
     assert "on vous redemande votre réponse" in again and "ce que le groupe a dit" not in again
 
 
