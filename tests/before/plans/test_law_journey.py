@@ -71,7 +71,7 @@ def write_a_date(page: Page) -> None:
 def narrow(page: Page, plan: Plan) -> None:
     page.goto(f"/plans/{plan.slug}/law/")
     points = page.get_by_role("navigation", name="Points affichés")
-    points.get_by_role("link", name="Manque 35").click()
+    points.get_by_role("link", name="Manque 28").click()
     expect(page.get_by_role("listitem").filter(has_text="Contacts des services de terrain")).to_have_count(0)
     expect(page.get_by_role("listitem").filter(has_text="Contacts des services spécialisés")).to_be_visible()
 

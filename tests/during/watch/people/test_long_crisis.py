@@ -178,7 +178,7 @@ def test_the_after_action_report_gives_a_lower_bound_and_the_peak_of_missing_peo
     ):
         with clock.freeze(clock.now() + timedelta(minutes=minutes)):
             say(mayor, find(crew, name), new)
-    rows = dict(report.build_report(crew.room).sections[1].rows)
+    rows = dict(report.build_report(crew.room).parts[0].blocks[0].rows)
     assert rows["Personnes évacuées"] == f"11 {translation.gettext('or more')}"
     assert rows["Maximum de personnes disparues en même temps"] == "4"
 
