@@ -1,42 +1,30 @@
-"""Seed the demo's notebook for parents: a selection of existing help initiatives, with one chapter per question."""
+"""Seed the demo's kit, and its parents' space with one sheet per age range."""
 
 from django.db import transaction
 
-from boucle.after.library.models import Notebook
-from boucle.after.library.notebooks import actions as notebooks_actions
+from boucle.after.library.enums import AgeRange, ArticleType, NotebookPreset
+from boucle.after.library.notebooks import actions
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 
 TITLE = "Parents pendant les coupures"
-INTRODUCTION = (
-    "Il fait nuit à 17 h, l’école ferme plus tôt, le lait est froid. Voici qui peut vous aider, **par question**.\n\n"
-    "Une adresse manque ? Proposez-la en bas de page : on la lit, puis elle est ajoutée."
-)
-CHAPTERS = {  # question → (themes that answer it, note)
-    "Qui garde les enfants ?": (("garde-enfants", "enfants", "parents"), "Près de chez vous, sans inscription longue."),
-    "Où manger chaud ?": (("repas-chauds", "manger"), "On peut y venir avec des petits."),
-    "Où se réchauffer, où recharger ?": (("salles-chauffees", "chaleur", "telephones", "recharge"), ""),
-    "Et les devoirs ?": (("savoirs", "soutien-scolaire", "liens"), "Pour souffler une heure."),
+INTRODUCTION = "Il fait nuit à 17 h, l’école ferme plus tôt, le lait est froid. Voici qui peut vous aider."
+SHEETS = {
+    AgeRange.BABY: ("Un coin pour les bébés", "Les salles chauffées ont un chauffe-biberon et une table à langer."),
+    AgeRange.NURSERY: ("Apprivoiser le noir", "Annoncez la coupure, confiez-lui une lampe et jouez aux ombres."),
+    AgeRange.PRIMARY: ("Les devoirs avant la coupure", "L’étude reste ouverte jusqu’à 17 h, sans inscription."),
+    AgeRange.TEENAGER: ("Se retrouver sans téléphone", "Convenez d’un lieu et d’une heure avant le départ en cours."),
 }
-FICHES_PER_CHAPTER = 3
 
 
 @transaction.atomic
-def seed_parents_notebook(*, territory: Territory, user: User) -> None:
-    """Seed the notebook, unless the territory already has one. Questions that no initiative matches are left out."""
-    if Notebook.objects.filter(territory=territory).exists():
+def seed_notebooks(*, territory: Territory, user: User) -> None:
+    """Seed both notebooks, unless the territory already has one."""
+    if territory.notebooks.exists():
         return
-    notebook = notebooks_actions.create_notebook(territory=territory, user=user, title=TITLE, introduction=INTRODUCTION)
-    public = Contribution.objects.filter(
-        kind="initiative", state=State.PUBLISHED, territory__outward__outside=territory
-    ).order_by("pk")
-    for chapter, (themes, why) in CHAPTERS.items():
-        for row in public.filter(theme__slug__in=themes).exclude(notebook_entries__notebook=notebook)[
-            :FICHES_PER_CHAPTER
-        ]:
-            notebooks_actions.add_entry(notebook=notebook, user=user, reference=row.reference, chapter=chapter, why=why)
-    notebooks_actions.update_notebook(
-        notebook=notebook, user=user, title=TITLE, introduction=INTRODUCTION, is_open=True
-    )
+    actions.start_preset(territory=territory, user=user, preset=NotebookPreset.KIT)
+    notebook = actions.start_preset(territory=territory, user=user, preset=NotebookPreset.PARENTS)
+    for age, (title, text) in SHEETS.items():
+        content = {"title": title, "text": text, "variety": ArticleType.ARTICLE.value}
+        actions.write_entry(notebook=notebook, user=user, content=content, chapter="À chaque âge", ages=[age.value])
+    actions.update_notebook(notebook=notebook, user=user, title=TITLE, introduction=INTRODUCTION, is_open=True)

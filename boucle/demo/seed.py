@@ -94,13 +94,13 @@ def seed_fiches(progress: Callable[[str], object] = lambda message: None, *, lim
 
 
 def seed_participation(progress: Callable[[str], object] = lambda message: None) -> None:
-    """Seed the consultations, parents' notebook, mutual aid and workshops, skipping those that already exist."""
+    """Seed the consultations, notebooks, mutual aid and workshops, skipping those that already exist."""
     situation = Situation.objects.filter(territory__name=BASIN_NAME).earliest("pk")
     coordinator, second = (User.objects.get(email=email) for email in (MEMBERS[0].email, MEMBERS[2].email))
     consultations.seed_demo(
         territory=situation.territory, situation=situation, users=(coordinator, second), progress=progress
     )
-    notebook.seed_parents_notebook(territory=situation.territory, user=coordinator)
+    notebook.seed_notebooks(territory=situation.territory, user=coordinator)
     exchange.seed_exchange(territory=situation.territory, user=coordinator, progress=progress)
     workshops.seed_workshops(territory=situation.territory, situation=situation, user=coordinator, log=progress)
 

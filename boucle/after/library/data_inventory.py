@@ -20,5 +20,5 @@ declare_impersonal(
     Check="address answer",
     Draft="key problem",
     Notebook="slug title",
-    Entry="chapter",
+    Entry="chapter ages",
 )

@@ -49,6 +49,18 @@ class Licence(models.TextChoices):
 OPEN_LICENCE_CHOICES = [(value, label) for value, label in Licence.choices if value != Licence.NOT_GIVEN]
 
 
+class NotebookPreset(models.TextChoices):
+    KIT = "kit", _("Before, during and after kit")
+    PARENTS = "parents", _("Parents’ space")
+
+
+class AgeRange(models.TextChoices):
+    BABY = "0-2", _("0 to 2 years")
+    NURSERY = "3-5", _("3 to 5 years")
+    PRIMARY = "6-11", _("6 to 11 years")
+    TEENAGER = "12-17", _("12 to 17 years")
+
+
 class DraftStage(models.TextChoices):
     CHECKING = "checking", _("to be checked")
     WAITING = "waiting", _("being published")

@@ -4,6 +4,7 @@ from django.urls import path
 
 from boucle.after.library.articles.views import detail, listing, submit
 from boucle.after.library.articles.views.submit import PAGES
+from boucle.after.library.enums import NotebookPreset
 from boucle.after.library.notebooks import views as notebooks_views
 from boucle.after.library.publications import views as publications_views
 from boucle.after.library.references import views as references_views
@@ -23,6 +24,10 @@ urlpatterns = [
     # Notebooks
     path("t/<slug:slug>/library/notebooks/", notebooks_views.notebook_list, name="notebooks"),
     path("t/<slug:slug>/library/notebooks/new/", notebooks_views.create_notebook, name="new_notebook"),
+    path("t/<slug:slug>/kit/", notebooks_views.open_preset, {"preset": NotebookPreset.KIT}, name="kit"),
+    path("t/<slug:slug>/parents/", notebooks_views.open_preset, {"preset": NotebookPreset.PARENTS}, name="parents"),
+    path("notebooks/<slug:slug>/write/", notebooks_views.write_entry, name="write_in_notebook"),
+    path("notebooks/<slug:slug>/entries/<int:entry>/edit/", notebooks_views.adapt_entry, name="adapt_entry"),
     path("notebooks/<slug:slug>/", notebooks_views.notebook_detail, name="notebook"),
     path("notebooks/<slug:slug>/leaflet.pdf", notebooks_views.download_leaflet, name="notebook_leaflet"),
     path("notebooks/<slug:slug>/propose/", submit.propose_for_notebook, name="propose_for_notebook"),

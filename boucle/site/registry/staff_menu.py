@@ -113,6 +113,7 @@ STAFF_MENU = (
             ),
             _build_coordinator_item(_("Volunteers"), "exchange:volunteers"),
             _build_coordinator_item(_("Welfare calls"), "exchange:campaigns"),
+            _build_coordinator_item(_("Parents’ space"), "library:parents"),
             _build_coordinator_item(_("Dashboard"), "moderation:dashboard"),
         ),
     ),
@@ -125,6 +126,7 @@ STAFF_MENU = (
             _build_coordinator_item(
                 _("Domino effects"), "dominos:list", "boucle.before.dominos.urls.urlpatterns", is_public=True
             ),
+            _build_coordinator_item(_("Before, during and after kit"), "library:kit"),
         ),
     ),
     StaffMenuGroup(

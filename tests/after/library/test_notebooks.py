@@ -244,7 +244,7 @@ def test_a_reader_proposes_an_article_and_the_editors_add_it_to_the_notebook(
     assert "Un référent la lit d’abord." in client.get(address).content.decode()
     lifecycle_actions.publish(contribution=article.contribution, by=rules.Principal(user=coordinator))
     assert "Une fontaine par quartier" not in Client().get(f"/notebooks/{made.slug}/").content.decode()
-    assert f'name="reference" value="{article.contribution.reference}"' in client.get(address).content.decode()
+    assert f"/add/?reference={article.contribution.reference}" in client.get(address).content.decode()
     sent = {"reference": article.contribution.reference, "chapter": "Voisins", "why": "Écrite pour nous."}
     assert client.post(f"/notebooks/{made.slug}/add/", sent).status_code == 302
     page = Client().get(f"/notebooks/{made.slug}/").content.decode()

@@ -1,5 +1,5 @@
 from boucle.after.library.models import Notebook
-from boucle.after.library.notebooks.views import NotebookForm
+from boucle.after.library.notebooks.forms import NotebookForm
 
 
 def test_a_model_form_cleans_text_and_leaves_the_instance_to_the_action() -> None:

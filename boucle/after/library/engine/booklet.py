@@ -15,6 +15,7 @@ CHARACTERS_PER_PAGE = 2500
 class Chapter:
     title: str
     text: str  # Markdown; headings start at level 3
+    is_handout: bool = False  # printed on pages of its own, however short
 
     @property
     def is_long(self) -> bool:

@@ -5,6 +5,7 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
+from boucle.after.library.enums import AgeRange, NotebookPreset
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 
@@ -14,6 +15,7 @@ class Notebook(models.Model):
     slug = models.SlugField(max_length=80, unique=True)
     title = models.CharField(max_length=120)
     introduction = models.TextField(max_length=8000, blank=True)  # Markdown
+    preset = models.CharField(max_length=7, choices=NotebookPreset.choices, blank=True, default="")
     is_open = models.BooleanField(default=False)  # True: the notebook is public
     created_at = models.DateTimeField()
     changed_at = models.DateTimeField()
@@ -32,6 +34,10 @@ class Notebook(models.Model):
     def __str__(self) -> str:
         return self.title
 
+    @property
+    def has_ages(self) -> bool:
+        return self.preset == NotebookPreset.PARENTS
+
 
 class Entry(models.Model):
     """A contribution listed in a notebook. The content is not copied, so the notebook shows later revisions."""
@@ -40,6 +46,7 @@ class Entry(models.Model):
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="notebook_entries")
     chapter = models.CharField(max_length=120, blank=True)
     why = models.CharField(max_length=500, blank=True)  # the editor's comment
+    ages = models.JSONField(default=list, blank=True)  # AgeRange values; empty: every age
     position = models.PositiveIntegerField()
     is_kept = models.BooleanField(default=True)  # False: suggested by a reader, awaiting the editors
 
@@ -55,3 +62,7 @@ class Entry(models.Model):
 
     def __str__(self) -> str:
         return f"{self.notebook_id}.{self.position}"
+
+    @property
+    def age_labels(self) -> list[str]:
+        return [str(age.label) for age in AgeRange if age in self.ages]

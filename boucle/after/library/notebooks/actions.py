@@ -1,18 +1,24 @@
 """Create and edit notebooks (curated collections of contributions). Coordinators edit; anyone may suggest an entry."""
 
+from collections.abc import Sequence
+from typing import Any
+
 from django.db import transaction
 from django.db.models import Max
 from django.utils.text import slugify
 from django.utils.translation import gettext as _
 
+from boucle.after.library.enums import NotebookPreset
 from boucle.after.library.models import Entry, Notebook
+from boucle.after.library.notebooks import presets
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
+from boucle.foundation.situations.enums import PUBLIC_NATURES, Phase
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 
@@ -36,6 +42,50 @@ def create_notebook(*, territory: Territory, user: User, title: str, introductio
     )
 
 
+@transaction.atomic
+def start_preset(*, territory: Territory, user: User, preset: NotebookPreset) -> Notebook:
+    """Return the territory's kit or parents' space, after creating and filling it if it has none."""
+    accounts_rules.check_coordinate(user, territory.pk)
+    Territory.objects.select_for_update().get(pk=territory.pk)  # a double click must not make two
+    if existing := territory.notebooks.filter(preset=preset).first():
+        return existing
+    notebook = create_notebook(
+        territory=territory, user=user, title=str(preset.label), introduction=str(presets.INTRODUCTIONS[preset])
+    )
+    notebook.preset, notebook.is_open = preset, preset == NotebookPreset.KIT
+    notebook.save()
+    if preset == NotebookPreset.KIT:
+        for sheet in presets.list_kit_sheets():
+            write_entry(notebook=notebook, user=user, content=sheet, chapter=Phase(sheet["phase"]).label.capitalize())
+    else:
+        for fiche in presets.list_family_fiches(territory):
+            add_entry(notebook=notebook, user=user, reference=fiche.reference, chapter=str(fiche.theme))
+    return notebook
+
+
+@transaction.atomic
+def write_entry(*, notebook: Notebook, user: User, content: dict[str, Any], **placement: Any) -> Entry:
+    """Publish a library article and add it to the notebook. `placement` goes to `add_entry`."""
+    accounts_rules.check_coordinate(user, notebook.territory_id)
+    by = Principal(user=user)
+    article = lifecycle_actions.propose(kind="sheet", territory=notebook.territory, content=content, by=by).contribution
+    lifecycle_actions.publish(contribution=article, by=by)
+    return add_entry(notebook=notebook, user=user, reference=article.reference, **placement)
+
+
+@transaction.atomic
+def adapt_entry(
+    *, entry: Entry, user: User, content: dict[str, Any], seen: int | None = None, **placement: Any
+) -> Entry:
+    """Change an entry, and publish `content`, if any, as its article's next version."""
+    if content:
+        by = Principal(user=user)
+        article = lifecycle_actions.revise(contribution=entry.contribution, content=content, by=by, seen=seen)
+        if article.has_waiting_revision:
+            lifecycle_actions.publish(contribution=article, by=by)
+    return add_entry(notebook=entry.notebook, user=user, reference=entry.contribution.reference, **placement)
+
+
 def _build_unique_slug(title: str) -> str:
     slug = slugify(title)[:70] or "cahier"
     return slug if not Notebook.objects.filter(slug=slug).exists() else f"{slug}-{ids.generate_reference().lower()}"
@@ -50,7 +100,9 @@ def update_notebook(*, notebook: Notebook, user: User, title: str, introduction:
 
 
 @transaction.atomic
-def add_entry(*, notebook: Notebook, user: User, reference: str, chapter: str = "", why: str = "") -> Entry:
+def add_entry(
+    *, notebook: Notebook, user: User, reference: str, chapter: str = "", why: str = "", ages: Sequence[str] = ()
+) -> Entry:
     """Add the contribution with this reference to the end of a notebook. `why` is the editor's comment.
 
     If the contribution is already listed or suggested, accept it and update its chapter and comment. Raise
@@ -65,10 +117,11 @@ def add_entry(*, notebook: Notebook, user: User, reference: str, chapter: str = 
     last = locked.entries.aggregate(last=Max("position"))["last"] or 0
     fields = {"chapter": text.clean_line(chapter)[:120], "why": text.clean_line(why)[:500]}
     entry, is_new = Entry.objects.get_or_create(
-        notebook=locked, contribution=contribution, defaults={**fields, "position": last + 1}
+        notebook=locked, contribution=contribution, defaults={**fields, "ages": list(ages), "position": last + 1}
     )
     if not is_new:
         entry.chapter, entry.why, entry.is_kept = fields["chapter"], fields["why"], True
+        entry.ages = list(ages)
         entry.save()
     _save_and_invalidate(locked)
     return entry
@@ -92,7 +145,11 @@ def remove_entry(*, entry: Entry, user: User) -> None:
 @transaction.atomic
 def move_entry_up(*, entry: Entry, user: User) -> None:
     notebook = _lock_notebook(entry.notebook, user)
-    before = notebook.entries.filter(position__lt=entry.position, is_kept=True).order_by("-position").first()
+    before = (
+        notebook.entries.filter(position__lt=entry.position, chapter=entry.chapter, is_kept=True)
+        .order_by("-position")
+        .first()
+    )
     if before is None:
         return
     before.position, entry.position = entry.position, before.position

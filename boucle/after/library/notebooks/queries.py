@@ -15,15 +15,17 @@ from django.utils.translation import gettext as _
 from boucle.after.library.articles import images
 from boucle.after.library.engine import booklet
 from boucle.after.library.engine.booklet import Booklet, Chapter
-from boucle.after.library.enums import ArticleType, Licence
+from boucle.after.library.enums import ArticleType, Licence, NotebookPreset
 from boucle.after.library.models import Article, Entry, Notebook
 from boucle.after.library.publications import booklets
 from boucle.after.library.queries import lookups
 from boucle.foundation.core import formatting
 from boucle.foundation.documents.engine import escape_markdown
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories.models import Territory
 
 
@@ -47,6 +49,7 @@ class Suggestions:
 
 
 MAX_SUGGESTIONS = 20
+COLLECTABLE_KINDS = ("initiative", "sheet", "lesson")  # found by title; any other kind is added by its reference
 PUBLIC_ENTRIES = Q(entries__is_kept=True, entries__contribution__state=State.PUBLISHED)
 
 
@@ -64,10 +67,26 @@ def find_notebook(slug: str) -> Notebook | None:
     return Notebook.objects.select_related("territory").filter(slug=slug).first()
 
 
-def list_chapters(notebook: Notebook) -> list[NotebookChapter]:
+def select_collectable(place: Territory) -> QuerySet[Contribution]:
+    public = Contribution.objects.filter(state=State.PUBLISHED, nature__in=PUBLIC_NATURES, kind__in=COLLECTABLE_KINDS)
+    return public.filter(territory__outward__outside=place).order_by("-pk")
+
+
+def search_collectable(place: Territory, query: str) -> list[Contribution]:
+    """Return the public contribution with this reference, or the territory's newest with these words in their title."""
+    if (exact := lifecycle_queries.find_by_reference(query)) and exact.is_public:
+        return [exact]
+    words = [Q(title__icontains=word) for word in query.split()]
+    return list(select_collectable(place).filter(*words)[:MAX_SUGGESTIONS])
+
+
+def list_chapters(notebook: Notebook, age: str = "") -> list[NotebookChapter]:
+    """Group the public entries by chapter. With an `age`, leave out those that are for other ages only."""
     entries = _select_entries(notebook).filter(is_kept=True, contribution__state=State.PUBLISHED)
     notebook_chapters: dict[str, NotebookChapter] = {}
     for entry in entries.order_by("position", "id"):
+        if age and entry.ages and age not in entry.ages:
+            continue
         notebook_chapters.setdefault(entry.chapter, NotebookChapter(entry.chapter, [])).entries.append(
             _build_entry_display(entry)
         )
@@ -103,8 +122,8 @@ def _build_entry_display(entry: Entry) -> EntryDisplay:
     return EntryDisplay(entry, kind.label, url)
 
 
-def build_notebook_booklet(notebook: Notebook) -> Booklet:
-    notebook_chapters = list_chapters(notebook)
+def build_notebook_booklet(notebook: Notebook, age: str = "") -> Booklet:
+    notebook_chapters = list_chapters(notebook, age)
     articles = {
         article.pk: article
         for article in lookups.select_public_articles().filter(
@@ -119,7 +138,11 @@ def build_notebook_booklet(notebook: Notebook) -> Booklet:
     is_mixed = len(licences) > 1
     chapters = [Chapter(_("Introduction"), notebook.introduction)]
     chapters += [
-        Chapter(part.name or _("Collected"), _render_chapter(part, articles, pieces, figures, is_mixed=is_mixed))
+        Chapter(
+            part.name or _("Collected"),
+            _render_chapter(part, articles, pieces, figures, is_mixed=is_mixed),
+            is_handout=notebook.preset == NotebookPreset.KIT,
+        )
         for part in notebook_chapters
     ]
     return Booklet(
@@ -170,6 +193,7 @@ def _render_chapter(
         contribution = entry.entry.contribution
         article = articles.get(contribution.pk)
         blocks.append(booklet.format_heading(contribution.title))
+        blocks.append(", ".join(entry.entry.age_labels))
         if entry.entry.why:
             blocks.append(f"*{escape_markdown(entry.entry.why)}*")
         if article and pieces.get(article.pk):

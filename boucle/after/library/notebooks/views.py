@@ -1,55 +1,26 @@
 """Views to read, download and edit notebooks."""
 
-from django import forms
-from django.contrib import messages
+from typing import Any
+
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import get_object_or_404, redirect
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_safe
 
+from boucle.after.library.enums import AgeRange, ArticleType, NotebookPreset
 from boucle.after.library.models import Entry, Notebook
-from boucle.after.library.notebooks import actions, queries
+from boucle.after.library.notebooks import actions, forms, presets, queries
 from boucle.after.library.publications import documents
 from boucle.during.initiatives.views.leaflet import build_leaflet_response
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core.fields import LineField, textarea
-from boucle.foundation.core.forms import ModelForm
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.enums import Phase
 from boucle.foundation.situations.views import layout
-
-
-class NewNotebookForm(ModelForm):
-    class Meta(ModelForm.Meta):
-        model = Notebook
-        fields = ["title", "introduction"]
-        labels = {
-            "title": gettext_lazy("Notebook title"),
-            "introduction": gettext_lazy("Subject and audience"),
-        }
-        widgets = {"introduction": textarea(5)}
-        error_messages = {"title": {"required": gettext_lazy("Enter the notebook title.")}}
-
-
-class NotebookForm(NewNotebookForm):
-    class Meta(NewNotebookForm.Meta):
-        fields = ["title", "introduction", "is_open"]
-        labels = {**NewNotebookForm.Meta.labels, "is_open": gettext_lazy("Visible to the public")}
-
-
-class EntryForm(forms.Form):
-    reference = LineField(
-        label=gettext_lazy("Fiche reference"),
-        help_text=gettext_lazy(
-            "From any section: an article, a session, a lesson, an initiative. It is shown on its page."
-        ),
-        max_length=20,
-        error_messages={"required": gettext_lazy("Copy the reference from the fiche’s page.")},
-    )
-    chapter = LineField(label=gettext_lazy("Chapter"), required=False, max_length=120)
-    why = LineField(label=gettext_lazy("Reason for selection"), required=False, max_length=500)
+from boucle.foundation.territories.models import Territory
 
 
 @require_safe
@@ -63,6 +34,10 @@ def notebook_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "is_editor": is_editor,
     }
     return layout.cache_if_anonymous(request, layout.render_page(request, "library/notebooks/list.html", context))
+
+
+def _get_age(request: HttpRequest) -> str:
+    return age if (age := request.GET.get("age", "")) in AgeRange.values else ""
 
 
 def _get_readable_notebook(request: HttpRequest, slug: str) -> Notebook:
@@ -81,7 +56,9 @@ def notebook_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
     context = {
         "notebook": notebook,
         "place": notebook.territory,
-        "parts": queries.list_chapters(notebook),
+        "parts": queries.list_chapters(notebook, _get_age(request)),
+        "age": _get_age(request),
+        "ages": AgeRange.choices if notebook.has_ages else (),
         "formats": documents.FORMATS,
         "is_editor": is_editor,
         "suggestion_count": queries.list_suggested_entries(notebook).count() if is_editor else 0,
@@ -93,7 +70,9 @@ def notebook_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
 def download_notebook(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
     """Download a notebook as HTML, PDF, docx, ODT or EPUB."""
     notebook = _get_readable_notebook(request, slug)
-    response = documents.build_document_response(queries.build_notebook_booklet(notebook), name, notebook.slug)
+    response = documents.build_document_response(
+        queries.build_notebook_booklet(notebook, _get_age(request)), name, notebook.slug
+    )
     return layout.cache_if_anonymous(request, response)
 
 
@@ -102,7 +81,8 @@ def download_leaflet(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Download a notebook as a PDF leaflet, with addresses and phone numbers."""
     notebook = _get_readable_notebook(request, slug)
     chapters = [
-        (part.name, [each.entry.contribution for each in part.entries]) for part in queries.list_chapters(notebook)
+        (part.name, [each.entry.contribution for each in part.entries])
+        for part in queries.list_chapters(notebook, _get_age(request))
     ]
     path = reverse("library:notebook", args=[slug])
     return layout.cache_if_anonymous(request, build_leaflet_response(notebook.title, chapters, path))
@@ -115,56 +95,131 @@ def create_notebook(request: MemberRequest, slug: str) -> HttpResponseBase:
     accounts_rules.check_coordinate(request.user, place.pk)
     return form_actions.form_page(
         request,
-        NewNotebookForm,
+        forms.NewNotebookForm,
         save=lambda data: actions.create_notebook(territory=place, user=request.user, **data),
         next_url=lambda notebook: reverse("library:edit_notebook", args=[notebook.slug]),
-        template="library/notebooks/new.html",
-        renderer=layout.render_page,
-        place=place,
+        title=_("Create a notebook"),
+        lede=_("Only its editors can read it until you make it public."),
+        submit_label=_("Get started"),
+        cancel_url=reverse("library:notebooks", args=[slug]),
     )
+
+
+@member_view("GET", "POST")
+def open_preset(request: MemberRequest, slug: str, preset: NotebookPreset) -> HttpResponseBase:
+    """Go to the territory's kit or parents' space. If it has none, show what it would start with."""
+    place = get_object_or_404(Territory, slug=slug)
+    accounts_rules.check_coordinate(request.user, place.pk)
+    layout.set_nearest_page_context(request, place)
+    if request.method == "POST":
+        actions.start_preset(territory=place, user=request.user, preset=preset)
+    if notebook := place.notebooks.filter(preset=preset).first():
+        return redirect("library:edit_notebook", notebook.slug)
+    context = {
+        "preset": preset,
+        "lede": presets.INTRODUCTIONS[preset],
+        "phases": Phase.choices,
+        "sheets": presets.list_kit_sheets() if preset == NotebookPreset.KIT else (),
+        "fiches": presets.list_family_fiches(place),
+    }
+    return render(request, "library/notebooks/preset.html", context)
+
+
+def _get_editable_notebook(request: MemberRequest, slug: str) -> Notebook:
+    notebook = _get_readable_notebook(request, slug)
+    accounts_rules.check_coordinate(request.user, notebook.territory_id)
+    return notebook
 
 
 @member_view("GET", "POST")
 def edit_notebook(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Edit a notebook's title, introduction and entries."""
-    notebook = _get_readable_notebook(request, slug)
-    accounts_rules.check_coordinate(request.user, notebook.territory_id)
-    form = NotebookForm(form_actions.get_post_data(request), instance=notebook)
-
-    def save() -> None:
-        actions.update_notebook(notebook=notebook, user=request.user, **form.cleaned_data)
-
-    if form_actions.run_form_action(form, save):
-        messages.success(request, _("Kept."))
-        return redirect("library:edit_notebook", notebook.slug)
-    return _render_edit_page(request, notebook, form, EntryForm())
-
-
-def _render_edit_page(request: HttpRequest, notebook: Notebook, form: NotebookForm, entry: EntryForm) -> HttpResponse:
-    context = {
-        "notebook": notebook,
-        "place": notebook.territory,
-        "parts": queries.list_chapters(notebook),
-        "suggestions": queries.get_suggestions(notebook),
-        "unpublished_entries": queries.list_unpublished_entries(notebook),
-        "form": form,
-        "entry": entry,
-    }
-    status = max(form_actions.get_form_status(form), form_actions.get_form_status(entry))
-    return layout.render_page(request, "library/notebooks/edit.html", context, status=status)
+    notebook = _get_editable_notebook(request, slug)
+    search = forms.SearchForm(request.GET or None)
+    return form_actions.form_page(
+        request,
+        forms.NotebookForm,
+        form_options={"instance": notebook},
+        save=lambda data: actions.update_notebook(notebook=notebook, user=request.user, **data),
+        success=_("Kept."),
+        next_url=request.path,
+        template="library/notebooks/edit.html",
+        notebook=notebook,
+        search=search,
+        found=queries.search_collectable(notebook.territory, search.cleaned_data["q"]) if search.is_valid() else (),
+        parts=queries.list_chapters(notebook),
+        suggestions=queries.get_suggestions(notebook),
+        unpublished_entries=queries.list_unpublished_entries(notebook),
+    )
 
 
-@member_view("POST")
+def _entry_page(
+    request: MemberRequest, notebook: Notebook, form: type[forms.PlacementForm], initial: dict[str, Any], **page: Any
+) -> HttpResponse:
+    back, options = reverse("library:edit_notebook", args=[notebook.slug]), {"notebook": notebook, "initial": initial}
+    if form is forms.SheetForm:
+        page["submit_label"] = _("Publish this sheet")
+    return form_actions.form_page(
+        request, form, form_options=options, next_url=back, cancel_url=back, lede=notebook.title, **page
+    )
+
+
+def _pop_content(data: dict[str, Any]) -> dict[str, Any]:
+    return {name: data.pop(name) for name in forms.SHEET_FIELDS if name in data}
+
+
+@member_view("GET", "POST")
 def add_entry(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Add a contribution to a notebook by its reference."""
-    notebook = _get_readable_notebook(request, slug)
-    accounts_rules.check_coordinate(request.user, notebook.territory_id)
-    form = EntryForm(request.POST)
-    if form_actions.run_form_action(
-        form, lambda: actions.add_entry(notebook=notebook, user=request.user, **form.cleaned_data)
-    ):
-        return redirect("library:edit_notebook", notebook.slug)
-    return _render_edit_page(request, notebook, NotebookForm(instance=notebook), form)
+    notebook = _get_editable_notebook(request, slug)
+    reference = request.GET.get("reference", "")
+    fiche = lifecycle_queries.find_by_reference(reference)
+    listed = notebook.entries.filter(contribution=fiche).values("chapter", "why", "ages").first() if fiche else None
+    return _entry_page(
+        request,
+        notebook,
+        forms.EntryForm,
+        {"reference": reference, **(listed or {})},
+        save=lambda data: actions.add_entry(notebook=notebook, user=request.user, **data),
+        title=fiche.title if fiche and fiche.is_public else _("Add a fiche"),
+        submit_label=_("Add to notebook"),
+    )
+
+
+@member_view("GET", "POST")
+def write_entry(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """Write a library article for a notebook, and publish it."""
+    notebook = _get_editable_notebook(request, slug)
+    variety = ArticleType.KIT if notebook.preset == NotebookPreset.KIT else ArticleType.ARTICLE
+
+    def save(data: dict[str, Any]) -> None:
+        del data["seen"]
+        content = {**_pop_content(data), "variety": variety.value}
+        actions.write_entry(notebook=notebook, user=request.user, content=content, **data)
+
+    return _entry_page(request, notebook, forms.SheetForm, {}, save=save, title=_("Write a sheet"))
+
+
+@member_view("GET", "POST")
+def adapt_entry(request: MemberRequest, slug: str, entry: int) -> HttpResponseBase:
+    """Change an entry's chapter, comment and ages, and the text of an article of the notebook's territory."""
+    notebook = _get_editable_notebook(request, slug)
+    row = get_object_or_404(notebook.entries, pk=entry, contribution__state=State.PUBLISHED)
+    fiche = row.contribution
+    is_own = fiche.kind == "sheet" and fiche.territory_id == notebook.territory_id
+    # Publishing would also approve the author's pending revision, unread. If it came after the form was opened,
+    # `seen` refuses the form and keeps what was typed.
+    has_text = is_own and (not fiche.has_waiting_revision or bool(request.POST.get("seen")))
+    initial = {"chapter": row.chapter, "why": row.why, "ages": row.ages, "seen": lifecycle_queries.get_version(fiche)}
+
+    def save(data: dict[str, Any]) -> None:
+        content = _pop_content(data)
+        actions.adapt_entry(entry=row, user=request.user, content=content, **data)
+
+    form = forms.SheetForm if has_text else forms.PlacementForm
+    return _entry_page(
+        request, notebook, form, lifecycle_queries.get_content(fiche) | initial, save=save, title=fiche.title
+    )
 
 
 @member_view("POST")

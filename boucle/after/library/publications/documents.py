@@ -52,7 +52,7 @@ def _build_document(booklet: Booklet) -> Document:
     return Document(
         booklet.title,
         [
-            Part(each.title, blocks=[Prose(Markdown(each.text, photos))], begins_page=each.is_long)
+            Part(each.title, blocks=[Prose(Markdown(each.text, photos))], begins_page=each.is_long or each.is_handout)
             for each in booklet.chapters
         ],
         layout="booklet",
