@@ -146,3 +146,14 @@ def test_the_prefilled_tasks_of_an_unpublished_plan_can_be_published_and_name_no
     client.post(f"{url}publish/", {"seen": client.get(f"{url}publish/").context["seen"]})
     page = Client().get(f"/activations/{activation.pk}/debrief/").text
     assert "Ouvrir la salle des fêtes" in page and "Roux" not in page
+
+
+def test_a_decision_written_only_in_situation_reports_is_listed_once(activation):
+    room, now, user = actions.get_or_create_room(activation.situation), clock.now(), activation.started_by
+    signed = dict.fromkeys(("from_at", "to_at", "written_at", "signed_at"), now) | {"override_reason": "Seule"}
+    for number, text in ((1, "Évacuer la rue Basse"), (2, "Évacuer la rue Basse\n- Fermer le pont")):
+        room.reports.create(
+            number=number, sentences={"decided": {"text": text}}, written_by=user, signed_by=user, **signed
+        )
+    rows = report.build_report(room).parts[1].blocks[0].rows
+    assert [row[1] for row in rows if "point de situation" in row[3]] == ["Évacuer la rue Basse", "Fermer le pont"]

@@ -7,6 +7,7 @@ import pytest
 from PIL import Image
 
 from boucle.before.plans import actions
+from boucle.before.plans.entries.actions import editing
 from boucle.before.plans.models import Plan, Refuge
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections.command_posts import find_command_posts
@@ -78,3 +79,28 @@ def test_a_belgian_leaflet_has_no_siren_and_none_of_the_plans_text(pgui):
 @pytest.mark.parametrize("line", ["- **Lieu de réunion** : Mairie", "**Poste de commandement :** Mairie"])
 def test_the_command_post_is_read_in_the_text(line):
     assert [each.place for each in find_command_posts([line, "Lieu de repli: École"])] == ["Mairie", "École"]
+
+
+def test_the_dicrims_shelter_follows_the_plans(pcs):
+    own = Refuge.objects.filter(section__plan=pcs).first()
+    copies = Refuge.objects.filter(section__plan__regimes__code="dicrim", name=own.name, is_open=True)
+    editing.update_entry(entry=own, user=pcs.created_by, fields={"address": "9 rue Haute", "access": "Code 12"})
+    assert list(copies.values_list("address", "access")) == [("9 rue Haute", "")]
+    editing.remove_entry(entry=own, user=pcs.created_by)
+    assert not copies.exists()
+
+
+def test_without_a_dicrim_the_leaflet_gives_the_plans_instructions_to_residents(pgui):
+    flood = pgui.sections.get(hazard="flood").contribution
+    text = "**Déclenchement.** Cote secrète.\n\n**Consignes à la population.** Évacuez le quai."
+    type(flood).objects.filter(pk=flood.pk).update(text=text)
+    printed = " ".join(read(pgui, "leaflet.pdf"))
+    assert "Évacuez le quai" in printed and "secrète" not in printed
+
+
+def test_the_print_page_leads_to_the_one_leaflet_and_warns_of_local_qr_codes(pcs, settings):
+    client, url = plan_pages.client_for(pcs.created_by), f"/plans/{pcs.slug}/paper/"
+    page = client.get(url).text
+    assert "DICRIM" in page and "leaflet.pdf" not in page and "QR codes ne" in page
+    settings.ORIGIN = "https://boucle.example"
+    assert "QR codes ne" not in client.get(url).text

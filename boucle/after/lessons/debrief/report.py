@@ -16,7 +16,7 @@ from boucle.during.watch.board import debrief as board_debrief
 from boucle.during.watch.enums import EntryKind, Priority
 from boucle.during.watch.models import Room
 from boucle.during.watch.queries import is_exercise
-from boucle.during.watch.reports import crisis_map
+from boucle.during.watch.reports import crisis_map, sections
 from boucle.foundation.core import clock
 from boucle.foundation.documents.blocks import (
     Document,
@@ -139,9 +139,22 @@ def _format_file(task: Task, file: EvidenceFile) -> str:
 
 def _build_decisions(room: Room) -> Part:
     entries = room.entries.filter(kind=EntryKind.DECISION, strike=None).order_by("happened_at", "number")
-    rows = [[_format_time(each.happened_at), each.text, each.sender, each.reason] for each in entries]
+    decisions = [(each.happened_at, each.text, each.sender, each.reason) for each in entries]
+    decisions += _iter_reported_decisions(room, {each.number for each in entries})
+    rows = [[_format_time(at), *cells] for at, *cells in sorted(decisions, key=lambda each: each[0])]
     columns = {_("When"): 4, _("Decision"): 7, _("Who"): 3, _("Why"): 5}
     return _build_table(_("Decisions taken during the crisis"), columns, rows)
+
+
+def _iter_reported_decisions(room: Room, logged: set[int]) -> Iterator[tuple[datetime, str, str, str]]:
+    """Yield the decisions that only a signed situation report records, with the first report that has each."""
+    seen = {""}
+    for report in room.reports.exclude(signed_at=None).order_by("number"):
+        for line in map(str.strip, sections.load_texts(report)["decided"].text.splitlines()):
+            if line not in seen and logged.isdisjoint(int(each["number"]) for each in sections.CITATION.finditer(line)):
+                seen.add(line)
+                source = _("Recorded in situation report no. %(number)s") % {"number": report.number}
+                yield report.signed_at or report.to_at, line.removeprefix("- "), "", source
 
 
 def _iter_follow_up(situation: Situation) -> Iterator[Part]:

@@ -11,6 +11,7 @@ from boucle.before.plans.activation.actions import scenarios
 from boucle.before.plans.entries import types
 from boucle.before.plans.entries.actions import contacts as entries_contacts
 from boucle.before.plans.entries.actions import editing as entries_editing
+from boucle.before.plans.entries.actions.leaflet_copies import SHELTER_FIELDS
 from boucle.before.plans.enums import Content, Hazard, WarningLevel
 from boucle.before.plans.interview import queries
 from boucle.before.plans.interview.draft import Draft
@@ -27,7 +28,6 @@ from boucle.foundation.situations.models import Template
 from boucle.foundation.territories.models import Territory
 
 RETENTION = timedelta(days=90)
-SHELTER_FIELDS = ("name", "address", "lat", "lon", "seats", "beds")  # the fields that are copied to the DICRIM
 
 
 @transaction.atomic

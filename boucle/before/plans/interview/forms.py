@@ -112,7 +112,7 @@ class RisksForm(StepForm):
         )
         local = TextField(
             label=_("Exposed areas and past events"),
-            help_text=_("For example, the streets that flood first."),
+            help_text=_("Residents will read this: the streets that flood first, for example. Name nobody."),
             max_length=3000,
             required=False,
             widget=textarea(4),

@@ -22,7 +22,9 @@ def list_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
         unknown = (_("Command post"), _("The plan has no line “Lieu de réunion : …” yet."))
         yield Part(_("Where to go"), blocks=[Boxes([posts or [unknown]])])
     yield Part("", blocks=[_build_first_steps(pack)])
-    yield Part(_("Whom to call"), blocks=[_build_calls(whole_plan, pack)], ends_page=True)
+    yield Part(
+        _("Whom to call"), facts=_("In danger? Call 112."), blocks=[_build_calls(whole_plan, pack)], ends_page=True
+    )
 
 
 def _build_first_steps(pack: RolePack) -> Card:

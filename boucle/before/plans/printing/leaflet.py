@@ -1,4 +1,4 @@
-"""The leaflet for residents, on paper and on the web. It holds only what is marked public, whoever prints it."""
+"""The leaflet for residents, on paper and on the web. It holds only what is meant for the public, whoever prints it."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -21,6 +21,7 @@ from boucle.foundation.documents.blocks import Block, Card, Document, Drawing, M
 from boucle.foundation.territories import queries as territories_queries
 
 OWN_ADVICE = re.compile(r"(?m)^\*\*([^*\n]+)\.\*\* (.+)$")  # "**Inondation.** Montez à l’étage. …"
+PLAN_ADVICE = "Consignes à la population"  # the paragraph of a hazard's section that is addressed to residents
 WAVE = "q5-22 10 0t10 0 10 0 10 0 10 0 10 0 10 0 10 0"
 SIREN = (
     '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 280 30" fill="none" stroke="#b3261e" stroke-width="2.5">'
@@ -40,14 +41,23 @@ def is_dicrim(plan: Plan) -> bool:
     return [regime.code for regime in plan.regimes.all()] == ["dicrim"]
 
 
+def find_dicrim(plan: Plan) -> Plan | None:
+    """Return the DICRIM of the plan's town: a town that has one hands out no other leaflet."""
+    return next(filter(is_dicrim, Plan.objects.filter(territory=plan.territory_id, regimes__code="dicrim")), None)
+
+
 def build_leaflet(whole_plan: PlanContent) -> Leaflet:
-    """Only a DICRIM's sections are written for residents. Its own advice on a risk replaces the general one."""
+    """Only a DICRIM's sections are printed whole. A plan's own advice on a risk replaces the general one."""
     sections = whole_plan.sections if is_dicrim(whole_plan.plan) else []
     entries = [entry for entry in whole_plan.iter_entries() if entry.is_open]
     own = dict(pair for each in sections for pair in OWN_ADVICE.findall(each.section.contribution.text))
     groups: dict[str, list[Risk]] = {}
     for risk in (entry for entry in entries if isinstance(entry, Risk)):
         groups.setdefault(risk.label if risk.hazard == Hazard.OTHER else risk.hazard, []).append(risk)
+    for each in whole_plan.sections:
+        advice = dict(OWN_ADVICE.findall(each.section.contribution.text)).get(PLAN_ADVICE)
+        if advice and each.section.hazard in groups:
+            own.setdefault(groups[each.section.hazard][0].label, advice)
     panels = [_build_panel(risks, own) for risks in groups.values()]
     titles = {panel.title for panel in panels}
     texts = [Part(each.section.contribution.title, blocks=list(_iter_blocks(each, titles))) for each in sections]

@@ -12,6 +12,7 @@ from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.printing import content, leaflet
 from boucle.before.plans.printing.content import PlanContent
+from boucle.before.plans.queries import build_plan_url
 
 register = template.Library()
 
@@ -56,6 +57,9 @@ def _list_plan_documents(whole_plan: PlanContent) -> Iterator[DocumentLink]:
     else:
         leaflet_url = reverse("plans:leaflet_pdf", args=[plan.slug]) if is_staff else ""
         yield whole
+        if is_staff and (dicrim := leaflet.find_dicrim(plan)):
+            leaflet_url = ""
+            yield DocumentLink(dicrim.name, build_plan_url(dicrim), _("the leaflet for residents, with its own text"))
     if leaflet_url:
         yield DocumentLink(_("Leaflet for residents"), leaflet_url, _("public information only, to fold in three"))
     for extension, title in (

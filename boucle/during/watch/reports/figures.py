@@ -228,7 +228,8 @@ def build_open_item_figures(room: Room) -> Iterator[Figure]:
     signals = f"{reverse('watch:signals', args=[room.pk])}?reading={MessageCategory.REQUEST.value}"
     label = _("Open signals that may ask for help (sorted or not)")
     yield _build_figure("open.request", label, requests.own, signals, other=requests.other)
-    for kind, label in (("welfare_call", _("Vulnerable people to reach")), ("need", _("Open mutual aid requests"))):
+    calls = _("Calls left to make in the welfare campaigns started")
+    for kind, label in (("welfare_call", calls), ("need", _("Open mutual aid requests"))):
         count = groups[kind].scoped if kind in groups else ScopedCount()
         yield _build_figure(f"open.{kind}", label, count.own, f"{page}&kind={kind}", other=count.other)
 

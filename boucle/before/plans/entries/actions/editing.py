@@ -1,6 +1,7 @@
 """Add, update and remove entries."""
 
 from collections.abc import Mapping, Sequence
+from copy import copy
 from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
@@ -11,9 +12,9 @@ from django.db import transaction
 from boucle.before.plans import actions
 from boucle.before.plans.cards import actions as cards_actions
 from boucle.before.plans.entries import access, types
-from boucle.before.plans.entries.actions import contacts, history, locking, ordering
+from boucle.before.plans.entries.actions import contacts, history, leaflet_copies, locking, ordering
 from boucle.before.plans.enums import EntryVerb
-from boucle.before.plans.models import Card, Entry, Person, Section
+from boucle.before.plans.models import Card, Entry, Person, Refuge, Section
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
@@ -105,7 +106,7 @@ def update_entry(
     locking.lock_for_edit(entry.section, user)
     entry = locking.reload_entry(entry)
     access.check_version(entry, seen)
-    before = history.snapshot_entry(entry)
+    old, before = copy(entry), history.snapshot_entry(entry)
     old_phone = entry.contact.phone if isinstance(entry, Person) and entry.contact else ""
     for name, value in fields.items():
         setattr(entry, name, value)
@@ -122,6 +123,8 @@ def update_entry(
         contacts.copy_phones_to_accounts([entry], old_phone)
     if isinstance(entry, Card):
         cards_actions.update_measures(entry)
+    if isinstance(entry, Refuge) and isinstance(old, Refuge):
+        leaflet_copies.update_copies(old, entry, user)
     if "rank" in changed:
         ordering.renumber_ranks(entry)
     history.log_change(entry, user, EntryVerb.CHANGED, changed)
@@ -145,6 +148,8 @@ def remove_entry(*, entry: Entry, user: User, seen: int | None = None) -> None:
     )
     contact: Contact | None = getattr(reloaded, "contact", None)
     reloaded.delete()
+    if isinstance(reloaded, Refuge):
+        leaflet_copies.update_copies(reloaded, None, user)
     if contact is not None:
         contact.delete()
     ordering.renumber_ranks(entry)

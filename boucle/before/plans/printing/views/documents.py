@@ -1,7 +1,9 @@
 """Document downloads. Everyone gets the public versions. Crisis staff get the full versions, and this is logged."""
 
 from collections.abc import Iterable
+from urllib.parse import urlsplit
 
+from django.conf import settings
 from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.utils.text import slugify
@@ -18,7 +20,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
-from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.core.shortcuts import LOOPBACK_HOSTS, or_404
 from boucle.foundation.documents.blocks import Document
 from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -36,6 +38,7 @@ def document_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "plan": plan,
         "plan_url": queries.build_plan_url(plan),
         "is_staff": is_staff,
+        "is_origin_local": urlsplit(settings.ORIGIN).hostname in LOOPBACK_HOSTS,
         "staff_version": content.load_plan_content(plan, is_staff=True) if is_staff else None,
         "public_version": content.load_plan_content(plan, is_staff=False),
     }

@@ -38,7 +38,9 @@ def follow_as_emergency(*, entry: LogEntry, user: User | None) -> Signal:
 
 def rule_out_danger(*, entry: LogEntry, user: User, role: str = "") -> None:
     """Record that an alarming entry reports nobody in danger, which takes it off the open items."""
-    _log_answer(entry, _("Nobody is in danger."), user=user, role=role)
+    _log_answer(
+        entry, _("Line %(number)d does not report a person in danger.") % {"number": entry.number}, user=user, role=role
+    )
 
 
 def _log_answer(entry: LogEntry, text: str, *, user: User | None, role: str = "", signal: Signal | None = None) -> None:
