@@ -2,9 +2,10 @@
 
 python -m benchmarks.actors [smaller] [larger]
 
-The baseline is the scoring statement alone, run by the driver on the same rows. A suggestion also finds nearby
-territories, compares two hundred candidates exactly, excludes those already contacted and builds its reasons. That cost
-is fixed, so the ratio is checked at the larger size.
+Each profile has four themes and three texts drawn from few subjects, so nearly every profile is a candidate.
+The baseline is the two scoring statements alone, run by the driver on the same rows. A suggestion also finds nearby
+territories, compares four hundred candidates exactly, excludes those already contacted and builds its reasons. That
+cost is fixed, so the ratio is checked at the larger size.
 """
 
 import random
@@ -16,12 +17,21 @@ from typing import Any
 
 from benchmarks import ground
 
+MAX_SECONDS = 0.2  # at the smaller size
 MAX_RATIO = 1.5
 MAX_GROWTH = 1.5  # relative to the growth in rows
 SAMPLE_SIZE = 12
 SEED, DEPARTMENT = 20260119, "69"
 BATCH_SIZE = 2000
 SIDES = ("knows", "knows", "seeks", "offers")
+SUBJECTS = (
+    "retours d’expérience, RETEX, PCS, inondations, canicule, télétravail, données ouvertes, cybersécurité, "
+    "terrain d’étude, groupe électrogène, exercices, hydrologie urbaine, sociologie des organisations, eau potable, "
+    "personnes âgées isolées, logistique alimentaire, hébergement, radio amateur, formation des élus, bénévoles, "
+    "cartographie, assurance, soutien psychologique, réseaux sociaux, alerte des habitants, tiers-lieux, écoles, "
+    "risques industriels, déchets, transport scolaire, agriculture, patrimoine, handicap, traduction, droit, "
+    "finances, drones, capteurs, archives, concertation"
+).split(", ")
 
 
 def main() -> None:
@@ -31,7 +41,7 @@ def main() -> None:
     for number in (smaller, larger):
         _seed_actors(number)
         seconds[number], ratio = measure(number)
-    if ratio > MAX_RATIO:
+    if ratio > MAX_RATIO or seconds[smaller] > MAX_SECONDS:
         raise SystemExit("A suggestion is too slow.")
     growth = seconds[larger] / seconds[smaller] / (larger / smaller)
     print(f"{larger // smaller} times the actors: ×{growth:.2f} of that in time (≤ ×{MAX_GROWTH})")
@@ -48,16 +58,17 @@ def measure(number: int) -> tuple[float, float]:
     ids = list(Actor.objects.order_by("pk").values_list("pk", flat=True))
     actors = [Actor.objects.select_related("contribution__territory").get(pk=ids[index]) for index in chosen]
     assert all(suggestions.list_suggestions(item) for item in actors), "somebody has nobody to meet"
-    statements = [_capture_statement(lambda item=item: suggestions.list_suggestions(item)) for item in actors]
-    ours = _median([_time_call(lambda item=item: suggestions.list_suggestions(item)) for item in actors])
-    baseline = _median([_time_call(lambda item=item: _execute_statement(item)) for item in statements])
-    summary = f"a suggestion {ours:.3f} s, its counting alone {baseline:.3f} s"
+    statements = [_capture_statements(lambda item=item: suggestions.list_suggestions(item)) for item in actors]
+    times = [_time_call(lambda item=item: suggestions.list_suggestions(item)) for item in actors]
+    ours = _median(times)
+    baseline = _median([_time_call(lambda item=item: _execute_statements(item)) for item in statements])
+    summary = f"a suggestion {ours:.3f} s (slowest {max(times):.3f} s), its counting alone {baseline:.3f} s"
     print(f"{number} actors: {summary}, ×{ours / baseline:.2f} (≤ ×{MAX_RATIO})")
     return ours, ours / baseline
 
 
-def _capture_statement(call: Callable[[], object]) -> tuple[str, list[Any]]:
-    """Return the statement that sums the scores."""
+def _capture_statements(call: Callable[[], object]) -> list[tuple[str, list[Any]]]:
+    """Return the statements that sum the scores."""
     from django.db import connection
 
     found: list[tuple[str, list[Any]]] = []
@@ -69,15 +80,16 @@ def _capture_statement(call: Callable[[], object]) -> tuple[str, list[Any]]:
 
     with connection.execute_wrapper(capture):
         call()
-    return found[0]
+    return found
 
 
-def _execute_statement(statement: tuple[str, list[Any]]) -> None:
+def _execute_statements(statements: list[tuple[str, list[Any]]]) -> None:
     from django.db import connection
 
     with connection.cursor() as cursor:
-        cursor.execute(*statement)
-        cursor.fetchall()
+        for statement in statements:
+            cursor.execute(*statement)
+            cursor.fetchall()
 
 
 def _time_call(work: Callable[[], object]) -> float:
@@ -94,7 +106,8 @@ def _seed_actors(number: int) -> None:
     """Bulk-insert published actors, distributed like the département's population."""
     from django.db import connection, transaction
 
-    from boucle.foundation.actors.models import Actor, Subject
+    from boucle.foundation.actors.engine import vocabulary
+    from boucle.foundation.actors.models import Actor, Keyword, Subject
     from boucle.foundation.lifecycle.models import Contribution
     from boucle.foundation.situations import actions as situations_actions
     from boucle.foundation.situations.models import Theme
@@ -105,7 +118,7 @@ def _seed_actors(number: int) -> None:
         actions.load_territories(places=data.list_places(countries=["FR"], departments=[DEPARTMENT]))
         situations_actions.load_themes()
     missing = number - Actor.objects.count()
-    if missing < 0:
+    if missing < 0 or not Keyword.objects.exists():
         Contribution.objects.all().delete()
         missing = number
     rng = random.Random(SEED + missing)
@@ -116,8 +129,19 @@ def _seed_actors(number: int) -> None:
         while batch := list(islice(rows, BATCH_SIZE)):
             created = Contribution.objects.bulk_create(batch)
             roles = ["researcher", "practitioner", "association", "authority"]
-            Actor.objects.bulk_create(
-                Actor(contribution=row, role=rng.choice(roles), knows="De l’eau.") for row in created
+            actors = Actor.objects.bulk_create(
+                Actor(
+                    contribution=row,
+                    role=rng.choice(roles),
+                    **{side: ", ".join(rng.sample(SUBJECTS, 3)) for side in SIDES[1:]},
+                )
+                for row in created
+            )
+            Keyword.objects.bulk_create(
+                Keyword(actor_id=actor.pk, side=side, key=key)
+                for actor in actors
+                for side in SIDES[1:]
+                for key in vocabulary.extract_keywords(getattr(actor, side))
             )
             Subject.objects.bulk_create(
                 Subject(actor_id=row.pk, theme_id=theme, side=side)

@@ -13,7 +13,7 @@ from boucle.before.dominos.models import Inventory, Schedule
 from boucle.before.dominos.runs import actions as runs_actions
 from boucle.before.dominos.sections import actions as sections_actions
 from boucle.before.plans.models import Plan, Section
-from boucle.demo import crisis_room, directory, dominos, lessons, library, plans, seed
+from boucle.demo import crisis_room, directory, dominos, lessons, library, plans, research, seed
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -69,6 +69,7 @@ def _seed_lessons_and_actors(plan: Plan, progress: Callable[[str], object]) -> N
     coordinator, referent = (User.objects.get(email=member.email) for member in MEMBERS)
     lessons.seed_lessons(plan=plan, users=(coordinator, referent))
     directory.seed_actors(territory=plan.shared_with.get(), user=coordinator, progress=progress)
+    research.seed_research(territory=plan.shared_with.get(), user=coordinator)
 
 
 def seed_library(plan: Plan, progress: Callable[[str], object]) -> None:

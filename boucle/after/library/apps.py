@@ -44,14 +44,18 @@ class LibraryConfig(AppConfig):
                 panels=(images.build_image_panel,),
             )
         )
-        _register_periodic_tasks()
+        _register_upkeep()
         page_cache.register_fast_route(r"/t/(?P<slug>[-\w]+)/library/", "format=json", listing.article_list)
 
 
-def _register_periodic_tasks() -> None:
+def _register_upkeep() -> None:
     from boucle.after.library import jobs
+    from boucle.after.library.actions import profiles
+    from boucle.after.library.models import Article
     from boucle.foundation.lifecycle import registry
+    from boucle.foundation.personal_data.events import masked
 
+    masked.connect(profiles.sync_masked, sender=Article)
     registry.register_periodic(registry.PeriodicTask("library reports", 1, jobs.publish_next_queued_session))
     registry.register_periodic(
         registry.PeriodicTask("library links", LINK_CHECK_INTERVAL_SECONDS, jobs.check_links, threads=1)

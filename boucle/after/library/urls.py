@@ -9,9 +9,26 @@ from boucle.after.library.notebooks import views as notebooks_views
 from boucle.after.library.publications import views as publications_views
 from boucle.after.library.references import views as references_views
 from boucle.after.library.reports import views as reports_views
+from boucle.after.library.sessions import views as sessions_views
 
 app_name = "library"
+session_patterns = [
+    path("t/<slug:slug>/library/sessions/", sessions_views.session_list, name="sessions"),
+    path("t/<slug:slug>/library/sessions/new/", sessions_views.create_session, name="new_session"),
+    path("library/sessions/<str:key>/", sessions_views.run_session, name="session"),
+    path("library/sessions/<str:key>/screen/", sessions_views.session_screen, name="session_screen"),
+    path("library/sessions/<str:key>/edit/", sessions_views.edit_session, name="edit_session"),
+    path("library/sessions/<str:key>/speakers/", sessions_views.edit_speaker, name="add_speaker"),
+    path("library/sessions/<str:key>/speakers/<str:row>/", sessions_views.edit_speaker, name="edit_speaker"),
+    path("library/sessions/<str:key>/notes/<str:row>/", sessions_views.edit_note, name="edit_note"),
+    path("library/sessions/<str:key>/remove/<str:row>/", sessions_views.remove_row, name="remove_from_session"),
+    path("library/sessions/<str:key>/publish/", sessions_views.publish_session, name="publish_session"),
+    path("library/sessions/<str:key>/delete/", sessions_views.delete_session, name="delete_session"),
+    path("b/<str:reference>/speakers/", sessions_views.link_profiles, name="speakers"),
+    path("b/<str:reference>/take-up/", sessions_views.take_up, name="take_up"),
+]
 urlpatterns = [
+    *session_patterns,
     # Import reports and references, and download citations and documents
     path("t/<slug:slug>/library/import/", reports_views.import_report, name="import"),
     path("library/drafts/<str:key>/", reports_views.review_draft, name="draft"),

@@ -2,6 +2,7 @@
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 
 class Role(models.TextChoices):
@@ -34,3 +35,11 @@ class RequestStatus(models.TextChoices):
     DECLINED = "declined", _("declined")
     EXPIRED = "expired", _("without an answer")
     ENDED = "ended", _("ended")
+
+
+class RelationType(models.TextChoices):
+    WORKS_WITH = "works_with", pgettext_lazy("relation", "works with")
+    ALERTS = "alerts", pgettext_lazy("relation", "alerts")
+    DIRECTS = "directs", pgettext_lazy("relation", "directs")
+    SUPPLIES = "supplies", pgettext_lazy("relation", "provides resources to")
+    INFORMS = "informs", pgettext_lazy("relation", "provides data to")

@@ -32,7 +32,7 @@ DECLARED = {
         "lessons": "errors format format_pdf formats lesson list loop review reviews testify testimony",
         "library": (
             "all_references cite document list notebook notebook_document notebook_leaflet notebooks "
-            "picture propose propose_for_notebook reuse sheet versions"
+            "picture propose propose_for_notebook reuse sheet take_up versions"
         ),
         "maps": "outline",
         "messages": "asked mailbox mailbox_mail subscribe",
@@ -114,7 +114,9 @@ DECLARED = {
     },
     Access.MANAGE: {
         "accounts": "people",
+        "directory": "map map_document map_gaps",
         "exchange": "register_log rules",
+        "library": "session_screen sessions",
         "moderation": "dashboard situation_close situation_reopen situations",
         "plans": "conduct kept notes out",
         "watch": (

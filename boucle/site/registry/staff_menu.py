@@ -127,6 +127,7 @@ STAFF_MENU = (
                 _("Domino effects"), "dominos:list", "boucle.before.dominos.urls.urlpatterns", is_public=True
             ),
             _build_coordinator_item(_("Before, during and after kit"), "library:kit"),
+            _build_coordinator_item(_("Map of actors"), "directory:map"),
         ),
     ),
     StaffMenuGroup(
@@ -138,6 +139,9 @@ STAFF_MENU = (
             ),
             _build_coordinator_item(
                 _("Workshops"), "workshops:prepared", "boucle.together.workshops.urls.facilitator_patterns"
+            ),
+            _build_coordinator_item(
+                _("Research sessions"), "library:sessions", "boucle.after.library.urls.session_patterns"
             ),
         ),
     ),

@@ -2,6 +2,7 @@
 
 from django.urls import path
 
+from boucle.together.directory.mapping import views as mapping_views
 from boucle.together.directory.views import detail, listing, meetings, private, responses, submit, ties
 from boucle.together.directory.views.private import PAGES
 
@@ -12,6 +13,16 @@ urlpatterns = [
     path("t/<slug:slug>/actors/clusters/", listing.actor_clusters, name="clusters"),
     path("t/<slug:slug>/actors/present/", submit.submit_actor, name="present"),
     path("t/<slug:slug>/actors/ties/", detail.ties_chart, name="picture"),
+    path("t/<slug:slug>/actors/map/", mapping_views.actor_map, name="map"),
+    path("t/<slug:slug>/actors/map/gaps/", mapping_views.map_gaps, name="map_gaps"),
+    path("t/<slug:slug>/actors/map/links/", mapping_views.map_links, name="map_links"),
+    path("t/<slug:slug>/actors/map/links/<int:number>/remove/", mapping_views.remove_link, name="map_unlink"),
+    path("t/<slug:slug>/actors/map/document/<str:extension>/", mapping_views.download_map, name="map_document"),
+    path("t/<slug:slug>/actors/map/new/", mapping_views.edit_actor, name="map_add"),
+    path("t/<slug:slug>/actors/map/<int:number>/", mapping_views.edit_actor, name="map_actor"),
+    path("t/<slug:slug>/actors/map/<int:number>/remove/", mapping_views.remove_actor, name="map_remove"),
+    path("t/<slug:slug>/actors/map/<int:number>/consent/", mapping_views.record_consent, name="map_consent"),
+    path("t/<slug:slug>/actors/map/<int:number>/withdraw/", mapping_views.record_withdrawal, name="map_withdraw"),
     path("a/<str:reference>/", detail.actor_detail, name="actor"),
     path("a/<str:reference>/card/", detail.actor_card, name="card"),
     path("a/<str:reference>/meet/", detail.start_meeting_request, name="meet"),

@@ -114,7 +114,7 @@ def test_nobody_is_named_without_their_agreement() -> None:
     assert "Tournebride" not in texts
     assert "Loriot" not in texts
     assert "fontainière" in texts
-    assert "Ce que une personne présente propose" in texts
+    assert "Ce qu’une personne présente propose" in texts
 
 
 def test_those_who_agreed_are_named() -> None:

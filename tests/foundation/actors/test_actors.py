@@ -158,5 +158,5 @@ def test_suggestions_take_as_many_queries_whatever_the_number_of_actors(django_a
     one = actors.researcher()[0]
     for number in range(8):
         actors.practitioner(f"Fontaine {number}")
-    with django_assert_max_num_queries(10):
+    with django_assert_max_num_queries(11):
         assert len(suggestions.list_suggestions(one)) == suggestions.MAX_SUGGESTIONS

@@ -1,5 +1,7 @@
 """Who should meet whom: properties of the engine on cases that nobody thought of."""
 
+from dataclasses import replace
+
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -32,8 +34,12 @@ def grounds(found: matching.Match | None) -> list[ReasonType]:
     return [reason.type for reason in found.reasons] if found else []
 
 
+keywords = st.frozensets(st.integers(-3, 5), max_size=6)
+worded = st.builds(replace, profiles, known_keywords=keywords, sought_keywords=keywords, offered_keywords=keywords)
+
+
 @steady
-@given(profiles, profiles)
+@given(worded, worded)
 def test_a_pair_is_worth_as_much_from_both_sides(one: Profile, other: Profile) -> None:
     there, back = (
         matching.compute_match(one, other),

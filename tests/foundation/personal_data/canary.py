@@ -36,6 +36,7 @@ from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.sms.models import IncomingSms, OutgoingSms
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.together.consultations.panel import actions as panel_actions
+from boucle.together.directory.mapping import actions as mapping_actions
 from boucle.together.workshops.people import actions as people_actions
 from tests.during.watch.test_shelters import arrive, open_typed
 from tests.factories import accounts, consultations, contributions, exchange, plan_entries, plans, workshops
@@ -161,6 +162,7 @@ def take_part_in_town_life(crew):
     panel_actions.invite_person(
         consultation=consultation, user=consultations.facilitator(consultation), details=DETAILS
     )
+    mapping_actions.save_stakeholder(territory=here, user=user, name=NAME, role="resident", is_person=True)
     people_actions.join_workshop(workshop=workshops.workshop(place=here)[0], nickname=NAME, email=EMAIL)
     jobs.process_outbox()
 

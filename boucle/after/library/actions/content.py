@@ -4,6 +4,8 @@ import re
 from datetime import date
 from typing import Any
 
+from boucle.after.library.actions import profiles
+from boucle.after.library.enums import ArticleType
 from boucle.after.library.models import Article, Subject
 from boucle.after.library.queries import fields
 from boucle.foundation.core import text
@@ -30,6 +32,8 @@ def save_article_content(contribution: Contribution, content: dict[str, Any]) ->
     article.save(force_insert=article._state.adding)
     if "themes" in content:
         _sync_subjects(article)
+    if "speakers" in content and article.variety == ArticleType.SESSION:
+        profiles.sync_speakers(article)
     _sync_licence(contribution, article)
 
 

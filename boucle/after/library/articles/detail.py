@@ -14,7 +14,8 @@ from boucle.after.library.articles import images as articles_images
 from boucle.after.library.engine import citations
 from boucle.after.library.enums import ArticleType, LinkState
 from boucle.after.library.models import Article, Check
-from boucle.after.library.queries import fields, lookups
+from boucle.after.library.queries import fields, lookups, speakers
+from boucle.after.library.queries.speakers import Speaker
 from boucle.after.library.references.items import build_item
 from boucle.commons.search.fulltext import related
 from boucle.commons.search.lists import projection
@@ -67,6 +68,7 @@ class ArticleDetail:
     coins: str  # COinS metadata, which reference managers read
     tags: list[tuple[str, str]]  # (name, content) of the citation <meta> tags
     address: str
+    speakers: list[Speaker]
     reuses: list[Article]
     groups: list[ArticleGroup]
     links: list[LinkedContribution]
@@ -84,6 +86,7 @@ def build_article_detail(article: Article) -> ArticleDetail:
     images = articles_images.index_images_by_name(stored)
     descriptions = {image.name: image.image.description for image in stored}
     item = build_item(article)
+    people = speakers.list_speakers(article)
     return ArticleDetail(
         text=_render_text(_fill_alt_text(article.contribution.text, descriptions), images, "texte"),
         redo=_render_text(_fill_alt_text(article.redo, descriptions), images, "refaire"),
@@ -93,9 +96,10 @@ def build_article_detail(article: Article) -> ArticleDetail:
         coins=citations.build_coins(item, COINS_REFERRER),
         tags=citations.build_meta_tags(item),
         address=get_article_url(article),
+        speakers=people,
         reuses=list(_select_public(article.reuses.all())[:MAX_REUSES]),
         groups=_group_session_articles(article) if article.variety == ArticleType.SESSION else [],
-        links=_list_linked_contributions(article.contribution),
+        links=_list_linked_contributions(article.contribution, {each.profile.pk for each in people if each.profile}),
         themes=_list_article_themes(article),
         related=_list_related(article),
         check=Check.objects.filter(address=article.link).first() if article.link else None,
@@ -153,14 +157,14 @@ def _group_session_articles(session: Article) -> list[ArticleGroup]:
     ]
 
 
-def _list_linked_contributions(contribution: Contribution) -> list[LinkedContribution]:
+def _list_linked_contributions(contribution: Contribution, shown: set[int]) -> list[LinkedContribution]:
     target_ids = Link.objects.filter(source=contribution).values_list("target", flat=True)
     source_ids = Link.objects.filter(target=contribution).values_list("source", flat=True)
     others = Contribution.objects.filter(pk__in=[*target_ids, *source_ids], state=State.PUBLISHED).exclude(kind="sheet")
     return [
         _build_linked_contribution(other)
         for other in others.order_by("title", "pk")
-        if registry.get_kind(other.kind).url_name
+        if registry.get_kind(other.kind).url_name and other.pk not in shown
     ]
 
 

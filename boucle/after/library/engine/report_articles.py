@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from boucle.after.library.engine import links, report_people
+from boucle.after.library.engine import links, report_people, report_pieces
 from boucle.foundation.core import text as core_text
 
 ReportData = dict[str, Any]
@@ -125,35 +125,42 @@ class ArticlePlanner:
         )
         retained = [piece for piece in session["pieces"] if piece["kept"]]
         return PlannedSession(
-            article, [self.plan_piece(n, each, session["date"]) for n, each in enumerate(retained, number + 1)]
+            article, [self.plan_piece(n, each, session) for n, each in enumerate(retained, number + 1)]
         )
 
     def plan_speaker(self, speaker: ReportData) -> dict[str, str]:
         return {
             "name": speaker["name"] if speaker["agreed"] else "",
             "role": speaker["role"] or self.placeholders.speaker,
+            **({"profile": speaker["profile"]} if speaker["agreed"] and speaker.get("profile") else {}),
         }
 
-    def plan_piece(self, number: int, piece: ReportData, day: str) -> PlannedArticle:
+    def plan_piece(self, number: int, piece: ReportData, session: ReportData) -> PlannedArticle:
+        masked = self.mask(piece["text"])
+        # A title may have been cut in the middle of a name, so it is taken again from the masked text.
+        is_retitled = piece["variety"] != REFERENCE and masked != piece["text"]
+        proposers = [each for each in session["speakers"] if each["agreed"] and each.get("key") == piece.get("by", "")]
         return self.plan_article(
             number,
             piece["key"],
             piece["variety"],
-            piece["title"],
+            report_pieces.extract_title(masked) if is_retitled else piece["title"],
             piece["text"],
-            part=piece["part"],
+            part=self.mask(piece["part"])[:160],
+            speakers=[self.plan_speaker({**each, "profile": ""}) for each in proposers],
             link=piece["links"][0] if piece["links"] else "",
             item=piece["item"],
             authors=piece["item"].get("author", []),
-            held_on=day or None if piece["variety"] == FIELDWORK else None,
+            held_on=session["date"] or None if piece["variety"] == FIELDWORK else None,
         )
 
     def plan_article(self, number: int, key: str, variety: str, title: str, text: str, **extra: Any) -> PlannedArticle:
         if variety != REFERENCE:  # a reference cites published work, so its names are not masked
-            title, text = (
-                report_people.mask_names(each, self.masked_names, self.placeholders.somebody) for each in (title, text)
-            )
-        return PlannedArticle(key, number, variety, title, text, extra)
+            title, text = self.mask(title), self.mask(text)
+        return PlannedArticle(key, number, variety, report_pieces.truncate_title(title), text, extra)
+
+    def mask(self, text: str) -> str:
+        return report_people.mask_names(text, self.masked_names, self.placeholders.somebody)
 
 
 def _iter_speakers(report: ReportData) -> Iterator[ReportData]:

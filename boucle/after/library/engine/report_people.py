@@ -20,6 +20,9 @@ SEPARATOR_PATTERN = re.compile(
 )
 HONORIFICS = rf"(?:(?=[A-Z]){honorifics.build_pattern(honorifics.ALL)}\.?|[A-ZÀ-ÖØ-Þ]\.)"
 MIN_SURNAME_LENGTH = 3
+SLOT = "\x00"  # where a name was; cleaned text never has this character
+ELISION_PATTERN = re.compile(rf"\b(d|qu|lorsqu|puisqu|quoiqu)e +(?=[*_]*{SLOT})", re.IGNORECASE)
+SENTENCE_START_PATTERN = re.compile(rf"(^[-*_#>«“\" ]*|(?<!\b[cC]f)(?<!\b[eE]x)[.?!] +[*_]*){SLOT}", re.MULTILINE)
 
 
 def parse_speaker_line(line: str) -> tuple[str, list[str]]:
@@ -41,16 +44,22 @@ def mask_names(text: str, names: Iterable[str], replacement: str) -> str:
     longest_first = sorted(filter(None, names), key=len, reverse=True)
     if not longest_first:
         return text
-    text = re.sub(
-        rf"(?<!\w)(?:{'|'.join(map(re.escape, longest_first))})(?!\w)", replacement, text, flags=re.IGNORECASE
-    )
+    text = re.sub(rf"(?<!\w)(?:{HONORIFICS} +)?(?i:{'|'.join(map(re.escape, longest_first))})(?!\w)", SLOT, text)
     for surname in _list_surnames(longest_first):
         pattern = rf"(?:{re.escape(surname)}|{re.escape(surname.upper())})(?!\w)"
-        text = re.sub(rf"(?<!\w){HONORIFICS}\s+{pattern}", replacement, text)
+        text = re.sub(rf"(?<!\w){HONORIFICS}\s+{pattern}", SLOT, text)
         # A surname that also occurs in lower case is probably a common word ("Petit"), so it needs the honorific.
         if not re.search(rf"(?<!\w){re.escape(surname.lower())}(?!\w)", text):
-            text = re.sub(rf"(?<![\w-]){pattern}", replacement, text)
-    return text
+            text = re.sub(rf"(?<![\w-]){pattern}", SLOT, text)
+    return _fill_slots(text, replacement)
+
+
+def _fill_slots(text: str, replacement: str) -> str:
+    """Insert the replacement with French elision ("d’une personne"), and a capital at the start of a sentence."""
+    if replacement.startswith(tuple("aeiou")):
+        text = ELISION_PATTERN.sub(r"\1’", text)
+    text = SENTENCE_START_PATTERN.sub(lambda match: match[1] + replacement[:1].upper() + replacement[1:], text)
+    return text.replace(SLOT, replacement)
 
 
 def _list_surnames(names: Iterable[str]) -> list[str]:

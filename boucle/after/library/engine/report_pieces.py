@@ -91,6 +91,13 @@ def parse_pieces(variety: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
     return [_build_piece(variety, name, open_piece) for name, open_piece in pieces if any(open_piece.lines)]
 
 
+def build_note(variety: str, part: str, note: str) -> Piece:
+    """Make one piece of a note taken during a session."""
+    return _build_piece(
+        variety, part, PendingPiece(0, [line.strip() for line in note.splitlines() if line.strip()], False)
+    )
+
+
 def _list_next_non_blank_lines(body: Sequence[tuple[int, str]]) -> list[str]:
     found, after = [], ""
     for _number, line in reversed(body):
@@ -128,11 +135,11 @@ def _build_piece(variety: str, part: str, pending: PendingPiece) -> Piece:
     full_text = "\n".join(pending.lines) if len(pending.lines) == 1 else "\n\n".join(_group_paragraphs(pending.lines))
     found_links = links.find_links(full_text)
     urls = list(dict.fromkeys(link.url for link in found_links))
-    result = Piece(variety, part, _extract_title(full_text), links.linkify(full_text), pending.line, urls)
+    result = Piece(variety, part, extract_title(full_text), links.linkify(full_text), pending.line, urls)
     result.completed = [link.url for link in found_links if not link.had_scheme]
     if variety == "reference":
         result.item = _parse_reference(full_text, urls)
-        result.title = _truncate_title(str(result.item.get("title", result.title)))
+        result.title = truncate_title(str(result.item.get("title", result.title)))
     return result
 
 
@@ -150,14 +157,14 @@ def _strip_markup(text: str) -> str:
     return re.sub(r"\s+", " ", re.sub(r"[*_#]", "", links.strip_links(text))).strip(" :,;.-–→/").strip()
 
 
-def _extract_title(text: str) -> str:
+def extract_title(text: str) -> str:
     first = re.split(r"(?<=[.?!])\s+(?=[A-ZÀ-Ý])", _strip_markup(text.split("\n")[0]), maxsplit=1)[0]
     if len(first) < MIN_TITLE_LENGTH:  # too short, such as a place name
         first = _strip_markup(text.split("\n")[0])
-    return _truncate_title(first or _strip_markup(text) or next((link.url for link in links.find_links(text)), text))
+    return truncate_title(first or _strip_markup(text) or next((link.url for link in links.find_links(text)), text))
 
 
-def _truncate_title(text: str) -> str:
+def truncate_title(text: str) -> str:
     if len(text) <= MAX_TITLE_LENGTH:
         return text
     return text[: MAX_TITLE_LENGTH - 1].rsplit(" ", 1)[0].rstrip(" ,;:(") + "…"

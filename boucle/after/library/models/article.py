@@ -34,7 +34,8 @@ class Article(models.Model):
     item = models.JSONField(default=dict, blank=True)  # CSL-JSON, for a reference article
     # `Picture` keys; the text refers to the first image as `image:1`.
     pictures = models.JSONField(default=list, blank=True)
-    # Sessions only. Each speaker has a role, and also a name if the speaker agreed to be named.
+    # Who spoke in a session, or proposed one of its parts. Each has a `role`, and a `name` if they agreed to be named.
+    # In a session, `profile` is the reference of their page in the directory.
     speakers = models.JSONField(default=list, blank=True)
     session = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="parts")
     part = models.CharField(max_length=160, blank=True)  # sub-theme within the session
@@ -78,6 +79,10 @@ class Article(models.Model):
 
     def __str__(self) -> str:
         return self.contribution.title
+
+    @property
+    def can_be_taken_up(self) -> bool:
+        return self.variety in {ArticleType.LEAD, ArticleType.FIELDWORK} and self.contribution.is_public
 
     @property
     def keyword_list(self) -> list[str]:

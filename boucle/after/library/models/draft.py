@@ -23,6 +23,7 @@ class Draft(models.Model):
     title = models.CharField(max_length=200)
     text = models.TextField()  # the report as uploaded
     found = models.JSONField()  # parsed report (see engine.report_parser), with corrections
+    is_live = models.BooleanField(default=False)  # one session, recorded as it happens instead of uploaded
     total = models.PositiveIntegerField(default=0)  # number of articles it yields
     form_key = models.UUIDField(unique=True)
     created_at = models.DateTimeField()

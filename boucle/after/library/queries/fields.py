@@ -6,6 +6,7 @@ from typing import Any
 from django.utils.translation import ngettext
 
 from boucle.after.library.models import Article
+from boucle.foundation.actors.engine import vocabulary
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Theme
 
@@ -54,10 +55,11 @@ def get_search_text(contribution: Contribution) -> str:
     if article is None:
         return ""
     part = [str(article.get_variety_display()), str(article.get_hazard_display() if article.hazard else "")]
-    roles = [str(speaker.get("role", "")) for speaker in article.speakers]
+    people = [str(speaker.get(name, "")) for speaker in article.speakers for name in ("name", "role")]
+    part += vocabulary.list_synonyms(f"{contribution.title} {contribution.text} {article.keywords}")
     theme_names = _list_theme_names(article.themes)
     return " ".join(
-        [*part, *theme_names, article.keywords, article.byline, article.part, article.redo, article.sources, *roles]
+        [*part, *theme_names, article.keywords, article.byline, article.part, article.redo, article.sources, *people]
     )
 
 

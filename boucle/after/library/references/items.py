@@ -31,7 +31,8 @@ def build_item(article: Article) -> Item:
     if article.variety == ArticleType.REFERENCE:
         overrides["author"] = article.authors or item.get("author", [])
         return items.normalize_item({"type": "webpage" if overrides["URL"] else "document", **item, **overrides})
-    published = article.held_on or (contribution.published_at.date() if contribution.published_at else None)
+    held_on = article.held_on or (article.session.held_on if article.session else None)
+    published = held_on or (contribution.published_at.date() if contribution.published_at else None)
     return items.normalize_item(
         {
             **overrides,

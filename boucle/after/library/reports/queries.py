@@ -28,7 +28,7 @@ class DraftWarning:
 
 
 def list_drafts(place: Territory) -> QuerySet[Draft]:
-    return _select_drafts_deferring_large_fields().filter(territory=place).order_by("-id")
+    return _select_drafts_deferring_large_fields().filter(territory=place, is_live=False).order_by("-id")
 
 
 def _select_drafts_deferring_large_fields() -> QuerySet[Draft]:

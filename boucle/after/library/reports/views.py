@@ -141,7 +141,7 @@ def import_report(request: MemberRequest, slug: str) -> HttpResponseBase:
     )
 
 
-def _get_draft_or_404(request: HttpRequest, key: str) -> Draft:
+def get_draft_or_404(request: HttpRequest, key: str) -> Draft:
     """Return the draft. Raise Http404 unless the user coordinates its territory, since drafts hold personal names."""
     draft = queries.find_draft(key)
     if draft is None or not accounts_rules.can_coordinate(request.user, draft.territory_id):
@@ -153,10 +153,12 @@ def _get_draft_or_404(request: HttpRequest, key: str) -> Draft:
 @member_view("GET", "POST")
 def review_draft(request: MemberRequest, key: str) -> HttpResponseBase:
     """Review and correct a parsed report, then publish it as a whole."""
-    draft = _get_draft_or_404(request, key)
+    draft = get_draft_or_404(request, key)
     if draft.is_publishing or draft.is_done:
         name = "library/imports/draft_progress.html" if draft.is_publishing else "library/imports/draft_done.html"
         return layout.render_page(request, name, _build_draft_context(draft))
+    if draft.is_live:
+        return redirect("library:session", draft.key)
     form, publishes = DraftForm(form_actions.get_post_data(request), draft=draft), "publish" in request.POST
 
     def save(data: dict[str, Any]) -> None:
@@ -191,7 +193,7 @@ def _build_draft_context(draft: Draft) -> dict[str, Any]:
 @member_view("GET")
 def draft_progress(request: MemberRequest, key: str) -> HttpResponseBase:
     """Return a draft's progress bar, with an htmx redirect once publication ends or fails."""
-    draft = _get_draft_or_404(request, key)
+    draft = get_draft_or_404(request, key)
     response = render(request, "library/imports/draft_bar.html", _build_draft_context(draft))
     if not draft.is_publishing:
         response["HX-Redirect"] = reverse("library:draft", args=[draft.key])
@@ -201,7 +203,7 @@ def draft_progress(request: MemberRequest, key: str) -> HttpResponseBase:
 @member_view("POST")
 def discard_draft(request: MemberRequest, key: str) -> HttpResponseBase:
     """Delete a draft; articles already published stay."""
-    draft = _get_draft_or_404(request, key)
+    draft = get_draft_or_404(request, key)
     message = _("The draft has been deleted, with the names it contained.")
     if form_actions.run_with_message(request, message, lambda: drafts.discard_draft(draft=draft, user=request.user)):
         return redirect("library:list", draft.territory.slug)

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from boucle.foundation.actors.actions import keywords
 from boucle.foundation.actors.enums import Side
 from boucle.foundation.actors.models import Actor, Subject
 from boucle.foundation.actors.queries import fields
@@ -30,6 +31,7 @@ def save_actor_content(contribution: Contribution, content: dict[str, Any]) -> N
         if name in content:
             setattr(actor, name, content[name])
     actor.save(force_insert=actor._state.adding)
+    keywords.index_actor(actor)
     for side, name in fields.THEME_FIELDS.items():
         if name in content:
             _set_subjects(actor, side, content[name])

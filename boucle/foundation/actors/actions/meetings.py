@@ -12,29 +12,39 @@ from boucle.foundation.actors.enums import RequestStatus
 from boucle.foundation.actors.models import Actor, Meeting
 from boucle.foundation.actors.queries import lookups
 from boucle.foundation.core import clock, ids
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
 from boucle.foundation.messages.enums import Template
 
 
 def request_meeting(
-    *, asker: Actor, asked: Actor, words: str, by: Principal, form_key: UUID, answer: PathBuilder
+    *,
+    asker: Actor,
+    asked: Actor,
+    words: str,
+    by: Principal,
+    form_key: UUID,
+    answer: PathBuilder,
+    about: Contribution | None = None,
 ) -> Meeting:
     """Create a meeting request and email it, without disclosing either actor's address.
 
     `words` is the asker's message. `answer` is a function that returns the response page's path, given a secret. If
     `form_key` was already used, return the existing request. Raise NotAllowedError if a request between the two actors
-    is pending. An actor cannot ask the same actor again until the old request has been purged.
+    is pending. An actor cannot ask the same actor again until the old request has been purged, unless it was
+    accepted and the new one is `about` another contribution.
     """
     existing = Meeting.objects.filter(form_key=form_key, asker=asker).first()
     if existing is not None:
         return existing
     rules.check_request(asker, asked, by, Meeting)
-    if Meeting.objects.filter(asker=asker, asked=asked).exists():
+    earlier = Meeting.objects.filter(asker=asker, asked=asked)
+    if any(about is None or each.about_id == about.pk or each.answer != RequestStatus.ACCEPTED for each in earlier):
         raise NotAllowedError(
             _("You have written to %(name)s already: once is enough.") % {"name": asked.contribution.title}
         )
     try:
-        return _create_meeting(asker, asked, words, form_key, answer)
+        return _create_meeting(asker, asked, words, form_key, answer, about)
     except IntegrityError:
         existing = Meeting.objects.filter(form_key=form_key, asker=asker).first()  # concurrent double submission
         if existing is not None:
@@ -43,12 +53,15 @@ def request_meeting(
 
 
 @transaction.atomic
-def _create_meeting(asker: Actor, asked: Actor, words: str, form_key: UUID, path: PathBuilder) -> Meeting:
+def _create_meeting(
+    asker: Actor, asked: Actor, words: str, form_key: UUID, path: PathBuilder, about: Contribution | None
+) -> Meeting:
     secret = ids.generate_secret()
     meeting = Meeting.objects.create(
         asker=asker,
         asked=asked,
         words=words,
+        about=about,
         asked_at=clock.now(),
         expires_on=clock.today() + requests.REQUEST_LIFETIME,
         secret_hash=ids.hash_secret(secret),

@@ -1,7 +1,8 @@
 """Score how well two actors match. The score is the same in both directions.
 
 A theme scores highest if one actor seeks it and the other offers or knows it. Up to three shared themes add points.
-Being nearby adds a bonus, and so does pairing a researcher with a practitioner. Actors with no theme in common never
+Being nearby adds a bonus, and so does pairing a researcher with a practitioner. A keyword (see `vocabulary`)
+counts only if one seeks it and the other offers or knows it. Actors with neither a theme nor such a keyword never
 match.
 """
 
@@ -12,6 +13,8 @@ from enum import StrEnum
 # Points for a theme that one seeks and the other offers, that one seeks and the other knows, and that both share.
 OFFERED_POINTS, KNOWN_POINTS, SHARED_POINTS = 3, 2, 1
 MAX_SHARED_THEMES = 3  # without this cap, two generalists would outscore a need matched with an offer
+TERM_POINTS, WORD_POINTS = 4, 1  # a term of the trade says more than a theme, and a single word less
+MAX_KEYWORDS = 4  # per reason, so that a long text cannot outscore everybody
 SAME_PLACE_POINTS, NEAR_POINTS = 2, 1
 BRIDGE_POINTS = 2  # for pairing a researcher with a practitioner
 
@@ -38,6 +41,9 @@ class Profile:
     place: int = 0  # territory id
     nearby_territories: frozenset[int] = frozenset()  # enclosing intercommunality and basins
     is_research: bool = False
+    known_keywords: frozenset[int] = frozenset()
+    sought_keywords: frozenset[int] = frozenset()
+    offered_keywords: frozenset[int] = frozenset()
 
     @property
     def themes(self) -> frozenset[int]:
@@ -48,6 +54,7 @@ class Profile:
 class Reason:
     type: ReasonType
     themes: tuple[int, ...] = ()  # sorted ids
+    keywords: tuple[int, ...] = ()  # terms first
 
 
 @dataclass(frozen=True)
@@ -73,20 +80,25 @@ def compute_match(profile: Profile, other: Profile) -> Match | None:
 
 
 def _list_theme_reasons(profile: Profile, other: Profile) -> list[Reason]:
-    """List the themes on which two actors match, grouped by reason: offered, known or merely shared."""
+    """List the themes and keywords on which two actors match, grouped by reason: offered, known or merely shared."""
     they_offer = profile.seeks & other.offers
     they_know = (profile.seeks & other.knows) - they_offer
     you_offer = profile.offers & other.seeks
     you_know = (profile.knows & other.seeks) - you_offer
     shared = (profile.themes & other.themes) - they_offer - they_know - you_offer - you_know
+    mine, theirs = profile.sought_keywords, other.sought_keywords
     found = (
-        (ReasonType.THEY_OFFER, they_offer),
-        (ReasonType.YOU_OFFER, you_offer),
-        (ReasonType.THEY_KNOW, they_know),
-        (ReasonType.YOU_KNOW, you_know),
-        (ReasonType.SHARED, shared),
+        (ReasonType.THEY_OFFER, they_offer, mine & other.offered_keywords),
+        (ReasonType.YOU_OFFER, you_offer, theirs & profile.offered_keywords),
+        (ReasonType.THEY_KNOW, they_know, (mine & other.known_keywords) - other.offered_keywords),
+        (ReasonType.YOU_KNOW, you_know, (theirs & profile.known_keywords) - profile.offered_keywords),
+        (ReasonType.SHARED, shared, frozenset[int]()),
     )
-    return [Reason(each, tuple(sorted(themes))) for each, themes in found if themes]
+    return [
+        Reason(each, tuple(sorted(themes)), tuple(sorted(keywords)[:MAX_KEYWORDS]))
+        for each, themes, keywords in found
+        if themes or keywords
+    ]
 
 
 def _list_bonus_reasons(profile: Profile, other: Profile) -> list[Reason]:
@@ -115,4 +127,5 @@ POINTS = {
 def _score_reason(reason: Reason) -> int:
     if reason.type == ReasonType.SHARED:
         return SHARED_POINTS * min(len(reason.themes), MAX_SHARED_THEMES)
-    return POINTS[reason.type] * max(1, len(reason.themes))
+    on_keywords = sum(TERM_POINTS if key < 0 else WORD_POINTS for key in reason.keywords)
+    return POINTS[reason.type] * len(reason.themes) + on_keywords or POINTS[reason.type]

@@ -60,3 +60,19 @@ class Subject(models.Model):
 
     def __str__(self) -> str:
         return f"{self.actor_id} {self.side} {self.theme_id}"
+
+
+class Keyword(models.Model):
+    """An index of what actors know, seek and offer in their own words. See `engine.vocabulary`."""
+
+    actor = models.ForeignKey(Actor, models.CASCADE, related_name="keywords", db_index=False)
+    side = models.CharField(max_length=6, choices=Side.choices)
+    key = models.BigIntegerField()
+
+    class Meta:
+        ordering = ["id"]
+        constraints = [models.UniqueConstraint(fields=["actor", "side", "key"], name="keyword_once")]
+        indexes = [models.Index(fields=["key", "side", "actor"], name="keyword_key")]
+
+    def __str__(self) -> str:
+        return f"{self.actor_id} {self.side} {self.key}"

@@ -69,6 +69,8 @@ class Meeting(models.Model):
     asker = models.ForeignKey(Actor, models.CASCADE, related_name="meetings_asked")
     asked = models.ForeignKey(Actor, models.CASCADE, related_name="meetings_received")
     words = models.CharField(max_length=1000, blank=True)  # the asker's message
+    # The lead or fieldwork that the asker takes up.
+    about = models.ForeignKey("lifecycle.Contribution", models.SET_NULL, null=True, blank=True, related_name="+")
     answer = models.CharField(max_length=8, choices=RequestStatus.choices, default=RequestStatus.ASKED)
     asked_at = models.DateTimeField()
     expires_on = models.DateField()

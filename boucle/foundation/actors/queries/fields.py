@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from boucle.foundation.actors.engine import vocabulary
 from boucle.foundation.actors.enums import Role, Side
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.lifecycle.models import Contribution
@@ -41,9 +42,9 @@ def build_search_text(contribution: Contribution) -> str:
     if row is None:
         return ""
     names = row.subjects.select_related("theme").order_by("pk")
-    return " ".join(
-        [str(row.get_role_display()), row.knows, row.seeks, row.offers, *(subject.theme.name for subject in names)]
-    )
+    own = f"{row.knows} {row.seeks} {row.offers}"
+    synonyms = vocabulary.list_synonyms(f"{contribution.title} {contribution.text} {own}")
+    return " ".join([str(row.get_role_display()), own, *(subject.theme.name for subject in names), *synonyms])
 
 
 def format_actor_field(name: str, value: Any) -> Any:

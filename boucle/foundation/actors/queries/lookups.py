@@ -1,5 +1,7 @@
 """Look up actors and their contact details."""
 
+from collections.abc import Iterable
+
 from django.db.models import QuerySet
 
 from boucle.foundation.accounts.models import User
@@ -56,3 +58,8 @@ def find_actor_email(actor: Actor) -> str:
         return found.email
     user = actor.contribution.author
     return user.email if user is not None and user.is_active else ""
+
+
+def map_public_actors(references: Iterable[str]) -> dict[str, Actor]:
+    found = list_public_actors().filter(contribution__reference__in=[each for each in references if each])
+    return {actor.contribution.reference: actor for actor in found}

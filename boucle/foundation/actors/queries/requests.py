@@ -18,7 +18,8 @@ def find_by_secret(model: type[Request], secret: str) -> Request | None:
 
 
 def select_related_actors(rows: QuerySet[Request]) -> QuerySet[Request]:
-    return rows.select_related("asker__contribution__territory", "asked__contribution__territory")
+    own = ["about"] if rows.model is Meeting else []
+    return rows.select_related("asker__contribution__territory", "asked__contribution__territory", *own)
 
 
 def list_requests(model: type[Request], actor: Actor) -> list[Request]:

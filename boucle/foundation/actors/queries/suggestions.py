@@ -1,18 +1,19 @@
-"""Suggest nearby actors to meet, with reasons.
+"""Suggest actors to meet, with reasons: by theme within the département, and by keyword on the whole site.
 
 The database shortlists candidates by approximate score; the engine then scores them exactly.
 """
 
-from collections.abc import Iterable, Mapping, Sequence, Set
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from django.db.models import Case, IntegerField, Q, Sum, Value, When
+from django.db.models import Case, Exists, IntegerField, Max, OuterRef, Q, Sum, Value, When
 from django.utils.translation import gettext as _
 
-from boucle.foundation.actors.engine import matching
+from boucle.foundation.actors.engine import matching, vocabulary
 from boucle.foundation.actors.engine.matching import KNOWN_POINTS, OFFERED_POINTS, SHARED_POINTS, Profile, ReasonType
 from boucle.foundation.actors.enums import RESEARCH_ROLES, Side
-from boucle.foundation.actors.models import Actor, Subject
+from boucle.foundation.actors.models import Actor, Keyword, Subject
 from boucle.foundation.actors.queries import lookups, requests
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -20,7 +21,8 @@ from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Within
 
-SHORTLIST_SIZE = 200  # actors scored exactly
+SHORTLIST_SIZE = 200  # actors scored exactly, for themes and again for keywords
+MIN_EXPERT_POINTS = 2  # one ordinary word in common with an article is chance
 MAX_SUGGESTIONS = 5
 NEAR_LEVELS = (Level.COMMUNE, Level.EPCI, Level.BASIN)
 SEARCH_LEVELS = (*NEAR_LEVELS, Level.DEPARTMENT)
@@ -45,25 +47,52 @@ def list_suggestions(actor: Actor, limit: int = MAX_SUGGESTIONS) -> list[Suggest
     actors = lookups.list_public_actors().in_bulk([match.id for match in selected])
     names = _get_theme_names(selected)
     return [
-        Suggestion(actors[match.id], _format_reasons(match, actors[match.id], names))
+        Suggestion(actors[match.id], _format_reasons(match, actor, actors[match.id], names))
         for match in selected
         if match.id in actors
     ]
+
+
+def list_experts(subject: str, territory_id: int) -> list[Actor]:
+    """Return the public actors whose skills or offers best match a text."""
+    answers = Q(side__in=(Side.KNOWS, Side.OFFERS), key__in=list(vocabulary.extract_keywords(subject)))
+    points = _score_keywords(answers, frozenset(_get_ancestor_levels(territory_id)), MAX_SUGGESTIONS)
+    actors = lookups.list_public_actors().in_bulk([pk for pk in points if points[pk] >= MIN_EXPERT_POINTS])
+    return [actors[pk] for pk in points if pk in actors]
 
 
 def _list_matches(actor: Actor, limit: int) -> list[matching.Match]:
     around = _get_ancestor_levels(actor.contribution.territory_id)
     close = frozenset(pk for pk, level in around.items() if level in NEAR_LEVELS)
     profile = _load_profiles([actor.pk], close).get(actor.pk)
-    if profile is None or not profile.themes:
+    if profile is None:
         return []
-    others = _load_profiles(_list_candidate_ids(profile, list(around) or [profile.place]), close)
+    answers = Q(side__in=(Side.KNOWS, Side.OFFERS), key__in=profile.sought_keywords)
+    answers |= Q(side=Side.SEEKS, key__in=profile.known_keywords | profile.offered_keywords)
+    by_keyword = _score_keywords(answers & ~Q(actor=actor.pk), close, SHORTLIST_SIZE)
+    by_theme = _list_candidate_ids(profile, list(around) or [profile.place])
+    others = _load_profiles(list({*by_theme, *by_keyword}), close, answers)
     return matching.rank_matches(profile, others.values(), limit)
 
 
 def _get_ancestor_levels(territory_id: int) -> dict[int, str]:
     rows = Within.objects.filter(inside=territory_id, outside__level__in=SEARCH_LEVELS)
     return dict(rows.values_list("outside", "outside__level"))
+
+
+def _score_keywords(answers: Q, close: frozenset[int], limit: int) -> dict[int, int]:
+    """Return the points of the best public actors, by id. Neighbours win ties."""
+    is_near = Q(actor__contribution__territory__in=Within.objects.filter(outside__in=close).values("inside"))
+    rows = (
+        Keyword.objects.filter(
+            answers, actor__contribution__state=State.PUBLISHED, actor__contribution__nature__in=PUBLIC_NATURES
+        )
+        .values("actor")
+        .annotate(points=Sum(Case(When(key__lt=0, then=matching.TERM_POINTS), default=matching.WORD_POINTS)))
+        .alias(near=Max(Case(When(is_near, then=1), default=0)))
+        .order_by("-points", "-near", "actor_id")
+    )
+    return dict(rows.values_list("actor", "points")[:limit])
 
 
 def _list_candidate_ids(profile: Profile, around: Sequence[int]) -> list[int]:
@@ -102,32 +131,35 @@ def _build_points_expression(profile: Profile) -> Case:
     )
 
 
-def _load_profiles(ids: Sequence[int], close: frozenset[int]) -> dict[int, Profile]:
-    """Load the actors' profiles in two queries. Actors in one of the `close` territories count as neighbours."""
-    themes_by_side: dict[int, dict[Side, set[int]]] = {}
-    where: dict[int, tuple[str, int]] = {}
-    subjects = Subject.objects.filter(actor__in=ids).order_by()
-    for pk, side, theme, role, place in subjects.values_list(
-        "actor", "side", "theme", "actor__role", "actor__contribution__territory"
+def _load_profiles(ids: Sequence[int], close: frozenset[int], *wanted: Q) -> dict[int, Profile]:
+    """Load profiles in two queries, with only the `wanted` keywords. Actors in a `close` territory are neighbours."""
+    themes: defaultdict[tuple[int, str], set[int]] = defaultdict(set)
+    keywords: defaultdict[tuple[int, str], set[int]] = defaultdict(set)
+    where: dict[int, tuple[str, int, bool]] = {}
+    near = Exists(Within.objects.filter(inside=OuterRef("contribution__territory"), outside__in=close))
+    rows = Actor.objects.filter(pk__in=ids).order_by().annotate(is_near=near)
+    for pk, role, place, is_near, side, theme in rows.values_list(
+        "pk", "role", "contribution__territory", "is_near", "subjects__side", "subjects__theme"
     ):
-        themes_by_side.setdefault(pk, {side: set() for side in Side})[Side(side)].add(theme)
-        where[pk] = (role, place)
-    near = set(
-        Within.objects.filter(
-            inside__in=list({place for _role, place in where.values()}), outside__in=close
-        ).values_list("inside", flat=True)
-    )
+        themes[pk, side].add(theme)
+        where[pk] = (role, place, is_near)
+    for pk, side, key in Keyword.objects.filter(*wanted, actor__in=ids).order_by().values_list("actor", "side", "key"):
+        keywords[pk, side].add(key)
     return {
-        pk: _build_profile(pk, *where[pk], themes_by_side[pk], close if where[pk][1] in near else frozenset())
-        for pk in themes_by_side
+        pk: Profile(
+            pk,
+            knows=frozenset(themes[pk, Side.KNOWS]),
+            seeks=frozenset(themes[pk, Side.SEEKS]),
+            offers=frozenset(themes[pk, Side.OFFERS]),
+            place=place,
+            nearby_territories=close if is_near else frozenset(),
+            is_research=role in RESEARCH_ROLES,
+            known_keywords=frozenset(keywords[pk, Side.KNOWS]),
+            sought_keywords=frozenset(keywords[pk, Side.SEEKS]),
+            offered_keywords=frozenset(keywords[pk, Side.OFFERS]),
+        )
+        for pk, (role, place, is_near) in where.items()
     }
-
-
-def _build_profile(
-    pk: int, role: str, place: int, themes_by_side: Mapping[Side, Set[int]], nearby_territories: frozenset[int]
-) -> Profile:
-    sides = {side.value: frozenset(themes) for side, themes in themes_by_side.items()}
-    return Profile(pk, **sides, place=place, nearby_territories=nearby_territories, is_research=role in RESEARCH_ROLES)
 
 
 def _get_theme_names(matches: Iterable[matching.Match]) -> dict[int, str]:
@@ -135,21 +167,28 @@ def _get_theme_names(matches: Iterable[matching.Match]) -> dict[int, str]:
     return {theme.pk: theme.name for theme in Theme.objects.filter(pk__in=ids)} if ids else {}
 
 
-def _format_reasons(match: matching.Match, other: Actor, names: Mapping[int, str]) -> list[str]:
+def _format_reasons(match: matching.Match, actor: Actor, other: Actor, names: Mapping[int, str]) -> list[str]:
     lines: list[str] = []
     for reason in match.reasons:
         own = getattr(other, QUOTED_SIDES[reason.type].value) if reason.type in QUOTED_SIDES else ""
         is_new = bool(own) and not any(own in line for line in lines)
         lines.append(
-            _format_reason(reason, other, names)
+            _format_reason(reason, other, _list_subjects(reason, actor, names))
             + (" " + _("Their message: “%(words)s”") % {"words": own} if is_new else "")
         )
     return lines
 
 
-def _format_reason(reason: matching.Reason, other: Actor, names: Mapping[int, str]) -> str:
+def _list_subjects(reason: matching.Reason, actor: Actor, names: Mapping[int, str]) -> list[str]:
+    """Name a reason's themes, then its keywords in the reader's own words."""
+    own = {ReasonType.YOU_OFFER: actor.offers, ReasonType.YOU_KNOW: actor.knows}.get(reason.type, actor.seeks)
+    labels = vocabulary.extract_keywords(own) if reason.keywords else {}
+    return [*(names[theme] for theme in reason.themes), *(labels[key] for key in labels if key in reason.keywords)]
+
+
+def _format_reason(reason: matching.Reason, other: Actor, subjects: Sequence[str]) -> str:
     values = {
-        "themes": ", ".join(_("“%(words)s”") % {"words": names[theme]} for theme in reason.themes),
+        "themes": ", ".join(_("“%(words)s”") % {"words": subject} for subject in subjects),
         "name": other.contribution.title,
         "place": other.contribution.territory.name,
     }
@@ -170,4 +209,4 @@ def explain_match(actor: Actor, other: Actor) -> list[str]:
     around = _get_ancestor_levels(actor.contribution.territory_id)
     both = _load_profiles([actor.pk, other.pk], frozenset(pk for pk, level in around.items() if level in NEAR_LEVELS))
     match = matching.compute_match(both[actor.pk], both[other.pk]) if len(both) == 2 else None
-    return _format_reasons(match, other, _get_theme_names([match])) if match is not None else []
+    return _format_reasons(match, actor, other, _get_theme_names([match])) if match is not None else []

@@ -2,14 +2,19 @@
 
 from django.http import Http404, HttpRequest, QueryDict
 
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.actors.queries import lookups
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
+from boucle.foundation.territories.models import Territory
 
 
 def get_visible_actor(request: HttpRequest, reference: str) -> Actor:
@@ -29,3 +34,16 @@ def record_submission(request: HttpRequest) -> tuple[guard_rules.Visitor, QueryD
     if request.method == "POST":
         guard_actions.record_submission(network=visitor.network)
     return visitor, form_actions.get_post_data(request)
+
+
+def find_subject(request: HttpRequest) -> Contribution | None:
+    """Return the public library article that `?about=` gives as the subject of an introduction."""
+    found = lifecycle_queries.find_by_reference(request.GET.get("about", ""))
+    return found if found is not None and found.kind == "sheet" and found.is_public else None
+
+
+def enter_coordinated_territory(request: HttpRequest, slug: str) -> Territory:
+    territory = or_404(layout.find_covered_territory(slug))
+    accounts_rules.check_coordinate(request.user, territory.pk)
+    layout.set_nearest_page_context(request, territory)
+    return territory

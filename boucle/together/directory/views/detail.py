@@ -3,6 +3,7 @@
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.template.loader import render_to_string
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -61,16 +62,18 @@ def start_meeting_request(request: HttpRequest, reference: str) -> HttpResponseB
     if not actor.contribution.is_public:
         raise Http404
     form = PrivateLinkForm(form_actions.get_post_data(request))
+    about = base.find_subject(request)
+    query = f"?about={about.reference}" if about else ""
     if form.is_valid():
         if lookups.find_by_contribution(lifecycle_queries.find_by_secret(form.secret)) is not None:
-            return redirect("directory:ask_to_meet", form.secret, actor.contribution.reference)
+            return redirect(reverse("directory:ask_to_meet", args=[form.secret, actor.contribution.reference]) + query)
         form.add_error("link", _("This link is not valid. Copy it in full, as it was shown or emailed to you."))
     own_actors = [
         candidate
         for candidate in lookups.list_user_actors(current_user.get_member_or_none(request))
         if candidate.pk != actor.pk
     ]
-    context = {"actor": actor, "row": actor.contribution, "form": form, "mine": own_actors}
+    context = {"actor": actor, "row": actor.contribution, "form": form, "mine": own_actors, "query": query}
     status = form_actions.get_form_status(form)
     return page_cache.mark_private(layout.render_page(request, "directory/meet.html", context, status=status))
 

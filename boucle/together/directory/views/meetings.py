@@ -29,7 +29,9 @@ def request_meeting(
 ) -> HttpResponseBase:
     """Send a meeting request to another actor. Their email stays hidden until they accept."""
     visitor, form_data = base.record_submission(request)
-    form = MeetingRequestForm(form_data, visitor=visitor)
+    about = base.find_subject(request)
+    opening = _("Hello, I would like to follow up on “%(title)s”.") % {"title": about.title} if about else ""
+    form = MeetingRequestForm(form_data, visitor=visitor, initial={"words": opening})
 
     def send(data: dict[str, Any]) -> None:
         meetings.request_meeting(
@@ -39,6 +41,7 @@ def request_meeting(
             by=by,
             form_key=data["key"],
             answer=_get_answer_path,
+            about=about,
         )
 
     message = _("Your message to %(name)s is queued. If they accept, each of you gets the other’s address.")

@@ -8,11 +8,13 @@ from django.views.decorators.http import require_safe
 
 from boucle.after.library.articles import detail
 from boucle.after.library.engine import formats
+from boucle.after.library.enums import ArticleType
 from boucle.after.library.models import Article
 from boucle.after.library.publications import documents
 from boucle.after.library.queries import lookups
 from boucle.after.library.views import base
 from boucle.commons.moderation.queries import versions
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import page_cache
@@ -39,17 +41,19 @@ def article_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         return redirect("library:sheet", lifecycle_queries.resolve_merged(contribution).reference, permanent=True)
     article = base.get_readable_article(request, reference)
     return layout.cache_if_anonymous(
-        request, layout.render_page(request, "library/article.html", _build_article_context(article))
+        request, layout.render_page(request, "library/article.html", _build_article_context(request, article))
     )
 
 
-def _build_article_context(article: Article) -> dict[str, Any]:
+def _build_article_context(request: HttpRequest, article: Article) -> dict[str, Any]:
     return {
         "article": article,
         "row": article.contribution,
         "detail": detail.build_article_detail(article),
         "history": versions.list_published_versions(article.contribution),
         "cite_formats": [(file_format.name, file_format.label) for file_format in formats.FORMATS.values()],
+        "may_link": article.variety == ArticleType.SESSION
+        and accounts_rules.can_coordinate(request.user, article.contribution.territory_id),
         "session_formats": documents.FORMATS,
     }
 

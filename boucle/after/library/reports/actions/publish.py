@@ -11,6 +11,7 @@ from django.core.exceptions import PermissionDenied
 from django.db import connection, transaction
 from django.utils.translation import gettext as _
 
+from boucle.after.library.actions import profiles
 from boucle.after.library.engine import report_articles
 from boucle.after.library.engine.report_articles import PlannedArticle, PlannedSession
 from boucle.after.library.enums import ArticleType, DraftStage, Licence
@@ -26,7 +27,7 @@ from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import LinkType, Origin
 from boucle.foundation.lifecycle.models import Contribution
 
-MAX_TITLE_LENGTH, MAX_TEXT_LENGTH = 120, 8000
+MAX_TEXT_LENGTH = 8000
 PROGRESS_FIELDS = ("report", "sessions_done", "written", "known", "stage", "published_at")  # saved after each session
 
 
@@ -87,6 +88,10 @@ def return_to_review(*, draft_id: int, problem: str) -> None:
     queued.update(stage=DraftStage.CHECKING, problem=problem[:500])
 
 
+def plan_draft(draft: Draft) -> report_articles.ImportPlan:
+    return report_articles.build_import_plan(draft.found, _build_placeholders())
+
+
 def _lock_queued_draft(draft_id: int) -> Draft | None:
     drafts = (
         reports_drafts.select_drafts()
@@ -102,11 +107,11 @@ def _validate_draft(draft: Draft) -> None:
     undated = [session["title"] for session in draft.found["sessions"] if not session["date"]]
     if undated:
         raise rules.NotAllowedError(_("Enter its date: %(titles)s.") % {"titles": " ; ".join(undated)})
-    for article in report_articles.build_import_plan(draft.found, _build_placeholders()).articles:
+    for article in plan_draft(draft).articles:
         if len(article.text) > MAX_TEXT_LENGTH:
             raise rules.NotAllowedError(
                 _("“%(title)s” is too long for an article (8,000 characters): exclude it, or import it in two parts.")
-                % {"title": article.title[:MAX_TITLE_LENGTH]}
+                % {"title": article.title}
             )
 
 
@@ -117,9 +122,12 @@ def _build_placeholders() -> report_articles.Placeholders:
 def _publish_session(draft: Draft, user: User) -> None:
     planner = report_articles.ArticlePlanner(draft.found, _build_placeholders())
     publisher = SessionPublisher(draft, rules.Principal(user=user), planner.plan_session(draft.sessions_done))
-    if draft.report is None:
+    if draft.report is None and not draft.is_live:
         draft.report = publisher.get_or_create_report(planner.plan_report())
-    publisher.create_session(draft.report)
+    session = publisher.create_session(draft.report)
+    if draft.is_live:
+        draft.report = session
+        profiles.set_organiser(session, draft.found["organiser"])
     draft.sessions_done += 1
     if draft.sessions_done == len(draft.found["sessions"]):
         draft.stage, draft.published_at = DraftStage.DONE, clock.now()
@@ -151,14 +159,14 @@ class SessionPublisher:
         self.known |= self.find_existing([report])
         return self.create_article(report)
 
-    def create_session(self, top: Contribution) -> None:
+    def create_session(self, top: Contribution | None) -> Contribution:
         """Create the session's article, and one article for each of its pieces (passages).
 
         The pieces normally belong to the session's article. If that article was imported earlier and then erased,
         attach the pieces to `top`, the article of the whole report.
         """
-        created = self.create_article(self.planned.article, session=top.reference)
-        if fields.get_article(created) is None:
+        created = self.create_article(self.planned.article, session=top.reference if top else "")
+        if top is not None and fields.get_article(created) is None:
             created = top
         for piece in self.planned.pieces:
             if self.get_source_key(piece) in self.known:
@@ -167,6 +175,7 @@ class SessionPublisher:
             contribution = self.create_article(piece, session=created.reference)
             link_type = LinkType.SUPPORTS if piece.variety == ArticleType.REFERENCE else LinkType.LEARNT_FROM
             lifecycle_actions.create_link(source=contribution, target=created, type=link_type, by=self.by)
+        return created
 
     def create_article(self, planned: PlannedArticle, **extra: Any) -> Contribution:
         contribution = self.known.get(self.get_source_key(planned))
@@ -196,7 +205,7 @@ class SessionPublisher:
 
     def build_content(self, planned: PlannedArticle, extra: dict[str, Any]) -> dict[str, Any]:
         return {
-            "title": planned.title[:MAX_TITLE_LENGTH],
+            "title": planned.title,
             "text": planned.text,
             "theme": "",
             "territory": self.draft.territory.code,

@@ -1,0 +1,1 @@
+"""The map of actors: who does what in each phase, their links, and the gaps."""
