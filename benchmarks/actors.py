@@ -4,7 +4,7 @@ python -m benchmarks.actors [smaller] [larger]
 
 Each profile has four themes and three texts drawn from few subjects, so nearly every profile is a candidate.
 The baseline is the two scoring statements alone, run by the driver on the same rows. A suggestion also finds nearby
-territories, compares four hundred candidates exactly, excludes those already contacted and builds its reasons. That
+territories, compares 300 candidates exactly, excludes those already contacted and builds its reasons. That
 cost is fixed, so the ratio is checked at the larger size.
 """
 

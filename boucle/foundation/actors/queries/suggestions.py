@@ -6,8 +6,9 @@ The database shortlists candidates by approximate score; the engine then scores 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import count
 
-from django.db.models import Case, Exists, IntegerField, Max, OuterRef, Q, Sum, Value, When
+from django.db.models import Case, Exists, F, IntegerField, OuterRef, Q, Sum, Value, When
 from django.utils.translation import gettext as _
 
 from boucle.foundation.actors.engine import matching, vocabulary
@@ -16,13 +17,15 @@ from boucle.foundation.actors.enums import RESEARCH_ROLES, Side
 from boucle.foundation.actors.models import Actor, Keyword, Subject
 from boucle.foundation.actors.queries import lookups, requests
 from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Within
 
-SHORTLIST_SIZE = 200  # actors scored exactly, for themes and again for keywords
+SHORTLIST_SIZE = 200  # actors scored exactly for their themes
 MIN_EXPERT_POINTS = 2  # one ordinary word in common with an article is chance
+KEYWORD_SHORTLIST_SIZE, LOOKUP_SIZE = 100, 300
 MAX_SUGGESTIONS = 5
 NEAR_LEVELS = (Level.COMMUNE, Level.EPCI, Level.BASIN)
 SEARCH_LEVELS = (*NEAR_LEVELS, Level.DEPARTMENT)
@@ -69,7 +72,7 @@ def _list_matches(actor: Actor, limit: int) -> list[matching.Match]:
         return []
     answers = Q(side__in=(Side.KNOWS, Side.OFFERS), key__in=profile.sought_keywords)
     answers |= Q(side=Side.SEEKS, key__in=profile.known_keywords | profile.offered_keywords)
-    by_keyword = _score_keywords(answers & ~Q(actor=actor.pk), close, SHORTLIST_SIZE)
+    by_keyword = _score_keywords(answers, close, KEYWORD_SHORTLIST_SIZE)
     by_theme = _list_candidate_ids(profile, list(around) or [profile.place])
     others = _load_profiles(list({*by_theme, *by_keyword}), close, answers)
     return matching.rank_matches(profile, others.values(), limit)
@@ -82,17 +85,22 @@ def _get_ancestor_levels(territory_id: int) -> dict[int, str]:
 
 def _score_keywords(answers: Q, close: frozenset[int], limit: int) -> dict[int, int]:
     """Return the points of the best public actors, by id. Neighbours win ties."""
-    is_near = Q(actor__contribution__territory__in=Within.objects.filter(outside__in=close).values("inside"))
-    rows = (
-        Keyword.objects.filter(
-            answers, actor__contribution__state=State.PUBLISHED, actor__contribution__nature__in=PUBLIC_NATURES
-        )
-        .values("actor")
-        .annotate(points=Sum(Case(When(key__lt=0, then=matching.TERM_POINTS), default=matching.WORD_POINTS)))
-        .alias(near=Max(Case(When(is_near, then=1), default=0)))
-        .order_by("-points", "-near", "actor_id")
-    )
-    return dict(rows.values_list("actor", "points")[:limit])
+    # Grouping by the bare column makes SQLite scan every keyword in actor order, instead of using the index of keys.
+    scores = Keyword.objects.filter(answers).annotate(owner=F("actor_id") + Value(0)).values_list("owner")
+    weight = Case(When(key__lt=0, then=matching.TERM_POINTS), default=matching.WORD_POINTS)
+    ranked = scores.annotate(points=Sum(weight)).order_by("-points", "owner")
+    near = Exists(Within.objects.filter(inside=OuterRef("territory"), outside__in=close))
+    found: list[tuple[int, bool, int]] = []
+    # Joining every keyword to its contribution would cost more than the scoring: only the best are looked up.
+    for start in count(0, LOOKUP_SIZE):
+        points = dict(ranked[start : start + LOOKUP_SIZE])
+        rows = Contribution.objects.filter(pk__in=list(points), state=State.PUBLISHED, nature__in=PUBLIC_NATURES)
+        found += [
+            (-points[pk], not is_near, pk) for pk, is_near in rows.annotate(is_near=near).values_list("pk", "is_near")
+        ]
+        if len(found) >= limit or len(points) < LOOKUP_SIZE:
+            break
+    return {pk: -score for score, _is_far, pk in sorted(found)[:limit]}
 
 
 def _list_candidate_ids(profile: Profile, around: Sequence[int]) -> list[int]:
@@ -105,11 +113,11 @@ def _list_candidate_ids(profile: Profile, around: Sequence[int]) -> list[int]:
         )
         .exclude(actor=profile.id)
         .order_by()
-        .values("actor")
+        .values("actor_id")
         .annotate(points=Sum(_build_points_expression(profile)))
-        .order_by("-points", "actor")
+        .order_by("-points", "actor_id")
     )
-    return list(subjects.values_list("actor", flat=True)[:SHORTLIST_SIZE])
+    return list(subjects.values_list("actor_id", flat=True)[:SHORTLIST_SIZE])
 
 
 def _build_points_expression(profile: Profile) -> Case:
