@@ -62,7 +62,9 @@ def test_two_who_did_not_know_each_other_are_introduced(page_without_scripts: Pa
     page.get_by_role("link", name="Léa Pré", exact=True).click()
     expect(page.get_by_text("Un réservoir où mesurer.")).to_be_visible()
     page.goto(private)
-    expect(page.get_by_text("Vous cherchez : « Trouver de l’eau ». Régie des eaux le propose.")).to_be_visible()
+    expect(
+        page.get_by_text("Vous cherchez : « Trouver de l’eau », « réservoir ». Régie des eaux le propose.")
+    ).to_be_visible()
     page.get_by_role("link", name="Demander à être mis en relation").click()
     page.get_by_label("Votre message").fill("Pourrais-je mesurer la pression chez vous ?")
     backdate_form(page)
