@@ -80,8 +80,8 @@ def _build_line(label: str, max_length: int = 160) -> LineField:
     return LineField(label=label, max_length=max_length, required=False)
 
 
-def _build_number(label: str) -> forms.IntegerField:
-    return forms.IntegerField(label=label, min_value=1, max_value=MAX_QUANTITY, required=False)
+def _build_number(label: str, least: int = 1) -> forms.IntegerField:
+    return forms.IntegerField(label=label, min_value=least, max_value=MAX_QUANTITY, required=False)
 
 
 def _build_select(label: str, choices: list[tuple[str, Any]], initial: str) -> forms.ChoiceField:
@@ -237,7 +237,7 @@ class EquipmentForm(StepForm):
         self.add_group(
             _("Municipal equipment: quantities"),
             {
-                f"stock{index}": _build_number(name)
+                f"stock{index}": _build_number(name, least=0)
                 for index, (name, _type, pattern) in stock
                 if not any(re.search(pattern, fold(each)) for each in known)
             },
