@@ -174,12 +174,14 @@ def add_entry(request: MemberRequest, slug: str) -> HttpResponseBase:
     notebook = _get_editable_notebook(request, slug)
     reference = request.GET.get("reference", "")
     fiche = lifecycle_queries.find_by_reference(reference)
-    listed = notebook.entries.filter(contribution=fiche).values("chapter", "why", "ages").first() if fiche else None
+    listed: Any = (
+        notebook.entries.filter(contribution=fiche).values("chapter", "why", "ages").first() if fiche else None
+    )
     return _entry_page(
         request,
         notebook,
         forms.EntryForm,
-        {"reference": reference, **(listed or {})},
+        dict(listed or {}, reference=reference),
         save=lambda data: actions.add_entry(notebook=notebook, user=request.user, **data),
         title=fiche.title if fiche and fiche.is_public else _("Add a fiche"),
         submit_label=_("Add to notebook"),
