@@ -17,6 +17,8 @@ from django.db import transaction
 from shapely import geometry
 
 from boucle.demo import consultations, exchange, notebook, workshops
+from boucle.demo.consultations import context as consultations_context
+from boucle.demo.consultations import living_lab
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Post, Right
@@ -103,6 +105,7 @@ def seed_participation(progress: Callable[[str], object] = lambda message: None)
     notebook.seed_notebooks(territory=situation.territory, user=coordinator)
     exchange.seed_exchange(territory=situation.territory, user=coordinator, progress=progress)
     workshops.seed_workshops(territory=situation.territory, situation=situation, user=coordinator, log=progress)
+    living_lab.seed(consultations_context.SeedContext(situation.territory, None, coordinator, second))
 
 
 def sample_evenly(rows: list[dict[str, str]], limit: int | None) -> list[dict[str, str]]:

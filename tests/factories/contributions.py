@@ -30,6 +30,7 @@ SAMPLES: dict[str, dict[str, Any]] = {
     "initiative": {"side": "need"},
     "consultation": {"method": "delphi", "access": "public"},
     "statement": {},  # its consultation is made when one is needed
+    "idea": {},
     "section": {"review_months": 12},  # so is its plan
     "note": {"variety": "remark"},  # so is its section
     "testimony": {"speaker": "resident", "may_quote": True},
@@ -89,7 +90,7 @@ def content(territory: Territory, kind: str = "initiative", **changes: Any) -> d
         "address": "quai de la Gare",
         "language": "fr",
     }
-    if kind == "statement" and "consultation" not in changes:
+    if kind in ("statement", "idea") and "consultation" not in changes:
         changes["consultation"] = proposed(territory, kind="consultation").contribution.reference
     if kind == "section" and "plan" not in changes:
         changes["plan"] = open_plan(territory).slug

@@ -71,6 +71,12 @@ def plan_manager() -> Reader:
     return member(liege_basin.MEMBERS[0].email), [reverse("moderation:queue")]
 
 
+def facilitator() -> Reader:
+    """The coordinator's walk through the pages of consultations and workshops."""
+    slug = Territory.objects.get(name=seed.BASIN_NAME).slug
+    return coordinator()[0], [reverse(f"consultations:{name}", args=[slug]) for name in ("prepared", "list")]
+
+
 def french_plan() -> Reader:
     """The coordinator's walk through the pages of plans."""
     return coordinator()[0], list_plan_urls()
@@ -131,8 +137,10 @@ def test_the_demo_has_every_situation_to_walk() -> None:
 @pytest.mark.parametrize(
     "role",
     [
-        pytest.param(each, marks=[] if each in (visitor, coordinator, crisis_room) else pytest.mark.exhaustive)
-        for each in (*ROLES, crisis_room, french_plan, belgian_plan)
+        pytest.param(
+            each, marks=[] if each in (visitor, coordinator, facilitator, crisis_room) else pytest.mark.exhaustive
+        )
+        for each in (*ROLES, facilitator, crisis_room, french_plan, belgian_plan)
     ],
     ids=lambda role: role.__name__,
 )
@@ -149,6 +157,11 @@ def test_no_link_and_no_button_is_dead(role: Callable[[], Reader]) -> None:
 def is_walked_by(role: Callable[[], Reader], address: str) -> bool:
     """Share the site among the walks: the crisis room has its own, as do the plans for those who manage them."""
     is_plan = get_view_name(address).startswith("plans:")
+    is_participation = get_view_name(address).startswith(("consultations:", "workshops:"))
+    if role is facilitator:
+        return is_participation
+    if role is coordinator and is_participation:
+        return False
     if role in (french_plan, belgian_plan):
         return is_plan
     if role in (coordinator, plan_manager) and is_plan:

@@ -126,6 +126,12 @@ def format_integer(number: float) -> str:
     return format_number(number, 0)
 
 
+def format_euros(amount: float | None, *, with_cents: bool = False) -> str:
+    if amount is None:
+        return ""
+    return f"{format_decimal(amount) if with_cents else format_integer(amount)}\u00a0€"
+
+
 def format_integers(**numbers: float) -> dict[str, str]:
     """Format each number, as parameters for a translated message."""
     return {name: format_integer(number) for name, number in numbers.items()}

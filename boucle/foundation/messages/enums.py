@@ -30,6 +30,8 @@ class Template(models.TextChoices):
     PANEL_REMINDER = "panel_reminder", _("your response is needed")
     PANEL_SYNTHESIS = "panel_synthesis", _("summary of responses")
     PANEL_DECISION = "panel_decision", _("decision published")
+    IDEA_NEWS = "idea_news", _("news of your idea")
+    LAB_NEWS = "lab_news", _("a message to the standing panel")
     LATE_TASKS = "late_tasks", _("your overdue tasks")
     PLAN_DUE = "plan_due", _("plan deadlines")
     NOTE_ANSWERED = "note_answered", _("a reply to your note")

@@ -18,7 +18,8 @@ DECLARED = {
         "consultations": (
             "all_votes_csv answers_csv answers_json ballots_csv ballots_pb consent consultation join list "
             "lost map_json project_image projects receipts receipts_json report report_json report_pdf "
-            "result results rule_json statement statements_csv type_code verbatims votes_csv"
+            "result results rule_json statement statements_csv type_code verbatims votes_csv "
+            "idea idea_new ideas survey_public winner"
         ),
         "demo": "components try",
         "directory": "actor card clusters list meet picture present",
@@ -57,14 +58,14 @@ DECLARED = {
             "alerts_feed alerts_manifest cap declare notice notice_card notice_clusters notices "
             "offline_worker public_alerts push_worker report_signal sign_up"
         ),
-        "workshops": "ballots board csv json kit list photo report type_code votes workshop",
+        "workshops": "ballots board csv json kit lab lab_join list photo report type_code votes workshop",
     },
     Access.LINK: {
         "accounts": "invitation link",
         "opendata:api-1": "follow propose revise verify withdraw",
         "consultations": (
             "answer ballot bring brought consent_part finish leave link own_map receipt rejoin send "
-            "take_part vote votes"
+            "take_part vote votes erase follow restore revise withdraw"
         ),
         "directory": (
             "answer_meeting answer_tie ask_to_meet ask_to_tie end_tie erase find follow leave return "
@@ -92,7 +93,8 @@ DECLARED = {
             "withdraw_report"
         ),
         "workshops": (
-            "answer calendar choose dates dots draft leave place rapporteur screen table_command take_part write"
+            "answer calendar choose dates dots draft lab_own leave place rapporteur screen "
+            "table_command take_part write"
         ),
     },
     Access.ACCOUNT: {

@@ -143,6 +143,15 @@ STAFF_MENU = (
             _build_coordinator_item(
                 _("Research sessions"), "library:sessions", "boucle.after.library.urls.session_patterns"
             ),
+            _build_coordinator_item(
+                _("Participatory budgets"),
+                "consultations:budgets",
+                "boucle.together.consultations.urls.budget_patterns",
+            ),
+            _build_coordinator_item(
+                _("Field surveys"), "consultations:surveys", "boucle.together.consultations.urls.survey_patterns"
+            ),
+            _build_coordinator_item(_("Standing panel"), "workshops:lab_dashboard"),
         ),
     ),
     StaffMenuGroup(

@@ -21,6 +21,7 @@ class ConsultationsConfig(AppConfig):
 
         _register_consultations()
         _register_statements()
+        _register_ideas()
         registry.register_job(
             registry.Job("statements", opinions_actions.sync_statement_item, kinds=frozenset({"statement"}))
         )
@@ -85,5 +86,32 @@ def _register_statements() -> None:
             follow_name="consultations:brought",
             is_correctable=False,
             review_days=REVIEW_DAYS,
+        )
+    )
+
+
+def _register_ideas() -> None:
+    from django.utils.translation import gettext_lazy as _
+
+    from boucle.foundation.lifecycle import registry
+    from boucle.together.consultations import exports
+    from boucle.together.consultations.ideas import actions, queries
+    from boucle.together.consultations.models import Idea
+
+    registry.register_job(registry.Job("ideas", actions.drop_project_if_unpublished, kinds=frozenset({"idea"})))
+    registry.register_kind(
+        registry.Kind(
+            code="idea",
+            number=16,
+            label=_("idea"),
+            plural=_("ideas"),
+            model=Idea,
+            content=queries.get_content,
+            apply=actions.create_idea_if_missing,
+            labels=exports.LABELS,
+            url_name="consultations:idea",
+            follow_name="consultations:follow",
+            review_days=REVIEW_DAYS,
+            before_erase=actions.drop_project,
         )
     )

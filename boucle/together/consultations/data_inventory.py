@@ -9,17 +9,20 @@ from boucle.foundation.lifecycle.data_inventory import (
     build_contact_role,
 )
 from boucle.foundation.lifecycle.enums import Purpose
+from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.personal_data.enums import Basis
 from boucle.foundation.personal_data.registry import (
     HOUR_SECONDS,
     Activity,
     Purge,
+    Role,
     Table,
     declare,
     declare_impersonal,
 )
 from boucle.together.consultations.draw import actions as draw_actions
 from boucle.together.consultations.models import Consultation
+from boucle.together.consultations.surveys import actions as surveys_actions
 
 PARTICIPATION = Activity(
     name=_("Consultations and workshops"),
@@ -38,12 +41,24 @@ PARTICIPATION = Activity(
         "draw": draw_actions.NAMES_RETENTION,
     },
 )
+INTERVIEWS = Activity(
+    name=_("Field surveys"),
+    purpose=_("Compare what people report at several sites"),
+    people=_("People interviewed"),
+    data=_("Name, occupation, interview notes, consent"),
+    recipients=_("Coordinators; everybody for counts and anonymous quotes"),
+    basis=Basis.CONSENT,
+    retention=_("Names and notes: %(days)d days after they are entered"),
+    periods={"days": surveys_actions.RETENTION},
+)
 TERRITORY = "consultation__contribution__territory"
 
 FACILITATORS.append(Q(pk__in=Consultation.objects.filter(closed_at=None).values("facilitator")))
 declare(
     PARTICIPATION,
     Table("consultations.Item", text="text detail", territory=TERRITORY),
+    Table("consultations.Idea", text="assessment", territory=TERRITORY),
+    Table("consultations.ProjectUpdate", text="text", territory=f"project__{TERRITORY}"),
     Table("consultations.Synthesis", text="text", territory=TERRITORY),
     Table("consultations.Version", text="text note", territory=TERRITORY),
     Table("consultations.Remark", text="text answer", territory=TERRITORY),
@@ -58,8 +73,28 @@ declare(
     build_contact_role("panellist", _("Invitation to a consultation"), Q(purpose=Purpose.PANEL)),
     Purge("names of draws", draw_actions.purge_drawn_names, HOUR_SECONDS),
 )
+declare(
+    INTERVIEWS,
+    Table("consultations.Survey", text="title purpose synthesis", territory="territory"),
+    Table("consultations.Interview", "name role consent_proof"),
+    Table("consultations.InterviewAnswer", text="text", territory="question__survey__territory"),
+    Table("consultations.Passage", text="code text quote", territory="answer__question__survey__territory"),
+    Role(
+        "interviewee",
+        _("Person interviewed"),
+        "consultations.Interview",
+        "site__survey__territory",
+        ~Q(name=""),
+        name="name",
+        related={"consultations.InterviewAnswer": "interview", "consultations.Passage": "answer__interview"},
+        erase=columns.delete,
+    ),
+    Purge("interview notes", surveys_actions.purge_notes),
+)
 declare_impersonal(
     "consultations",
+    SurveySite="text",
+    SurveyQuestion="text",
     Consultation="rule rule_hash",
     Group="name",
     Round="introduction",

@@ -83,5 +83,12 @@ class DrawState(models.TextChoices):
     IMPOSSIBLE = "impossible", pgettext_lazy("draw", "impossible")
 
 
+class ProjectStage(models.TextChoices):
+    DESIGN = "design", _("In design")
+    WORKS = "works", _("Being built")
+    BUILT = "built", _("Project completed")
+    DROPPED = "dropped", _("Project abandoned")
+
+
 AGREE, PASS, DISAGREE = 1, 0, -1
 VOTES = (AGREE, PASS, DISAGREE)

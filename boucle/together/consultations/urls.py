@@ -11,6 +11,8 @@ from boucle.together.consultations.decisions import views as decisions_views
 from boucle.together.consultations.delphi import downloads
 from boucle.together.consultations.delphi import views as delphi_views
 from boucle.together.consultations.draw import views as draw_views
+from boucle.together.consultations.ideas.views import public as ideas_public
+from boucle.together.consultations.ideas.views import staff as ideas_staff
 from boucle.together.consultations.opinions.views import groups, statements
 from boucle.together.consultations.opinions.views import results as opinions_results
 from boucle.together.consultations.opinions.views import voting as opinions_voting
@@ -19,6 +21,7 @@ from boucle.together.consultations.panel import views as panel_views
 from boucle.together.consultations.results import views as results_views
 from boucle.together.consultations.rounds import views as rounds_views
 from boucle.together.consultations.setup.views import consultation, items, rule, sharing
+from boucle.together.consultations.surveys import views as surveys_views
 from boucle.together.consultations.views import detail, listing
 from boucle.together.consultations.views.facilitate import dashboard
 
@@ -64,6 +67,29 @@ facilitator_patterns = [
     path(f"{FACILITATE}decision/plan/", decisions_views.propose_plan_change, name="plan"),
 ]
 
+budget_patterns = [
+    path("t/<slug:slug>/budgets/", ideas_staff.budget_list, name="budgets"),
+    path("t/<slug:slug>/budgets/new/", ideas_staff.open_call, name="budget_new"),
+    path(f"{FACILITATE}ideas/", ideas_staff.assessment_list, name="assessments"),
+    path(f"{FACILITATE}ideas/deadline/", ideas_staff.edit_deadline, name="ideas_deadline"),
+    path(f"{FACILITATE}ideas/<int:number>/", ideas_staff.assess_idea, name="assess"),
+    path(f"{FACILITATE}works/", ideas_staff.winner_list, name="works"),
+    path(f"{FACILITATE}works/<int:number>/", ideas_staff.report_progress, name="progress"),
+]
+survey_patterns = [
+    path("t/<slug:slug>/surveys/", surveys_views.survey_list, name="surveys"),
+    path("t/<slug:slug>/surveys/new/", surveys_views.create_survey, name="survey_new"),
+    path("surveys/<int:number>/grid/", surveys_views.edit_grid, name="survey_grid"),
+    path("surveys/<int:number>/interviews/", surveys_views.interview_list, name="interviews"),
+    path("surveys/<int:number>/interviews/new/", surveys_views.edit_interview, name="interview_new"),
+    path("surveys/<int:number>/interviews/<int:key>/", surveys_views.code_interview, name="interview"),
+    path("surveys/<int:number>/interviews/<int:key>/edit/", surveys_views.edit_interview, name="interview_edit"),
+    path("surveys/<int:number>/interviews/<int:key>/delete/", surveys_views.delete_interview, name="interview_delete"),
+    path("surveys/<int:number>/passages/<int:key>/", surveys_views.edit_passage, name="passage"),
+    path("surveys/<int:number>/synthesis/", surveys_views.edit_synthesis, name="survey_synthesis"),
+    path("surveys/<int:number>/files/<slug:name>.<slug:extension>", surveys_views.download_file, name="survey_file"),
+]
+
 app_name = "consultations"
 urlpatterns = [
     # Public routes
@@ -72,6 +98,17 @@ urlpatterns = [
     path("c/<str:reference>/projects/", projects.project_list, name="projects"),
     path("c/<str:reference>/projects/<int:number>.webp", projects.project_image, name="project_image"),
     path("statement/<str:reference>/", statements.redirect_to_consultation, name="statement"),
+    path("surveys/<int:number>/", surveys_views.survey_detail, name="survey_public"),
+    # A participatory budget's ideas and winners
+    path("c/<str:reference>/ideas/", ideas_public.idea_list, name="ideas"),
+    path("c/<str:reference>/ideas/new/", ideas_public.submit_idea, name="idea_new"),
+    path("c/<str:reference>/projects/<int:number>/", ideas_public.winner_detail, name="winner"),
+    path("idea/<str:reference>/", ideas_public.idea_detail, name="idea"),
+    path("idea/follow/<str:secret>/", ideas_public.PAGES.follow, name="follow"),
+    path("idea/follow/<str:secret>/revise/", ideas_public.PAGES.revise, name="revise"),
+    path("idea/follow/<str:secret>/withdraw/", ideas_public.PAGES.withdraw, name="withdraw"),
+    path("idea/follow/<str:secret>/restore/", ideas_public.PAGES.restore, name="restore"),
+    path("idea/follow/<str:secret>/erase/", ideas_public.PAGES.erase, name="erase"),
     # Participants: access codes, ballots and votes
     path("c/<str:reference>/join/", entry.join_consultation, name="join"),
     path("statement/follow/<str:secret>/", statements.follow_statement, name="brought"),
@@ -120,4 +157,6 @@ urlpatterns = [
     path(f"{CODING}<int:number>/", reading.code_answers, name="coding_read"),
     path(f"{CODING}items/<int:number>/", codebook.choose_quotes, name="quotes"),
     *facilitator_patterns,
+    *budget_patterns,
+    *survey_patterns,
 ]

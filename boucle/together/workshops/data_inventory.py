@@ -7,13 +7,16 @@ from boucle.foundation.accounts.data_inventory import FACILITATORS
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import contact
 from boucle.foundation.personal_data.engine import MASK
+from boucle.foundation.personal_data.enums import Basis
 from boucle.foundation.personal_data.registry import (
+    Activity,
     Role,
     Table,
     declare,
     declare_impersonal,
 )
 from boucle.together.consultations.data_inventory import PARTICIPATION
+from boucle.together.workshops.lab import actions as lab_actions
 from boucle.together.workshops.models import Workshop
 from boucle.together.workshops.people import actions as people_actions
 
@@ -37,6 +40,22 @@ declare(
         erase=people_actions.anonymize_participants,
         expired=lambda: Q(joined_at__lt=clock.now() - contact.RETENTION_WITHOUT_SITUATION),
     ),
+)
+declare(
+    Activity(
+        name=_("Standing panel"),
+        purpose=_("Invite participants and tell them the outcome"),
+        people=_("Residents and professionals who agreed to join"),
+        data=_("Name, email, phone, neighbourhood or occupation"),
+        recipients=_("Coordinators and facilitators"),
+        basis=Basis.CONSENT,
+        retention=_("Until you leave, or %(days)d days after the last invitation; %(unconfirmed)d days if unconfirmed"),
+        periods={"days": contact.RETENTION_WITHOUT_SITUATION, "unconfirmed": lab_actions.UNCONFIRMED_RETENTION},
+    ),
+    Table("workshops.Lab", text="purpose", territory="territory"),
+    Table("workshops.LabActivity", text="outcome", territory="lab__territory"),
+    Table("workshops.LabMember", "role"),
+    Role("lab member", _("Standing panel"), "workshops.LabMember", "lab__territory", contact="contact"),
 )
 declare_impersonal(
     "workshops",

@@ -68,3 +68,8 @@ class AccessNeed(models.TextChoices):
     CHILDREN = "children", _("childcare")
     TRANSPORT = "transport", _("a lift to the venue")
     REMOTE = "remote", _("remote participation")
+
+
+class LabGroup(models.TextChoices):
+    RESIDENTS = "residents", _("Residents")
+    PROFESSIONALS = "professionals", _("Professionals")

@@ -3,6 +3,7 @@
 from django.urls import path, re_path
 
 from boucle.together.workshops.cards import views as cards_views
+from boucle.together.workshops.lab import views as lab_views
 from boucle.together.workshops.lineage import views as lineage_views
 from boucle.together.workshops.meeting import views as meeting_views
 from boucle.together.workshops.people import roster
@@ -68,4 +69,16 @@ facilitator_patterns = [
     ),
     path("workshops/<str:reference>/lead/<slug:command>/", steps_views.run_command),
 ]
-urlpatterns = [*public_patterns, *participant_patterns, *facilitator_patterns]
+lab_patterns = [
+    path("t/<slug:slug>/panel/", lab_views.lab_detail, name="lab"),
+    path("t/<slug:slug>/panel/join/", lab_views.join_lab, name="lab_join"),
+    path("panel/follow/<str:secret>/", lab_views.own_page, name="lab_own"),
+    path("t/<slug:slug>/panel/lead/", lab_views.dashboard, name="lab_dashboard"),
+    path("t/<slug:slug>/panel/lead/settings/", lab_views.edit_lab, name="lab_settings"),
+    path("t/<slug:slug>/panel/lead/members/", lab_views.member_list, name="lab_members"),
+    path("t/<slug:slug>/panel/lead/members/new/", lab_views.edit_member, name="lab_add"),
+    path("t/<slug:slug>/panel/lead/members/<int:number>/", lab_views.edit_member, name="lab_member"),
+    path("t/<slug:slug>/panel/lead/invite/", lab_views.invite, name="lab_invite"),
+    path("t/<slug:slug>/panel/lead/outcomes/<int:number>/", lab_views.report_outcome, name="lab_outcome"),
+]
+urlpatterns = [*lab_patterns, *public_patterns, *participant_patterns, *facilitator_patterns]

@@ -36,7 +36,9 @@ from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.sms.models import IncomingSms, OutgoingSms
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.together.consultations.panel import actions as panel_actions
+from boucle.together.consultations.surveys import actions as surveys_actions
 from boucle.together.directory.mapping import actions as mapping_actions
+from boucle.together.workshops.lab import actions as lab_actions
 from boucle.together.workshops.people import actions as people_actions
 from tests.during.watch.test_shelters import arrive, open_typed
 from tests.factories import accounts, consultations, contributions, exchange, plan_entries, plans, workshops
@@ -164,6 +166,21 @@ def take_part_in_town_life(crew):
     )
     mapping_actions.save_stakeholder(territory=here, user=user, name=NAME, role="resident", is_person=True)
     people_actions.join_workshop(workshop=workshops.workshop(place=here)[0], nickname=NAME, email=EMAIL)
+    lab = lab_actions.save_lab(territory=here, user=user, purpose="Tester", is_recruiting=True)
+    lab_actions.save_member(lab=lab, user=user, details=DETAILS, group="residents", role="Éleveuse de perroquets")
+    survey = surveys_actions.create_survey(
+        territory=here, user=user, title="Crue", purpose="Comprendre", sites=["Centre"], questions=["Et vous ?"]
+    )
+    notes = {survey.questions.get(): "Mon perroquet a eu peur"}
+    surveys_actions.save_interview(
+        survey=survey,
+        user=user,
+        site=survey.sites.get(),
+        name=NAME,
+        held_on=clock.today(),
+        answers=notes,
+        has_consent=True,
+    )
     jobs.process_outbox()
 
 

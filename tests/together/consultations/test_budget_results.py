@@ -147,7 +147,7 @@ def test_rules_are_compared_side_by_side_on_the_same_ballots() -> None:
     assert winners["greedy"] == ["1", "3"]
     assert winners["greedy-no-skip"] == ["1"]
     page = content(row, "results")
-    assert "elle coûte 50, et il restait 40" in page
+    assert "elle coûte 50 €, et il restait 40 €" in page
     assert "Parts égales" in page
 
 

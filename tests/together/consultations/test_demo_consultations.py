@@ -90,7 +90,7 @@ def check_consent() -> None:
 def check_pages(basin: Territory) -> None:
     client = Client(headers={"accept-language": "fr"})
     html = client.get(reverse("consultations:list", args=[basin.slug])).content.decode()
-    for play in Contribution.objects.filter(consultation__isnull=False, territory=basin):
+    for play in Contribution.objects.filter(consultation__opened_at__isnull=False, territory=basin):
         assert core_text.apply_french_spacing(play.title) in html
         for name in ("consultation", "results"):
             page = client.get(reverse(f"consultations:{name}", args=[play.reference]), follow=True)

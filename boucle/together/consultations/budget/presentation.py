@@ -47,13 +47,25 @@ def format_summary(budget_results: results.BudgetResults) -> str:
     template = ngettext(
         "%(count)s of %(total)s lines selected.", "%(count)s of %(total)s lines selected.", len(budget_results.winners)
     )
+    if budget_results.has_money:
+        template = ngettext(
+            "%(count)s of %(total)s projects selected.",
+            "%(count)s of %(total)s projects selected.",
+            len(budget_results.winners),
+        )
     parts = [template % formatting.format_integers(count=len(budget_results.winners), total=len(budget_results.lines))]
     if budget_results.tied:
         parts.append(_format_ties(budget_results))
     parts.append(format_ballot_count(budget_results))
     if budget_results.has_money:
         spent = _("%(spent)s spent of %(budget)s.")
-        parts.append(spent % formatting.format_integers(spent=budget_results.spent, budget=budget_results.budget))
+        parts.append(
+            spent
+            % {
+                "spent": formatting.format_euros(budget_results.spent),
+                "budget": formatting.format_euros(budget_results.budget),
+            }
+        )
     return " ".join(parts)
 
 
@@ -116,18 +128,22 @@ def _format_votes(reason: Reason) -> str:
 
 
 def _explain_reason(budget_results: results.BudgetResults, reason: Reason) -> str:
+    amount = formatting.format_euros if budget_results.has_money else formatting.format_integer
+    paid = reason.paid_most or 0
     values = {
         "place": reason.place,
         "votes": _format_votes(reason),
-        "cost": formatting.format_integer(reason.cost),
-        "left": formatting.format_integer(reason.left_before or 0),
+        "cost": amount(reason.cost),
+        "left": amount(reason.left_before or 0),
         "threshold": formatting.format_integer(reason.threshold or 0),
         "points": formatting.format_integer(reason.points),
         "supporters": formatting.format_integer(reason.supporters or 0),
-        "paid": formatting.format_decimal(reason.paid_most or 0),
-        "have": formatting.format_integer(reason.supporters_have or 0),
+        "paid": formatting.format_euros(paid, with_cents=True)
+        if budget_results.has_money
+        else formatting.format_decimal(paid),
+        "have": amount(reason.supporters_have or 0),
         "winners": formatting.format_integer(budget_results.budget),
-        "budget": formatting.format_integer(budget_results.budget),
+        "budget": amount(budget_results.budget),
         "other": budget_results.item(reason.because).text if reason.because else "",
     }
     message = _get_reason_messages(budget_results.has_money)[_get_reason_key(budget_results, reason)] % values
@@ -205,7 +221,7 @@ def list_rule_summaries(budget_results: results.BudgetResults) -> list[tuple[str
         (
             get_rule_label(rule),
             rule == budget_results.declared_rule,
-            formatting.format_integer(results.sum_spent(budget_results, rule)),
+            formatting.format_euros(results.sum_spent(budget_results, rule)),
             formatting.format_percentage(results.count_satisfied_voters(budget_results, rule) / budget_results.voters)
             if budget_results.voters
             else "–",

@@ -18,6 +18,7 @@ from boucle.foundation.territories import actions as territories_actions
 from boucle.together.consultations import rules
 from boucle.together.consultations.decisions.queries import list_decidable_items
 from boucle.together.consultations.enums import Stage
+from boucle.together.consultations.ideas import actions as ideas_actions
 from boucle.together.consultations.models import Consultation, Decision, Item, Outcome
 from boucle.together.consultations.setup.actions.consultation import lock_consultation
 
@@ -60,6 +61,7 @@ def publish_decision(
     locked.stage = Stage.DECIDED
     locked.save(update_fields=["stage"])
     _notify_participants(locked)
+    ideas_actions.notify_authors(locked)
     territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
     return decision
 

@@ -19,6 +19,8 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.consultations.budget import presentation, results
+from boucle.together.consultations.budget import queries as budget_queries
 from boucle.together.consultations.decisions import actions, queries
 from boucle.together.consultations.decisions.actions import ItemOutcome
 from boucle.together.consultations.models import Consultation, Decision, Item
@@ -148,6 +150,16 @@ def _build_initial(consultation: Consultation) -> dict[str, Any]:
     for item in queries.list_decidable_items(consultation):
         if item.verdict in verdicts:
             initial[f"kept_{item.number}"] = verdicts[item.verdict]
+    return initial | (_build_budget_initial(consultation) if budget_queries.needs_cost(consultation) else {})
+
+
+def _build_budget_initial(consultation: Consultation) -> dict[str, str]:
+    """Start from the count, except for ties, and unless so few voted that it is hidden."""
+    count, initial = results.compute_budget(consultation), {}
+    for line in count.lines:
+        if count.voters >= consultation.minimum_cell and not line.is_tied:
+            initial[f"kept_{line.item.number}"] = "yes" if line.is_winner else "no"
+            initial[f"reason_{line.item.number}"] = presentation.build_option_row(count, line, has_both=False).why
     return initial
 
 

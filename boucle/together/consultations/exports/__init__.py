@@ -22,6 +22,7 @@ LABELS = {
     "title": _("Title"),
     "text": _("Subject"),
     "territory": _("Territory"),
+    "address": _("Address"),
     "theme": _("Theme"),
     "language": _("Language"),
     "method": _("Method"),

@@ -6,6 +6,7 @@ from boucle.together.consultations.models.consultation import Coder, Consultatio
 from boucle.together.consultations.models.decision import Decision, Outcome
 from boucle.together.consultations.models.draws import Draw
 from boucle.together.consultations.models.group_names import GroupName
+from boucle.together.consultations.models.ideas import Idea, ProjectUpdate
 from boucle.together.consultations.models.panel import Attendance, Panellist, PanelPass, Turnout
 from boucle.together.consultations.models.participants import (
     Answer,
@@ -16,6 +17,14 @@ from boucle.together.consultations.models.participants import (
     Vote,
 )
 from boucle.together.consultations.models.rounds import Item, ItemImage, PaperImport, Round, RoundItem
+from boucle.together.consultations.models.surveys import (
+    Interview,
+    InterviewAnswer,
+    Passage,
+    Survey,
+    SurveyQuestion,
+    SurveySite,
+)
 
 __all__ = [
     "Answer",
@@ -29,6 +38,9 @@ __all__ = [
     "Draw",
     "Group",
     "GroupName",
+    "Idea",
+    "Interview",
+    "InterviewAnswer",
     "Item",
     "ItemImage",
     "Objection",
@@ -38,12 +50,17 @@ __all__ = [
     "PaperImport",
     "Participant",
     "ParticipantPass",
+    "Passage",
+    "ProjectUpdate",
     "Quote",
     "Remark",
     "Round",
     "RoundItem",
     "ShownFeedback",
     "Statement",
+    "Survey",
+    "SurveyQuestion",
+    "SurveySite",
     "Synthesis",
     "Turnout",
     "Version",

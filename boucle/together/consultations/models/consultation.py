@@ -36,6 +36,7 @@ class Consultation(models.Model):
     seed = models.PositiveIntegerField(default=1)  # public; seeds every random draw
     is_open_to_statements = models.BooleanField(default=False)  # participants may submit their own statements
     facilitator = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
+    ideas_until = models.DateField(null=True, blank=True)  # last day of a participatory budget's call for ideas
     opened_at = models.DateTimeField(null=True, blank=True)
     closes_at = models.DateTimeField(null=True, blank=True)
     closed_at = models.DateTimeField(null=True, blank=True)
@@ -72,6 +73,10 @@ class Consultation(models.Model):
     @property
     def is_over(self) -> bool:
         return self.stage in (Stage.CLOSED, Stage.DECIDED)
+
+    @property
+    def accepts_ideas(self) -> bool:
+        return self.opened_at is None and self.ideas_until is not None and clock.today() <= self.ideas_until
 
     @property
     def has_ended(self) -> bool:

@@ -9,6 +9,7 @@ from django.utils.translation import ngettext
 
 from boucle.together.consultations.delphi import verdicts
 from boucle.together.consultations.enums import Access, ItemType, Method, Stage
+from boucle.together.consultations.ideas import queries as ideas_queries
 from boucle.together.consultations.models import Consultation, Round
 from boucle.together.consultations.queries import lookups
 
@@ -63,6 +64,9 @@ def _can_notify_participants(consultation: Consultation) -> bool:
 
 
 def _get_setup_step(consultation: Consultation, rounds: Sequence[Round]) -> FacilitatorStep:
+    if consultation.ideas_until and (consultation.accepts_ideas or ideas_queries.select_waiting(consultation).exists()):
+        text = _("Give each idea a feasibility and a cost. Opening the vote ends the call for ideas.")
+        return FacilitatorStep(_("Assess the ideas"), text, "assessments", _("View the ideas"))
     if not consultation.items.exists():
         return FacilitatorStep(
             _("Write the questions"),

@@ -157,7 +157,7 @@ def _describe_allocation_rule(rule: Rule) -> str:
             winners,
         )
         return message % _format_count_params(winners)
-    money = _format_count_params(rule.get("budget", 0))
+    money = {"count": formatting.format_euros(rule.get("budget", 0))}
     if rule["allocation"] == "equal-shares":
         return _("The budget of %(count)s is split in equal shares among those who vote, who pay together.") % money
     if rule["allocation"] == "greedy":

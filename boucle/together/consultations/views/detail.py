@@ -9,6 +9,7 @@ from django.views.decorators.http import require_safe
 from boucle.together.consultations.consent import process
 from boucle.together.consultations.decisions import queries as decisions_queries
 from boucle.together.consultations.enums import Method, Stage
+from boucle.together.consultations.ideas import queries as ideas_queries
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.queries import lookups, public
 from boucle.together.consultations.setup import rule_text
@@ -37,5 +38,6 @@ def _build_context(consultation: Consultation) -> dict[str, Any]:
         "has_results": consultation.is_over or not consultation.is_hidden,
         "is_decided": consultation.stage == Stage.DECIDED,
         "decision": decisions_queries.find_decision(consultation),
+        "winners": ideas_queries.select_winners(consultation) if consultation.method == Method.BUDGET else [],
         "outcomes": decisions_queries.list_outcomes(consultation),
     }

@@ -17,6 +17,7 @@ from boucle.together.consultations.coding import queries as coding_queries
 from boucle.together.consultations.coding.themes import build_public_theme_table
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, Quote
+from boucle.together.consultations.surveys import queries as surveys_queries
 from boucle.together.workshops.models import Card, Workshop
 from boucle.together.workshops.steps.board import load_board
 
@@ -32,8 +33,9 @@ class Theme:
 
     key: str
     label: str
-    consultation: Consultation
+    consultation: Consultation | None  # None for a theme of a field survey
     quotes: list[Quote]
+    survey_title: str = ""
 
 
 @dataclass(frozen=True)
@@ -67,7 +69,7 @@ class PlanChange:
 
 
 def list_themes(workshop: Workshop, user: User) -> list[Theme]:
-    """Return the themes of the latest consultations that the user may facilitate.
+    """Return the themes of the latest consultations that the user may facilitate, and of published field surveys.
 
     Only the user's own consultations and those within the workshop's territory are considered.
     """
@@ -75,7 +77,12 @@ def list_themes(workshop: Workshop, user: User) -> list[Theme]:
     nearby = Q(contribution__territory__outward__outside=territory) | Q(facilitator=user)
     rows = Consultation.objects.filter(nearby).exclude(stage=Stage.DRAFT).select_related("contribution").distinct()
     allowed = [row for row in rows[:MAX_CONSULTATIONS] if consultations_rules.can_facilitate(row, user)]
-    return [theme for consultation in allowed for theme in _list_consultation_themes(consultation)]
+    themes = [theme for consultation in allowed for theme in _list_consultation_themes(consultation)]
+    return themes + [
+        Theme(f"passage-{theme.passages[0].pk}", theme.title, None, [], survey.title)
+        for survey in surveys_queries.list_surveys(territory).exclude(published_at=None)[:MAX_CONSULTATIONS]
+        for theme in surveys_queries.compare_sites(survey, is_public=True).themes
+    ]
 
 
 def _list_consultation_themes(consultation: Consultation) -> list[Theme]:

@@ -101,7 +101,7 @@ class BallotForm(forms.Form):
         chosen = str(self["one"].value() or "") if self.kind == SINGLE_CHOICE else ""
         for line in self.progress.options:
             bound = None if self.kind == SINGLE_CHOICE else self[_get_field_name(line.item)]
-            yield BallotRow(line.item, bound, chosen == str(line.item.number), _format_money(line.item.cost))
+            yield BallotRow(line.item, bound, chosen == str(line.item.number), formatting.format_euros(line.item.cost))
 
     def amount_used(self) -> int:
         """Return the number of dots or ticks entered, or their total cost. This works even if the form is invalid."""
@@ -131,14 +131,10 @@ class BallotForm(forms.Form):
         return self.format_amount(-(self.left or 0))
 
     def format_amount(self, amount: int) -> str:
-        return _format_money(amount) if self.kind == BallotType.KNAPSACK else str(amount)
+        return formatting.format_euros(amount) if self.kind == BallotType.KNAPSACK else str(amount)
 
     def has_field_errors(self) -> bool:
         return any(field != NON_FIELD_ERRORS for field in self.errors)
-
-
-def _format_money(amount: int | None) -> str:
-    return "" if amount is None else f"{formatting.format_integer(amount)}\u00a0€"
 
 
 def _get_field_name(item: Item) -> str:

@@ -22,6 +22,8 @@ from boucle.together.consultations.delphi import queries
 from boucle.together.consultations.delphi.verdicts import compute_verdict
 from boucle.together.consultations.engine import delphi_verdict
 from boucle.together.consultations.enums import Method, Stage
+from boucle.together.consultations.ideas import actions as ideas_actions
+from boucle.together.consultations.ideas import queries as ideas_queries
 from boucle.together.consultations.models import Consultation, Item, Round, RoundItem
 from boucle.together.consultations.panel import emails
 from boucle.together.consultations.queries import electorate, lookups
@@ -84,6 +86,7 @@ def open_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noqa
     if lookups.needs_panellists(consultation):
         raise NotAllowedError(_("Invite at least two people: the answers of a panel of one could not stay anonymous."))
     if consultation.rule_locked_at is None:
+        _check_ideas_answered(consultation)
         _lock_rule(consultation)
     _publish_consultation(consultation, by)
     now = clock.now()
@@ -96,6 +99,7 @@ def open_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noqa
     )
     consultation.save()
     emails.notify_round_opened(consultation, round)
+    ideas_actions.notify_authors(consultation)
     territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
     return round
 
@@ -106,6 +110,12 @@ def _check_facilitator_or_system(consultation: Consultation, by: lifecycle_rules
     if by.user is None:
         raise lifecycle_rules.ForbiddenError(_("This page is for this consultation’s facilitators only."))
     rules.check_facilitate(consultation, by.user)
+
+
+def _check_ideas_answered(consultation: Consultation) -> None:
+    if consultation.ideas_until and (count := ideas_queries.select_waiting(consultation).count()):
+        message = _("Ideas still to moderate or assess: %(count)d. Answer them before opening the vote.")
+        raise NotAllowedError(message % {"count": count})
 
 
 def _lock_rule(consultation: Consultation) -> None:

@@ -36,7 +36,7 @@ def copy_consultation(*, source: Consultation, user: User, form_key: UUID | None
         Group.objects.create(consultation=copy, **group)
     for code in coding_queries.list_codes(source).values("label", "definition", "facet"):
         Code.objects.create(consultation=copy, created_at=clock.now(), **code)
-    for item in source.items.filter(is_withdrawn=False, source=None).select_related("image"):
+    for item in source.items.filter(is_withdrawn=False, source=None, idea=None).select_related("image"):
         new = Item.objects.create(consultation=copy, **{name: getattr(item, name) for name in COPIED_ITEM_FIELDS})
         if hasattr(item, "image"):
             ItemImage.objects.create(item=new, content=bytes(item.image.content))

@@ -22,6 +22,7 @@ from boucle.foundation.situations.views import layout as situations_layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations import rules
+from boucle.together.consultations.budget import queries as budget_queries
 from boucle.together.consultations.enums import Access, Method, Stage
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.views import layout
@@ -39,6 +40,7 @@ class Tab:
 TABS: tuple[tuple[str, Any, frozenset[Method]], ...] = (
     ("facilitate", gettext_lazy("Progress"), frozenset(Method)),
     ("consent_desk", gettext_lazy("Proposal and objections"), frozenset({Method.CONSENT})),
+    ("assessments", gettext_lazy("Ideas"), frozenset({Method.BUDGET})),
     ("items", gettext_lazy("Questions"), frozenset(Method) - {Method.CONSENT}),
     ("rule", gettext_lazy("Rule"), frozenset(Method)),
     ("panel", gettext_lazy("People"), frozenset(Method)),
@@ -49,6 +51,7 @@ TABS: tuple[tuple[str, Any, frozenset[Method]], ...] = (
     ("groups", gettext_lazy("Groups"), frozenset({Method.OPINIONS})),
     ("paper", gettext_lazy("Paper ballots"), frozenset(Method) - {Method.CONSENT}),
     ("decision", gettext_lazy("Decision"), frozenset(Method)),
+    ("works", gettext_lazy("Delivery of projects"), frozenset({Method.BUDGET})),
 )
 
 
@@ -113,13 +116,15 @@ def form_page(
 
 def _list_tabs(request: HttpRequest, consultation: Consultation) -> list[Tab]:
     is_facilitator = rules.can_facilitate(consultation, request.user)
-    has_panel = consultation.access != Access.PUBLIC or consultation.method != Method.OPINIONS
+    applies = {
+        "panel": consultation.access != Access.PUBLIC or consultation.method != Method.OPINIONS,
+        "assessments": consultation.ideas_until is not None,
+        "works": consultation.stage == Stage.DECIDED and budget_queries.needs_cost(consultation),
+    }
     labels = {
         reverse(f"consultations:{route}", args=[consultation.contribution.reference]): label
         for route, label, methods in TABS
-        if consultation.method in methods
-        and (is_facilitator or route in CODER_ROUTES)
-        and (has_panel or route != "panel")
+        if consultation.method in methods and (is_facilitator or route in CODER_ROUTES) and applies.get(route, True)
     }
     current_url = max((url for url in labels if request.path.startswith(url)), key=len, default="")
     return [Tab(label, url, url == current_url) for url, label in labels.items()]

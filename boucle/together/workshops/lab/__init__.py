@@ -1,0 +1,1 @@
+"""The living lab: a standing panel, its invitations, and what changed as a result."""

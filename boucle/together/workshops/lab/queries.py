@@ -1,0 +1,84 @@
+"""Find a panel's members, what it can be invited to, and what each activity changed."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from django.db.models import Q, QuerySet
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.enums import NoteFate
+from boucle.before.plans.notes import queries as notes_queries
+from boucle.foundation.core import tokens
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.tasks.enums import TaskStatus
+from boucle.together.consultations.ideas import queries as ideas_queries
+from boucle.together.workshops.models import Card, Lab, LabActivity, LabMember
+
+SIGNER = tokens.TokenSigner("boucle.workshops.lab")
+
+
+class Change(NamedTuple):
+    title: str
+    status: str
+    tone: str = ""
+    url: str = ""
+
+
+def build_private_path(member: LabMember) -> str:
+    return reverse("workshops:lab_own", args=[SIGNER.sign(member.uid.hex)])
+
+
+def find_member(secret: str) -> LabMember | None:
+    uid = SIGNER.unsign(secret)
+    return LabMember.objects.select_related("lab__territory", "contact").filter(uid=uid).first() if uid else None
+
+
+def select_members(lab: Lab) -> QuerySet[LabMember]:
+    return lab.members.filter(is_confirmed=True).select_related("contact").order_by("contact__name", "id")
+
+
+def select_invitable(lab: Lab) -> QuerySet[Contribution]:
+    return Contribution.objects.filter(
+        Q(kind="consultation", consultation__closed_at=None) | Q(kind="workshop", workshop__ended_at=None),
+        territory__outward__outside=lab.territory,
+        state__in=[State.PROPOSED, State.PUBLISHED],
+    ).order_by("-pk")
+
+
+def select_activities(lab: Lab) -> QuerySet[LabActivity]:
+    return lab.activities.select_related("contribution__consultation__decision", "contribution__workshop")
+
+
+def match_public() -> Q:
+    return Q(contribution__state__in=[State.PUBLISHED, State.ARCHIVED], contribution__published_at__isnull=False)
+
+
+def list_changes(activity: LabActivity) -> Iterator[Change]:
+    """Yield the projects and plan changes that came of an activity, without the words of anything private."""
+    source, workshop = activity.contribution, activity.workshop
+    if activity.consultation:
+        for project in ideas_queries.select_winners(activity.consultation):
+            url = reverse("consultations:winner", args=[source.reference, project.number])
+            yield Change(project.text, *ideas_queries.get_winner_status(project), url)
+    elif workshop and workshop.has_public_report:
+        for card in (
+            Card.objects.filter(step__workshop=workshop, is_aside=False).exclude(task=None).select_related("task")
+        ):
+            if card.task:
+                tone = "success" if card.task.standing == TaskStatus.DONE else ""
+                yield Change(card.text, card.task.get_standing_display(), tone)
+    statuses = {
+        NoteFate.TAKEN: (_("Included in the plan"), "success"),
+        NoteFate.DECLINED: (_("Not included in the plan"), ""),
+    }
+    for note in notes_queries.list_proposals(source):
+        section = note.taken_into or note.section
+        status = statuses.get(NoteFate(note.fate), (_("Reply given") if note.answer else _("Awaiting a decision"), ""))
+        if section.is_public:
+            yield Change(
+                section.contribution.title, *status, reverse("plans:section", args=[section.contribution.reference])
+            )
+        else:
+            yield Change(_("Non-public section"), *status)

@@ -1,0 +1,159 @@
+"""Field surveys: consent, coding and the comparison of sites."""
+
+from datetime import timedelta
+
+import pytest
+from django.db import IntegrityError
+from django.urls import reverse
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.together.consultations.models import Interview, InterviewAnswer, Passage, Survey
+from boucle.together.consultations.surveys import actions, queries
+from boucle.together.workshops.lineage import queries as lineage_queries
+from tests.factories import accounts, contributions, exchange, workshops
+from tests.together.visits import read, signed_in, submit
+
+NOTES = "Le réseau est tombé. Les voisins sont venus."
+
+
+@pytest.fixture
+def staff(db):
+    place = exchange.place()
+    client = signed_in(accounts.coordinator(place))
+    submit(
+        client,
+        reverse("consultations:survey_new", args=[place.slug]),
+        title="Coupure",
+        purpose="Comprendre",
+        sites="Centre\nPlateau",
+    )
+    return client
+
+
+def url(name, *more):
+    return reverse(f"consultations:{name}", args=[Survey.objects.get().pk, *more])
+
+
+def record(site="Centre", code="Réseau", has_consent=True):
+    survey = Survey.objects.get()
+    shared = {"survey": survey, "user": User.objects.latest("pk")}
+    interview = actions.save_interview(
+        **shared,
+        site=survey.sites.get(text=site),
+        name="Odile Garnier",
+        held_on=clock.today(),
+        answers={survey.questions.first(): NOTES},
+        has_consent=has_consent,
+        may_quote=has_consent,
+        consent_proof="Signé",
+    )
+    actions.code_passages(
+        **shared, codings=[(interview.answers.get(), code, words) for words in ("le réseau", "tombé")]
+    )
+    return interview
+
+
+def count(is_public=False):
+    return [
+        (each.title, each.people, each.by_group)
+        for each in queries.compare_sites(Survey.objects.get(), is_public=is_public).themes
+    ]
+
+
+def publish(staff):
+    interviews = [record() for _ in range(4)]
+    submit(staff, url("passage", Passage.objects.first().pk), quote="Plus de réseau", is_quoted="on")
+    submit(staff, url("survey_synthesis"), synthesis="Le réseau manque.", is_public="on")
+    return interviews[0]
+
+
+def test_an_interview_is_neither_counted_nor_exported_until_consent_is_recorded(staff):
+    survey, csv = Survey.objects.get(), url("survey_file", "answers", "csv")
+    page = submit(
+        staff,
+        url("interview_new"),
+        site=survey.sites.first().pk,
+        name="Odile",
+        **{f"answer_{survey.questions.first().pk}": NOTES},
+    ).url
+    key = InterviewAnswer.objects.get().pk
+    submit(staff, page, **{f"code_{key}": "Entraide", f"passage_{key}": "les voisins"})
+    assert count() == [] and NOTES not in staff.get(csv).text
+    assert submit(staff, f"{page}edit/", has_consent="on").status_code == 422
+    submit(staff, f"{page}edit/", has_consent="on", consent_proof="Accord oral")
+    assert count() == [("Entraide", 1, [("Centre", 1)])]
+    assert NOTES in staff.get(csv).text and "Odile" not in staff.get(csv).text
+    with pytest.raises(IntegrityError):
+        Interview.objects.update(consent_at=None, may_quote=True)
+
+
+def test_sites_are_compared_by_interview_and_small_ones_are_not_public(staff, django_assert_num_queries):
+    for site, code in [("Centre", "Réseau"), ("Centre", "reseau"), ("Centre", "Réseau"), ("Plateau", "Antennes")]:
+        record(site, code)
+    submit(staff, url("passage", Passage.objects.last().pk), code="réseau", renames_all="on")
+    with django_assert_num_queries(3):
+        assert count() == [("Réseau", 4, [("Centre", 3), ("Plateau", 1)])]
+    assert count(is_public=True) == [("Réseau", 4, [])]
+
+
+def test_only_a_withdrawal_of_consent_changes_a_published_synthesis(staff):
+    first = publish(staff)
+    page = read(url("survey_public"))
+    assert "Plus de réseau" in page and "Garnier" not in page and "voisins sont" not in page
+    assert "Dépubliez" in submit(staff, url("passage", Passage.objects.last().pk), code="Autre").text
+    staff.post(url("interview", first.pk), {"do": "withdraw"})
+    assert "Plus de réseau" not in read(url("survey_public")) and count()[0][1] == 3
+
+
+def test_the_purge_erases_names_and_notes_and_leaves_the_synthesis(staff):
+    record(has_consent=False)
+    Passage.objects.all().delete()
+    publish(staff)
+    before = count()
+    with clock.freeze(clock.now() + actions.RETENTION + timedelta(days=1)):
+        actions.purge_notes()
+    assert set(Interview.objects.values_list("name", "answers__text", "answers__passages__text")) == {("", "", "")}
+    assert count() == before and "Plus de réseau" in read(url("survey_public"))
+
+
+def test_a_published_survey_prints_and_offers_its_themes_to_workshops(staff):
+    publish(staff)
+    assert all(staff.get(url("survey_file", name, "pdf")).content.startswith(b"%PDF") for name in ("grid", "synthesis"))
+    themes = lineage_queries.list_themes(*workshops.workshop(place=Survey.objects.get().territory))
+    assert [theme.label for theme in themes] == ["Réseau"]
+
+
+def test_changes_that_would_lose_or_expose_something_are_refused(staff):
+    interview = record()
+    answer, edit = interview.answers.get(), url("interview_edit", interview.pk)
+    for page, values, message in [
+        (edit, {f"answer_{answer.question_id}": "Autre chose"}, "est codé"),
+        (edit, {"version": 0}, "entre-temps"),
+        (url("survey_grid"), {f"questions_{answer.question_id}": "Le contraire ?"}, "utilisent déjà"),
+        (url("survey_grid"), {f"sites_{interview.site_id}": ""}, "utilisent déjà"),
+        (
+            url("passage", Passage.objects.first().pk),
+            {"quote": "Chez Garnier", "is_quoted": "on"},
+            "pourrait identifier",
+        ),
+        (url("survey_synthesis"), {"synthesis": "Un seul", "is_public": "on"}, "au moins 3"),
+    ]:
+        assert message in submit(staff, page, **values).text
+    assert interview.answers.get().text == NOTES
+
+
+def test_only_the_territorys_coordinators_reach_a_survey(staff, client):
+    key = record().pk
+    pages = [
+        url("interviews"),
+        url("interview", key),
+        url("interview_delete", key),
+        url("survey_synthesis"),
+        url("survey_file", "answers", "csv"),
+    ]
+    neighbour = signed_in(accounts.coordinator(contributions.commune("Oullins")))
+    assert {(staff.get(page).status_code, neighbour.get(page).status_code) for page in pages} == {(200, 403)}
+    assert client.get(url("survey_public")).status_code == 404
+    staff.post(url("interview_delete", key))
+    assert not InterviewAnswer.objects.exists()
