@@ -23,6 +23,8 @@ MORE: dict[str, int] = {
     "tests/site/test_access.py::test_no_staff_route_opens_without_a_right": 6000,
     "tests/site/test_access.py::test_an_observer_reads_and_writes_nowhere": 6000,
     "tests/site/test_access.py::test_an_observer_is_offered_nothing_that_is_refused": 6000,
+    "tests/before/plans/test_document_meaning.py::test_an_exported_plan_is_imported_as_the_same_plan": 2600,
+    "tests/before/plans/test_document_meaning.py::test_edits_to_an_export_are_read_and_lose_no_list": 2600,
     "tests/site/test_planted_secrets.py::test_no_route_leaks_a_private_marker": 9000,
     f"{EMAIL_FLOWS}::test_a_consent_process_emails_at_each_step_and_counts_no_silence": 2400,
     f"{EMAIL_FLOWS}::test_a_three_round_delphi_is_completed_from_its_emails": 2900,

@@ -38,6 +38,7 @@ LIVESTOCK = re.compile(
     r"|animaux|betes|tetes)\b"
 )
 LODGINGS = re.compile(r"\d+ (emplacements|chambres|logements|appartements|mobil.?homes|classes)$")
+COUNTED_PLACES = re.compile(r"(\d+(?: \d{3})*) ?(?:places? |pers\w*\.? )?(?:(assis)|couch|lit)[a-z]*")
 GONE = re.compile(r"vendu|reforme|supprime|n.existe plus")
 IMMEDIATE = re.compile(r"immediat(e|ement|ely)?|(tout )?de suite|sans delai")
 SEVERAL_NAMES = re.compile(r"\w{2} \w+ *(\n|/|;|&| et | ou ) *\w+ \w{2}")
@@ -117,6 +118,8 @@ class RowParser:
             if name == "people" and len(cells) > 1:  # day and night counts: keep the larger
                 counts = [self.parse_cell(each, name, row.cells.get(each, ""), parsed.notes) for each in columns]
                 parsed.data[name] = max(counts, key=lambda count: int(count or -1))
+            elif name in ("seats", "beds") and (capacity := _split_capacity(" ".join(cells))):
+                parsed.data = capacity | parsed.data
             elif name == "quantity" and _has_own_unit(cells):
                 parsed.data[name] = text.clean_line(" ".join(cells))
             elif cell := text.clean_line(SEPARATORS.get(name, " ").join(cells)):
@@ -236,6 +239,13 @@ class RowParser:
                 parsed.notes.append(note % {"kind": self.choices["variety"][found][0]})
                 parsed.has_inferred_type = not cell
         parsed.data["variety"] = found or cell
+
+
+def _split_capacity(cell: str) -> dict[str, str]:
+    """Read a cell that holds both counts and no other figure, as “200 assises / 60 couchées”."""
+    found = COUNTED_PLACES.findall(folded := text.fold(text.clean_line(cell[:200])))
+    counts = {"seats" if is_seated else "beds": count.replace(" ", "") for count, is_seated in found}
+    return counts if len(counts) == len(found) == 2 and not re.search(r"\d", COUNTED_PLACES.sub("", folded)) else {}
 
 
 def _find_not_people_note(cell: str) -> str:

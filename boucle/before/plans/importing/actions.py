@@ -1,6 +1,6 @@
 """Create a private plan from an uploaded document."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -9,11 +9,13 @@ from django.utils.text import Truncator, capfirst
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions
-from boucle.before.plans.entries import importer
+from boucle.before.plans.attachments import actions as attachments_actions
+from boucle.before.plans.entries import importer, types
 from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.enums import Content
 from boucle.before.plans.importing.engine import markdown, outline, personal_data, tables
 from boucle.before.plans.importing.engine.outline import MAX_TITLE_LENGTH, Chapter
+from boucle.before.plans.importing.exported import ExportedChapter
 from boucle.before.plans.importing.preview import Preview
 from boucle.before.plans.models import Attachment, Card, Plan, Section
 from boucle.before.plans.sections import actions as sections_actions
@@ -22,6 +24,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.files.engine.documents import blocks
 from boucle.foundation.files.engine.documents.blocks import Table
+from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
@@ -45,22 +48,28 @@ def import_plan(
     preview: Preview,
     contents: Sequence[str],
     prepares_public_text: bool = False,
+    images: Mapping[str, bytes] | None = None,
 ) -> ImportResult:
     """Create a plan of draft sections from a document, and attach the original file.
 
     `contents` has one value per table: an entry type, or "" to keep the table as text. Only staff can read the imported
     text. With `prepares_public_text`, text in which no personal data is found becomes a draft public text instead.
     """
-    plan = actions.create_plan(territory=territory, user=user, name=name)
+    plan = actions.create_plan(territory=territory, user=user, name=name, introduction=preview.introduction)
     if not Attachment.objects.filter(pk=original.pk, plan=None).update(plan=plan):
         raise NotAllowedError(_("This document has already been imported."))
     builder = _PlanBuilder(ImportResult(plan), user, preview.names, iter(contents), prepares_public_text)
+    for number, (path, image) in enumerate((images or {}).items(), start=1):
+        stored = attachments_actions.add_attachment(plan=plan, user=user, name=f"image-{number}.webp", content=image)
+        builder.pictures[path] = f"![Image {number}]({stored.name})"
     above: list[Section] = []
     card_fields = preview.list_card_fields(territory.country)
     for chapter in preview.chapters:
         above = above[: chapter.depth - 1]
         parent = above[-1] if above else None
-        if chapter in card_fields and (draft := preview.cards[chapter]):
+        if isinstance(chapter, ExportedChapter):
+            above.append(builder.add_exported(chapter, parent))
+        elif chapter in card_fields and (draft := preview.cards[chapter]):
             above.append(builder.add_card(replace(chapter, blocks=draft.rest), card_fields[chapter], parent))
         else:
             above.append(builder.add_chapter(chapter, parent))
@@ -74,6 +83,44 @@ class _PlanBuilder:
     names: set[str]
     contents: Iterator[str]
     prepares_public_text: bool
+    pictures: dict[str, str] = field(default_factory=dict)  # Markdown, by the image's path in the document
+
+    def format_block(self, block: blocks.Block) -> str:
+        if not isinstance(block, Table) and block.image in self.pictures:
+            return self.pictures[block.image]
+        return markdown.format_block(block).replace(blocks.IMAGE, f"*({_('image: see the original document')})*")
+
+    def add_exported(self, chapter: ExportedChapter, parent: Section | None) -> Section:
+        pieces, title = list(map(self.format_block, chapter.blocks)), Truncator(chapter.title).chars(MAX_TITLE_LENGTH)
+        pictures = [each for each in pieces if each in self.pictures.values()]  # only the staff text shows images
+        first, *others = outline.split_text([each for each in pieces if each not in pictures], MAX_TEXT_LENGTH)
+        section = self.add_text(title, first, parent, is_public=True, **chapter.fields)
+        self.add_continuations(section, others, is_public=True)
+        first, *others = outline.split_text([*pictures, *map(self.format_block, chapter.staff_blocks)], MAX_TEXT_LENGTH)
+        if first:
+            sections_actions.save_staff_text(section=section, user=self.user, text=first)
+        self.add_continuations(section, others, is_public=False)
+        for measure in chapter.measures:
+            sections_actions.add_measure(section=section, user=self.user, **measure)
+        self.add_exported_entries(section, chapter.entries)
+        self.result.incomplete += [title] * chapter.is_incomplete
+        return section
+
+    def add_exported_entries(self, section: Section, rows: Sequence[dict[str, Any]]) -> None:
+        communes = Territory.objects.filter(outward__outside=section.plan.territory)
+        principal, last_contact = None, None
+        for row in rows:
+            fields = row | {"is_open": False}
+            contact, is_deputy = ContactDetails(**fields.pop("contact", {})), fields.pop("is_deputy", False)
+            fields |= {"stands_in_for": principal} if is_deputy else {}
+            fields |= {"territory": communes.filter(name=row["territory"]).first()} if "territory" in row else {}
+            model = types.BY_CONTENT[section.content].model
+            entry = entries_editing.add_entry(
+                section=section, user=self.user, model=model, fields=fields, contact=contact
+            )
+            if not is_deputy and (not contact or contact != last_contact):  # a deputy follows a person's first role
+                principal, last_contact = entry, contact
+        self.result.entries += len(rows)
 
     def add_chapter(self, chapter: Chapter, parent: Section | None, *, holds_card: bool = False) -> Section:
         is_personal = personal_data.is_personal_title(chapter.title, self.names)
@@ -84,12 +131,12 @@ class _PlanBuilder:
             if isinstance(block, Table) and (content := next(self.contents)):
                 lists.append((block, content))
             else:
-                pieces.append(
-                    markdown.format_block(block).replace(blocks.IMAGE, f"*({_('image: see the original document')})*")
-                )
+                pieces.append(self.format_block(block))
         if len(lists) == 1 and not pieces and not holds_card:
             return self.add_list(title, *lists[0], parent)
-        has_table = any(piece.startswith("| ") for piece in pieces)  # a cell may hold a bare surname
+        has_table = any(
+            piece.startswith(("| ", "![")) for piece in pieces
+        )  # a cell or an image may hold a bare surname
         is_public = self.prepares_public_text and not has_table
         is_public = is_public and not any(personal_data.has_personal_data(piece, self.names) for piece in pieces)
         first, *others = outline.split_text(pieces, MAX_TEXT_LENGTH)

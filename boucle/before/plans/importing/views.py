@@ -56,6 +56,7 @@ def confirm_import(request: MemberRequest, slug: str, number: int) -> HttpRespon
 
     def save(data: dict[str, Any]) -> actions.ImportResult:
         options = {name: data[name] for name in ("name", "prepares_public_text", "contents")}
+        options["images"] = preview.load_images(bytes(original.content), found)
         result = actions.import_plan(territory=place, user=user, original=original, preview=found, **options)
         _flash_import_result(request, result)
         return result

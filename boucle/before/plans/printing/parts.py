@@ -8,6 +8,7 @@ from django.utils.text import capfirst
 from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
 
+from boucle.before.plans.attachments import pictures
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.entries.queries import CallChainLink, EntryList, EntryRow
 from boucle.before.plans.law.charts import format_duty_status
@@ -68,7 +69,8 @@ def _list_blocks(numbered: NumberedSection) -> Iterator[Block]:
     if numbered.entry_list:
         yield from list_entry_blocks(numbered.entry_list)
     if numbered.staff_text:
-        yield blocks.Prose(Markdown(numbered.staff_text), is_staff=True)
+        photos = pictures.load_photos(numbered.section.plan_id, numbered.staff_text)
+        yield blocks.Prose(Markdown(numbered.staff_text, photos), is_staff=True)
 
 
 def _build_measures_table(measures: Iterable[Measure]) -> blocks.Table:

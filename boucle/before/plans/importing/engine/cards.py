@@ -12,6 +12,8 @@ from boucle.foundation.files.engine.documents.blocks import Block, Paragraph
 
 MAX_STEPS = 30
 MAX_STEP_LENGTH = 300
+MAX_PHASE_LENGTH = 60
+MARKER = re.compile(r"^([-–•☐→]|\d{1,2}[.)] ) ?")
 CARD_TITLE = re.compile(r"\bfiches? (de |d )?(reflexe|action|mission|role|poste|tache)s?\b|^fiches?\b")
 HONORIFIC = honorifics.build_pattern(honorifics.CIVIL)
 FILLER = re.compile(rf"\b(d|de|des|du|l|la|le|les|a|et|{HONORIFIC}|n|no|\d+|cellule|pole|responsable)\b")
@@ -47,13 +49,30 @@ def find_cards(chapters: Sequence[Chapter]) -> dict[Chapter, CardDraft | None]:
 
 
 def _build_draft(role: str, content: list[Block]) -> CardDraft | None:
-    paragraphs = [each for each in content if isinstance(each, Paragraph) and each.text and not each.is_aside]
-    items = [each for each in paragraphs if each.list_depth or re.match(r"[-–•☐]|\d{1,2}[.)] ", each.text)]
-    steps = [re.sub(r"^([-–•☐]|\d{1,2}[.)]) ?", "", each.text).replace(blocks.IMAGE, "").strip() for each in items]
-    if not 0 < len(steps) <= MAX_STEPS or not all(0 < len(step) <= MAX_STEP_LENGTH for step in steps):
+    """A card in several phases (“Après la crise :”) becomes one list, in which each step names its phase."""
+    lines = {at: each for at, each in enumerate(content) if isinstance(each, Paragraph) and not each.is_aside}
+    items = [at for at, each in lines.items() if each.list_depth or MARKER.match(each.text)]
+    if not 0 < len(items) <= MAX_STEPS:
         return None
-    # Give up if there is text between the steps (“Après la crise :”), because a flat list would lose it.
-    first = content.index(items[0])
-    if content[first : first + len(items)] != items:
+    phases = {
+        at: each.text.rstrip(" :")
+        for at, each in lines.items()
+        if at + 1 in items and at not in items and _is_label(each)
+    }
+    phases = phases if any(at > items[0] for at in phases) else {}
+    used = sorted([*phases, *items])
+    if len(used) != used[-1] - used[0] + 1:  # a remark between two steps would lose its place
         return None
-    return CardDraft(role, steps, content[:first] + content[first + len(items) :])
+    steps, prefix = [], ""
+    for at in used:
+        if at in phases:
+            prefix = f"{phases[at]} : "
+        elif step := MARKER.sub("", lines[at].text).replace(blocks.IMAGE, "").strip():
+            steps.append(prefix + step)
+    is_usable = steps and max(map(len, steps)) <= MAX_STEP_LENGTH
+    return CardDraft(role, steps, content[: used[0]] + content[used[-1] + 1 :]) if is_usable else None
+
+
+def _is_label(paragraph: Paragraph) -> bool:
+    text = paragraph.text
+    return 3 < len(text) <= MAX_PHASE_LENGTH and (paragraph.is_bold or text.isupper() or text.endswith(":"))

@@ -9,10 +9,10 @@ from boucle.foundation.files.engine.documents.blocks import Block, Table
 def format_block(block: Block) -> str:
     if isinstance(block, Table):
         return _format_table(block)
-    groups = groupby(block.runs, lambda run: run.is_bold)
-    text = "".join(_emphasize("".join(run.text for run in runs), is_bold) for is_bold, runs in groups)
+    groups = groupby(block.runs, lambda run: "**" * run.is_bold + "*" * run.is_italic)
+    text = "".join(_emphasize("".join(run.text for run in runs), stars) for stars, runs in groups)
     lines = [" ".join(line.split()) for line in text.splitlines() if line.strip()]
-    marker = "1. " if block.is_numbered else "- "
+    marker = f"{block.number}. " if block.is_numbered else "- "
     return ("    " * (block.list_depth > 1) + marker if block.list_depth else "") + "\n".join(lines)
 
 
@@ -23,7 +23,7 @@ def _format_table(table: Table) -> str:
     return "\n".join([lines[0], "|" + " --- |" * width, *lines[1:]])
 
 
-def _emphasize(text: str, is_bold: bool) -> str:
+def _emphasize(text: str, stars: str) -> str:
     escaped = escape_markdown(text)
     bare = escaped.strip()
-    return escaped.replace(bare, f"**{bare}**") if is_bold and bare and "\n" not in bare else escaped
+    return escaped.replace(bare, f"{stars}{bare}{stars}") if stars and bare and "\n" not in bare else escaped

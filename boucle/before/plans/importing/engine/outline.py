@@ -15,6 +15,8 @@ NUMBER = re.compile(
 )
 DIVISION = re.compile(r"(?i)(chapitre|partie|titre|livret|annexe|chapter|part)\s+(\d+|[IVX]+|[A-H])\b")
 CONTENTS_LINE = re.compile(r"(\. ?){4}|…{2}")
+CARD_HEADING = re.compile(r"(?i)fiche (de |d.)?(r[ée]flexe|action|mission|r[ôo]le|poste)\b.{4}")
+LIST_ITEM = re.compile(r" *(-|\d+\.) ")
 UNNUMBERED_DEPTH = 9
 
 Rank = tuple[float, ...]  # a heading with a greater rank is nested under the previous heading
@@ -54,13 +56,27 @@ def _rank_headings(blocks: Sequence[Block]) -> dict[int, Rank]:
         if index not in styled and (rank := _guess_rank(paragraph, body_size, _is_in_list(paragraphs, index)))
     }
     if len(styled) >= MIN_STYLED_HEADINGS:
-        return styled | {
-            at: rank for at, rank in guessed.items() if paragraphs[at].is_bold and _get_depth(paragraphs[at])
-        }
+        return (
+            styled
+            | _rank_card_titles(paragraphs, guessed)
+            | {at: rank for at, rank in guessed.items() if paragraphs[at].is_bold and _get_depth(paragraphs[at])}
+        )
     # Skip the cover page's large lines: start at the first heading that is numbered or whose style recurs.
     counts = Counter(guessed.values())
     first = next((at for at, rank in guessed.items() if counts[rank] > 1 or _get_depth(paragraphs[at])), 0)
     return styled | {index: rank for index, rank in guessed.items() if index >= first}
+
+
+def _rank_card_titles(paragraphs: dict[int, Paragraph], guessed: dict[int, Rank]) -> dict[int, Rank]:
+    """Rank the titles of action cards that have no heading style, as in a framed banner, beside those that have one."""
+    ranks: dict[int, Rank] = {}
+    level = 1
+    for at, each in paragraphs.items():
+        if each.level:
+            level = each.level + (not CARD_HEADING.search(each.text))
+        elif at in guessed and CARD_HEADING.match(each.text):
+            ranks[at] = (0, level)
+    return ranks
 
 
 def _guess_rank(paragraph: Paragraph, body_size: float, is_in_list: bool) -> Rank | None:
@@ -109,7 +125,8 @@ def split_text(pieces: Sequence[str], limit: int) -> list[str]:
     for piece in (part for whole in pieces for part in _split_block(whole, limit)):
         if len(texts[-1]) + len(piece) + 2 > limit and texts[-1]:
             texts.append("")
-        texts[-1] += f"\n\n{piece}" if texts[-1] else piece
+        is_same_list = LIST_ITEM.match(piece) and LIST_ITEM.match(texts[-1].rpartition("\n")[2])
+        texts[-1] += ("\n" if is_same_list else "\n\n") + piece if texts[-1] else piece
     return texts
 
 

@@ -17,9 +17,29 @@ TOPICS = {
     "refuges": re.compile(r"hebergement|accueil|refuge|\blits\b|\bplaces\b|repli|couchage|abri|shelter"),
     "stakes": re.compile(r"enjeu|sensible|vulnerable|\berp\b|etablissement|effectif|points? a risque|stakes"),
 }
-REGISTER_TITLE = re.compile(r"personnes (vulnerables|fragiles|isolees|agees)")
+REGISTER_TITLE = re.compile(r"personnes (vulnerables|fragiles|isolees|agees|a risques?)")
 PHONE_HEADER = re.compile(r"\b(tel|telephones?|portable|gsm|phone)\b")
+PHONE_CELL = re.compile(r"\+?[\d ./-]{2,20}")
 NAME_HEADER = re.compile(r"\b(nom|prenom)s?\b")
+
+
+def add_missing_header(table: Table) -> Table:
+    """Name the columns of a table whose first row holds a phone number, and so is data."""
+    width = len(table.rows[0])
+    columns = [[row[at] for row in table.rows if at < len(row) and row[at]] for at in range(width)]
+    phones = [
+        at
+        for at, cell in enumerate(table.rows[0])
+        if PHONE_CELL.fullmatch(cell) and any(map(entries_engine.FULL_PHONE_NUMBER.fullmatch, columns[at]))
+    ]
+    if not phones:
+        return table
+    names = iter(["Fonction", "Nom"])
+    header = [
+        f"Téléphone {phones.index(at) + 1}".removesuffix(" 1") if at in phones else next(names, f"Colonne {at + 1}")
+        for at in range(width)
+    ]
+    return Table([header, *table.rows])
 
 
 def is_register(table: Table, heading: str) -> bool:

@@ -2,9 +2,13 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
+from itertools import groupby
 from typing import NamedTuple
 
+from boucle.foundation.files.engine.documents import symbols
+
 IMAGE = "\ufffc"  # Unicode's object replacement character marks where an image stood
+BLANK = "[à compléter]"  # stands for a form field that still shows its prompt
 MAX_CHARACTERS = 3_000_000
 MAX_COLUMNS = 64  # Word's own limit is 63
 
@@ -15,6 +19,9 @@ class Run(NamedTuple):
     size: float = 0  # in points; 0 if unknown
     is_italic: bool = False
     url: str = ""  # set on the run that spells out a link's target, after its label
+    is_struck: bool = False
+    is_hidden: bool = False
+    font: str = ""
 
 
 @dataclass(frozen=True)
@@ -24,11 +31,19 @@ class Paragraph:
     list_depth: int = 0  # 0 outside lists
     is_numbered: bool = False  # numbered automatically, so the number is not in the text
     is_aside: bool = False  # True for a note, a page header or a contents line, which cannot be a heading
-    style: str = ""  # the name of its Word style, in lower case
+    style: str = ""  # the name of its style, in lower case
+    number: int = 1  # its place in a numbered list
+    image: str = ""  # for an IMAGE, its path in the archive
 
     @property
     def text(self) -> str:
         return " ".join("".join(run.text for run in self.runs).split())
+
+    @property
+    def lines(self) -> str:
+        """The text with its line breaks."""
+        lines = "".join(run.text for run in self.runs).splitlines()
+        return "\n".join(" ".join(line.split()) for line in lines if line.strip())
 
     @property
     def is_bold(self) -> bool:
@@ -52,6 +67,21 @@ class Document:
     blocks: list[Block]
     margins: list[str] = field(default_factory=list)  # page headers and footers, comments
     unread_pages: list[int] = field(default_factory=list)  # pages of a PDF that have no text
+    left_out: list[str] = field(default_factory=list)  # struck or hidden passages
+
+
+def keep_valid(runs: Iterable[Run], left_out: list[str]) -> list[Run]:
+    """Return the runs that are neither struck nor hidden, and add the other passages to `left_out`."""
+    kept: list[Run] = []
+    for is_void, group in groupby((run for run in runs if run.text), lambda run: run.is_struck or run.is_hidden):
+        decoded = [run._replace(text=symbols.decode(run.text, run.font)) for run in group]
+        text = "".join(run.text for run in decoded)
+        if not is_void:
+            kept += decoded
+            continue
+        left_out += [text.strip()] if text.strip() else []
+        kept += [Run(" ")] if text != text.strip() else []
+    return kept
 
 
 def build_table(rows: Sequence[Sequence[Sequence[Block]]]) -> Iterator[Block]:
@@ -72,4 +102,4 @@ def list_texts(blocks: Iterable[Block]) -> Iterator[str]:
         if isinstance(block, Table):
             yield from (cell for row in block.rows for cell in row if cell)
         else:
-            yield block.text
+            yield block.lines

@@ -1,6 +1,8 @@
 """Read a docx or odt file. Call it under `isolation`."""
 
+import io
 import zipfile
+from contextlib import suppress
 from typing import BinaryIO
 
 from boucle.foundation.core.errors import TranslatableError
@@ -33,3 +35,13 @@ def parse_archive(file: BinaryIO, *, is_flat: bool = False) -> Document | None:
     except ARCHIVE_ERRORS as error:
         raise TranslatableError(DAMAGED) from error
     return None
+
+
+def read_members(data: bytes, names: list[str]) -> dict[str, bytes]:
+    """Return the archive's files of these names, as many as are readable within its limit of size."""
+    members = {}
+    with zipfile.ZipFile(io.BytesIO(data)) as opened, suppress(TranslatableError, *ARCHIVE_ERRORS):
+        archive = Archive(opened)
+        for name in names:
+            members[name] = archive.read(name)
+    return members
