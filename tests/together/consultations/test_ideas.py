@@ -114,3 +114,18 @@ def test_an_author_takes_a_project_off_the_ballot_only_before_the_vote(budget, c
     client.post(f"{path}{verb}/")
     actions.drop_project_if_unpublished(idea.contribution.transitions.latest("pk").pk)
     assert budget.items.exists() == is_open
+
+
+def test_a_decision_against_the_vote_needs_its_own_reason_and_a_confirmed_total(budget):
+    staff, page = signed_in(budget.facilitator), url("decision", budget)
+    for title in ("Bancs", "Verger"):
+        publish(budget, title, cost=60_000)
+    vote = consultations.open_round(budget, list(budget.items.all()))
+    for _ in range(5):
+        consultations.answered(vote, 1, 0)
+    consultations.close(budget)
+    data = staff.get(page).context["form"].initial | {"text": "Les deux.", "kept_2": "yes"}
+    refused = staff.post(page, data)
+    assert set(refused.context["form"].errors) == {"reason_2", "overspends"} and "Je confirme 120" in refused.text
+    assert staff.post(page, data | {"reason_2": "Une subvention.", "overspends": "on"}).status_code == 302
+    assert "s’écarte de ce décompte" in read(url("results", budget))

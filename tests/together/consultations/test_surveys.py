@@ -157,3 +157,9 @@ def test_only_the_territorys_coordinators_reach_a_survey(staff, client):
     assert client.get(url("survey_public")).status_code == 404
     staff.post(url("interview_delete", key))
     assert not InterviewAnswer.objects.exists()
+
+
+def test_an_interview_that_is_not_coded_yet_is_not_counted_as_silent(staff):
+    record()
+    Passage.objects.filter(answer__interview=record("Plateau")).delete()
+    assert queries.compare_sites(Survey.objects.get(), is_public=False).groups == [("Centre", 1)]

@@ -238,3 +238,8 @@ def test_no_history_of_two_identities_loses_an_objection_in_a_merge() -> None:
         merged = [decision.Answer("a", one.choice, one.version) for one in decision.merge_identities(answers)]
         before, after = (decision.judge(each, electorate, version=3) for each in (answers, merged))
         assert after.is_objected == before.is_objected, answers
+
+
+def test_an_added_consent_step_takes_the_project_sheets() -> None:
+    made, user = workshops.workshop("innovation")
+    assert editing.add_step(workshop=made, user=user, kind="consent").source.way == "project"

@@ -10,6 +10,7 @@ from boucle.together.workshops.models import Card, Table
 from boucle.together.workshops.steps.actions import running
 from tests.conftest import open_page
 from tests.factories import accounts, workshops
+from tests.together.workshops.test_decisions import Room
 
 pytestmark = pytest.mark.django_db(transaction=True)
 PHONE = {"width": 375, "height": 740}
@@ -175,3 +176,17 @@ def test_the_liege_process_compares_four_models_at_one_of_three_tables(
         expect(wall.locator("header")).to_contain_text("1 personne a répondu")
         running.set_vote_closed(step=plane, user=user, is_closed=True)
         expect(wall.locator(".ranking")).to_contain_text("92 à l’horizontale, 50 à la verticale")
+
+
+def test_an_objection_counts_without_pressing_its_own_button(browser: Browser, live_server: LiveServer) -> None:
+    room = Room(people=0)
+    with open_page(browser, live_server, viewport=PHONE) as phone:
+        join(phone, room.made.code, "Héron")
+        first, second = (phone.locator(f"#card-{card.pk}") for card in room.cards[:2])
+        second.get_by_role("radio").last.check()
+        expect(second.get_by_role("textbox")).to_be_focused()
+        second.get_by_role("textbox").fill("Trop cher")
+        first.get_by_role("radio").first.check()
+        for form in (first, second):
+            expect(form.get_by_role("status")).to_have_text(phone.locator("#workshop").get_attribute("data-sent"))
+    assert sorted(room.step.marks.values_list("value", "reason")) == [(-1, "Trop cher"), (1, "")]

@@ -7,6 +7,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.formatting import format_euros
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.enums import VOTES, BallotType, ItemType
 from boucle.together.consultations.models import Answer, Consultation, Item, Round
@@ -133,7 +134,7 @@ def _check_dots(amounts: Sequence[int], points: int | None, per_item: int | None
 def _check_basket(answers: Sequence[Answer], budget: int) -> None:
     cost = sum(answer.item.cost or 0 for answer in answers if answer.value)
     if cost > budget:
-        raise NotAllowedError(_("Your basket is %(over)s over budget.") % {"over": cost - budget})
+        raise NotAllowedError(_("Your basket is %(over)s over budget.") % {"over": format_euros(cost - budget)})
 
 
 def _check_ranks(ranks: Sequence[int], max_ranks: int | None) -> None:

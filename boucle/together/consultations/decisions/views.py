@@ -17,6 +17,7 @@ from boucle.before.plans.notes.views import proposal
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateField, textarea
+from boucle.foundation.core.formatting import format_euros
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.budget import presentation, results
@@ -44,9 +45,9 @@ class DecisionForm(forms.Form):
         required=False,
     )
 
-    def __init__(self, *args: Any, items: Iterable[Item], **options: Any) -> None:
+    def __init__(self, *args: Any, items: Iterable[Item], budget: int | None = None, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.items = list(items)
+        self.items, self.budget = list(items), budget
         self.fields["text"].error_messages["required"] = _("Enter the decision.")
         for item in self.items:
             outcome_field = forms.ChoiceField(label=item.text, choices=OUTCOME_CHOICES, widget=forms.RadioSelect)
@@ -74,7 +75,21 @@ class DecisionForm(forms.Form):
                 self.add_error(
                     f"reason_{item.number}", _("Enter a reason, both for what is selected and for what is not.")
                 )
+            elif self.keeps_opposite_reason(item):
+                self.add_error(f"reason_{item.number}", _("This differs from the vote: give your own reason."))
+        cost = sum(item.cost or 0 for item in self.items if data.get(f"kept_{item.number}") == "yes")
+        if self.budget is not None and cost > self.budget:
+            amounts = {"cost": format_euros(cost), "budget": format_euros(self.budget)}
+            label = _("I confirm %(cost)s of projects, for a budget of %(budget)s") % amounts
+            self.fields["overspends"] = forms.BooleanField(label=label)
+            if not self.data.get("overspends"):
+                self.add_error("overspends", _("The selected projects exceed the budget."))
         return data
+
+    def keeps_opposite_reason(self, item: Item) -> bool:
+        """Return whether the outcome was changed, but not the reason that the count gave for it."""
+        prefilled = self.initial.get(f"reason_{item.number}")
+        return f"kept_{item.number}" in self.changed_data and self.reason(item) == prefilled
 
     def reason(self, item: Item) -> str:
         item_reason = str(self.cleaned_data.get(f"reason_{item.number}") or "").strip()
@@ -106,6 +121,7 @@ def decision_page(request: MemberRequest, reference: str) -> HttpResponseBase:
         form_actions.get_post_data(request),
         items=queries.list_decidable_items(consultation),
         initial=_build_initial(consultation),
+        budget=results.compute_budget(consultation).budget if budget_queries.needs_cost(consultation) else None,
     )
     return layout.form_page(
         request,

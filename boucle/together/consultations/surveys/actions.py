@@ -146,7 +146,7 @@ def delete_passage(*, passage: Passage, user: User) -> None:
 def save_synthesis(*, survey: Survey, user: User, synthesis: str, is_public: bool) -> None:
     locked = _lock_draft(survey, user)
     if is_public and (not synthesis or not queries.compare_sites(locked, is_public=True).themes):
-        message = _("Publishing takes a synthesis, coded passages and at least %(count)d interviews with consent.")
+        message = _("Publishing takes a synthesis, and at least %(count)d coded interviews with consent.")
         raise NotAllowedError(message % {"count": MIN_CELL_SIZE})
     locked.synthesis, locked.published_at = synthesis, clock.now() if is_public else None
     locked.save()

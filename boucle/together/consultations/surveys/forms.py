@@ -71,7 +71,10 @@ class GridForm(SurveyForm):
 class InterviewForm(forms.Form):
     held_on = DateField(label=_("Date of the interview"), initial=clock.today)
     name = LineField(
-        label=_("Person interviewed"), help_text=_("Never published or exported."), max_length=80, required=False
+        label=_("Person interviewed"),
+        help_text=_("This field stays private. Answers are exported as typed."),
+        max_length=80,
+        required=False,
     )
     role = LineField(label=_("Occupation or organisation"), max_length=120, required=False)
     has_consent = forms.BooleanField(

@@ -55,8 +55,12 @@ def split_answer(answer: InterviewAnswer) -> list[tuple[str, bool]]:
 
 
 def compare_sites(survey: Survey, *, is_public: bool) -> Comparison:
-    """Count the interviews with consent that raise each theme. In public, small sites get no column."""
-    consenting = Count("interviews", filter=Q(interviews__consent_at__isnull=False))
+    """Count the interviews that raise each theme, among those that have consent and are coded.
+
+    In public, small sites get no column.
+    """
+    is_counted = Q(interviews__consent_at__isnull=False, interviews__answers__passages__isnull=False)
+    consenting = Count("interviews", filter=is_counted, distinct=True)
     sites = list(survey.sites.annotate(size=consenting).filter(size__gt=0).order_by("id"))
     total = sum(site.size for site in sites)
     if is_public:

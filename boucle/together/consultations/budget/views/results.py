@@ -9,8 +9,9 @@ from django.views.decorators.http import require_safe
 
 from boucle.foundation.core import csv_writer
 from boucle.together.consultations.budget import presentation, queries, results
+from boucle.together.consultations.decisions.queries import list_outcomes
 from boucle.together.consultations.engine import allocation
-from boucle.together.consultations.enums import BallotType, Method
+from boucle.together.consultations.enums import BallotType, Method, Stage
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.queries import lookups, public
 from boucle.together.consultations.results import access
@@ -35,6 +36,9 @@ def _build_context(consultation: Consultation) -> dict[str, Any]:
         "cast": presentation.format_ballot_count(budget_results),
         "is_few": budget_results.voters < consultation.minimum_cell,
     }
+    if consultation.stage == Stage.DECIDED:
+        winners = {line.item.pk for line in budget_results.lines if line.is_winner}
+        context["is_overruled"] = winners != {each.item_id for each in list_outcomes(consultation) if each.is_kept}
     return context if context["is_few"] else context | _build_count_context(consultation, budget_results)
 
 

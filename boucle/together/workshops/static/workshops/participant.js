@@ -67,10 +67,12 @@
     reloadWhenIdle();
   });
 
-  // A slider is saved as soon as it is released, so that no position is forgotten.
+  // A position or an answer is sent as soon as it is given, so that none is forgotten.
   document.addEventListener("change", ({ target }) => {
-    if (target.type === "range") target.form.requestSubmit();
-    else if (target.type === "radio") target.form.querySelector(".said")?.replaceChildren();
+    const { answer, reason } = target.form?.elements ?? {};
+    if (target.type === "radio") target.form.querySelector(".said")?.replaceChildren();
+    if (answer && reason) reason.required = answer.value === "-1";
+    if (target.type === "range" || (answer?.value && reason)) target.form.requestSubmit();
   });
 
   // Each tap sends the whole ballot, so that a repeated request counts once.

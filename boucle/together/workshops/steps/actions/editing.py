@@ -62,6 +62,8 @@ def add_step(*, workshop: Workshop, user: User, kind: str, table: Table | None =
         steps = steps.exclude(way=StepType.GRID)  # compare the models, not another grid's comments
     if kind in ("plane", "models") and locked.steps.filter(way=StepType.MODELS).exists():
         steps = steps.filter(way=StepType.MODELS)
+    if step_type == StepType.CONSENT and (sheets := steps.filter(way=StepType.PROJECT).last()):
+        steps = steps.exclude(way=StepType.CARDS, position__gt=sheets.position)  # the projects, not the closing debrief
     source = steps.last() or (table.breakout if table else None)
     return _create_step(locked, table, FormatStep(kind), [source] if source and STEP_KINDS[kind].has_inputs else [])
 
