@@ -59,6 +59,7 @@ INSTALLED_APPS = [
     "boucle.foundation.running",
     "boucle.commons.search",
     "boucle.commons.moderation",
+    "boucle.commons.imports",
     "boucle.commons.opendata",
     "boucle.before.plans",
     "boucle.before.dominos",

@@ -14,7 +14,6 @@ from boucle.before.plans.activation.views import chronologies
 from boucle.during.watch.enums import Origin
 from boucle.during.watch.models import Message
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import Nature
 from tests.factories import accounts, plans
 from tests.factories import plan_active as plan_active_factories
@@ -107,25 +106,23 @@ def test_a_chronology_becomes_injects_once(client: Client) -> None:
     assert "L’eau monte" in warning and "Le pont cède" not in warning
     page = send("Date;Fait\n15/07/2021 08:00;Alerte\n15/07/2021 09:00;Repli\nplus tard;Décrue\n01/01/2020;Ancien\n")
     assert scenario.injects.get(title="Repli").minutes == 60
-    assert "date valide\u00a0: 4." in page and "période jouée\u00a0: 5." in page
-    assert "Il faut deux colonnes" in send("Nom;Rue\nA;B\n")
+    assert "4 · Cette ligne n’a pas de date valide" in page and "5 · Cette ligne est hors de la période jouée" in page
+    assert "Choisissez la colonne" in send("Nom;Rue\nA;B\n")
     assert "Aucune ligne n’a de date valide" in send("Date;Fait\nun jour;Il pleut\n")
 
 
 @pytest.mark.shared
 @pytest.mark.skipif(not CHRONOLOGIES.exists(), reason="the public chronologies are not here")
 def test_the_flood_of_the_vesdre_is_played_in_two_hours() -> None:
-    with (CHRONOLOGIES / "vesdre-2021.csv").open("rb") as file:
-        events = chronologies.parse_events(file, file.name, [])
-    start, end = engine.find_busiest_window(events)
-    assert (start.date(), end.date()) == (date(2021, 7, 13), date(2021, 7, 15))
-    timed = engine.rescale_times(events, start, end, 120)
-    assert len(timed) > 25 and [timed[0][0], timed[-1][0]] == [0, 120]
     scenario = plan_active_factories.scenario()
-    user = plans.manager(scenario.plan)
-    assert injects.create_injects(scenario=scenario, user=user, timed_events=timed) == len(timed)
-    with pytest.raises(NotAllowedError):
-        injects.create_injects(scenario=scenario, user=user, timed_events=[])
+    importer = chronologies.ChronologyImporter(scenario, plans.manager(scenario.plan))
+    with (CHRONOLOGIES / "vesdre-2021.csv").open("rb") as file:
+        sheet = importer.read(file)
+    importer.review(sheet, importer.guess_mapping(sheet), {"minutes": 120})
+    days = [importer.dates[line].date() for line in importer.by_line]
+    assert (min(days), max(days)) == (date(2021, 7, 13), date(2021, 7, 15))
+    assert len(importer.commit()) == len(days) > 25
+    assert {0, 120} <= set(scenario.injects.values_list("minutes", flat=True))
 
 
 @pytest.mark.parametrize("route", ["watch:board", "watch:tasks"])

@@ -147,30 +147,32 @@ def _play_activation_injects(activation: Activation) -> int:
 
 
 @transaction.atomic
-def create_injects(*, scenario: Scenario, user: User, timed_events: list[tuple[int, engine.Event]]) -> int:
-    """Add one inject to the scenario for each (minute, event) pair in `timed_events`, and return how many were created.
-
-    An event is skipped if an inject with the same minute and title exists.
-    """
+def create_injects(*, scenario: Scenario, user: User, injects: list[Inject]) -> list[int]:
+    """Save the injects and return their ids. One is skipped if an inject with the same minute and title exists."""
     plans_rules.check_manage(scenario.plan, user)
+    activations.lock_scenario(scenario)
+    existing = set(queries.list_injects(scenario).values_list("minutes", "title"))
+    new = [each for each in injects if (each.minutes, each.title) not in existing]
+    return [each.pk for each in Inject.objects.bulk_create(new)]
+
+
+@transaction.atomic
+def remove_injects(*, scenario: Scenario, user: User, ids: list[int]) -> None:
+    for inject in scenario.injects.filter(pk__in=ids):
+        remove_inject(inject=inject, user=user)
+
+
+def build_injects(scenario: Scenario, timed_events: list[tuple[int, engine.Event]]) -> dict[int, Inject]:
+    """Return an unsaved inject for each (minute, event) pair, by the event's line."""
     if not timed_events:
         raise NotAllowedError(_("No events in this period: select another."))
     if len(timed_events) > MAX_INJECTS:
         raise NotAllowedError(_("More than %(limit)d events: select a shorter period.") % {"limit": MAX_INJECTS})
-    activations.lock_scenario(scenario)
-    existing = set(queries.list_injects(scenario).values_list("minutes", "title"))
-    new = [each for each in build_injects(scenario, timed_events) if (each.minutes, each.title) not in existing]
-    Inject.objects.bulk_create(new)
-    return len(new)
-
-
-def build_injects(scenario: Scenario, timed_events: list[tuple[int, engine.Event]]) -> list[Inject]:
-    """Return an unsaved inject for each (minute, event) pair."""
-    injects = []
+    injects = {}
     for minute, event in timed_events:
         title, rest = _split_title(event.title)
         text = "\n\n".join(filter(None, (rest, event.text)))
-        injects.append(Inject(scenario=scenario, minutes=minute, title=title, text=text[:MAX_TEXT_LENGTH]))
+        injects[event.line] = Inject(scenario=scenario, minutes=minute, title=title, text=text[:MAX_TEXT_LENGTH])
     return injects
 
 

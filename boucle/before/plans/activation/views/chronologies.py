@@ -1,41 +1,34 @@
 """Import the chronology of a past crisis as injects, the fictional events of an exercise."""
 
 import re
-from collections.abc import Sequence
-from typing import Any, BinaryIO
+from dataclasses import dataclass
+from typing import Any
 
 from django import forms
-from django.contrib import messages
 from django.http import HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.before.plans.activation import engine, queries
-from boucle.before.plans.activation.actions.injects import build_injects, create_injects
+from boucle.before.plans.activation.actions import injects
 from boucle.before.plans.activation.forms import MAX_EXERCISE_MINUTES
 from boucle.before.plans.activation.views import activations
-from boucle.before.plans.models import Scenario
-from boucle.foundation import files
+from boucle.before.plans.models import Inject, Scenario
+from boucle.commons.imports.columns import DAY, EVENT, HOUR, LINK, PLACE, TEXT, Column
+from boucle.commons.imports.importer import Importer
+from boucle.commons.imports.report import Display, Row
+from boucle.commons.imports.views import import_page
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import DateTimeField
 from boucle.foundation.files import forms as files_forms
 from boucle.foundation.files.cells import dates
-from boucle.foundation.files.engine.headers import normalize_header
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.lifecycle.views import form_actions
 
-MAX_LISTED_LINES = 30
+MAX_LISTED_TITLES = 30
 TIME_IN_DATE = re.compile(r"(?<=[ T])\d{1,2} ?[h:] ?(?:\d\d)?")
-HEADER_ALIASES = {
-    "day": ("date", "jour", "day"),
-    "hour": ("heure", "hour", "time", "moment", "horaire"),
-    "what": ("fait", "evenement", "quoi", "description", "event", "fact", "what", "texte", "message"),
-    "where": ("lieu", "ou", "commune", "where", "place"),
-    "source": ("source", "selon", "origine", "lien", "url"),
-}
 DEFAULT_MINUTES = 120
 MAX_UPLOAD_BYTES = 5_000_000
 
@@ -66,102 +59,87 @@ def upload_chronology(request: MemberRequest, slug: str, number: int) -> HttpRes
     """Import a file of events as injects, compressed to the exercise's length."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     scenario, user = activations.get_scenario_or_404(plan, number), request.user
-    url = reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects"
-
-    def save(data: dict[str, Any]) -> None:
-        notes: list[str] = []
-        count = _import_chronology(scenario, user, data, notes)
-        message = ngettext("%(number)d inject was added.", "%(number)d injects were added.", count)
-        messages.success(request, message % {"number": count})
-        if notes:
-            messages.warning(request, " ".join(notes))
-
-    return form_actions.form_page(
+    lede = _("Events from a timeline are replayed at speed, with their sources, even where they conflict.")
+    return import_page(
         request,
-        ChronologyForm,
-        title=_("Replay a past crisis"),
-        lede=_("Events from a timeline are replayed at speed, with their sources, even where they conflict."),
-        submit_label=_("Add the injects"),
-        cancel_url=url,
-        save=save,
-        next_url=url,
+        ChronologyImporter(scenario, user),
+        form=ChronologyForm,
+        undo=lambda ids: injects.remove_injects(scenario=scenario, user=user, ids=ids),
+        back_url=reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects",
+        context={"title": _("Replay a past crisis"), "lede": lede},
     )
 
 
-def _import_chronology(scenario: Scenario, user: User, cleaned: dict[str, Any], notes: list[str]) -> int:
-    events = parse_events(cleaned["file"], cleaned["file"].name, notes)
-    if not any(event.at for event in events):
-        raise NotAllowedError(_("No row has a valid date: use the format 14/07/2021."))
-    start, end = engine.find_busiest_window(events)
-    if cleaned["begins_at"]:
-        start = cleaned["begins_at"].replace(tzinfo=None)
-        end = max(event.at for event in events if event.at)
-    if cleaned["ends_at"]:
-        end = cleaned["ends_at"].replace(tzinfo=None)
-    undated = [event.line for event in events if event.at is None]
-    outside = [event.line for event in events if event.at and not start <= event.at <= end]
-    notes += _format_lines(_("Lines not imported, because they have no valid date: %(lines)s."), undated)
-    notes += _format_lines(_("Lines not imported, because they are outside the period played: %(lines)s."), outside)
-    timed_events = engine.rescale_times(events, start, end, cleaned["minutes"])
-    notes += _warn_about_earlier_injects(scenario, timed_events)
-    return create_injects(scenario=scenario, user=user, timed_events=timed_events)
+@dataclass
+class ChronologyImporter(Importer[Inject]):
+    scenario: Scenario
+    user: User
+    has_headings = True
+    max_rows = 50_000
+    columns = (
+        Column("day", gettext_lazy("Date"), DAY, required=True),
+        Column("hour", gettext_lazy("Time"), f"{HOUR}|moment|horaire"),
+        Column("what", gettext_lazy("Event"), f"{EVENT}|event|fact|description|{TEXT}", required=True),
+        Column("where", gettext_lazy("Location"), f"{PLACE}|ou|where"),
+        Column("source", gettext_lazy("Source"), f"source|selon|origine|{LINK}"),
+    )
+
+    def prepare(self, rows: list[Row[Inject]]) -> None:
+        events = _build_events([row for row in rows if text.clean_line(row["what"])])
+        self.dates = {event.line: event.at for event in events if event.at}
+        if not self.dates:
+            raise NotAllowedError(_("No row has a valid date: use the format 14/07/2021."))
+        start, end = engine.find_busiest_window(events)
+        if begins_at := self.options.get("begins_at"):
+            start, end = begins_at.replace(tzinfo=None), max(self.dates.values())
+        if ends_at := self.options.get("ends_at"):
+            end = ends_at.replace(tzinfo=None)
+        self.by_line = injects.build_injects(
+            self.scenario, engine.rescale_times(events, start, end, self.options["minutes"])
+        )
+        in_file = set(map(self.get_key, self.by_line.values()))
+        earlier = [each for each in queries.list_injects(self.scenario) if self.get_key(each) not in in_file]
+        if titles := [_("“%(words)s”") % {"words": each.title} for each in earlier[:MAX_LISTED_TITLES]]:
+            note = _(
+                "Earlier injects that differ from this file are kept. Edit or remove those it corrects: %(lines)s."
+            )
+            self.report.notes.append(note % {"lines": ", ".join(titles) + "…" * (len(earlier) > len(titles))})
+
+    def parse(self, row: Row[Inject]) -> Inject:
+        if not text.clean_line(row["what"]):
+            raise NotAllowedError(_("This row has no event."))
+        if row.line not in self.dates:
+            raise NotAllowedError(_("This row has no valid date."))
+        if row.line not in self.by_line:
+            raise NotAllowedError(_("This row is outside the period played."))
+        return self.by_line[row.line]
+
+    def describe(self, record: Inject) -> Display:
+        return Display(record.title, [f"+{record.minutes} min", *record.text.splitlines()])
+
+    def get_key(self, record: Inject) -> tuple[int, str, str]:
+        return record.minutes, record.title, record.text
+
+    def find_known(self, keys: list[Any]) -> set[Any]:
+        stored = set(queries.list_injects(self.scenario).values_list("minutes", "title"))
+        return {key for key in keys if key[:2] in stored}
+
+    def save(self, rows: list[Row[Inject]]) -> list[int]:
+        new = [row.record for row in sorted(rows, key=lambda row: self.dates[row.line])]
+        return injects.create_injects(scenario=self.scenario, user=self.user, injects=new)
+
+    def summarize(self, count: int) -> str:
+        return ngettext("%(number)d inject was added.", "%(number)d injects were added.", count) % {"number": count}
 
 
-def _warn_about_earlier_injects(scenario: Scenario, timed_events: list[tuple[int, engine.Event]]) -> list[str]:
-    """Return a warning that lists the scenario's existing injects (fictional events) missing from the file.
-
-    The import keeps those injects, although the user may have meant to replace them.
-    """
-    in_file = {(each.minutes, each.title, each.text) for each in build_injects(scenario, timed_events)}
-    titles = [
-        _("“%(words)s”") % {"words": each.title}
-        for each in queries.list_injects(scenario)
-        if (each.minutes, each.title, each.text) not in in_file
-    ]
-    message = _("Earlier injects that differ from this file are kept. Edit or remove those it corrects: %(lines)s.")
-    return _format_lines(message, titles)
-
-
-def _format_lines(message: str, lines: Sequence[int | str]) -> list[str]:
-    listed = [*map(str, lines[:MAX_LISTED_LINES]), *["…"] * (len(lines) > MAX_LISTED_LINES)]
-    return [message % {"lines": ", ".join(listed)}] if lines else []
-
-
-def parse_events(file: BinaryIO, name: str, notes: list[str]) -> list[engine.Event]:
-    """Return the file's events. Append to `notes` the parser's warnings and the lines that were not imported."""
-    names = {alias: field for field, aliases in HEADER_ALIASES.items() for alias in aliases}
-    try:
-        table = files.read_table(file, name=name, known=list(names))
-        rows = list(table.rows)
-    except files.UnreadableFileError as error:
-        raise NotAllowedError(_(error.message) % error.values) from error
-    fields = {
-        names[normalize_header(column)]: column
-        for column in reversed(table.columns)
-        if normalize_header(column) in names
-    }
-    if not {"day", "what"} <= set(fields):
-        raise NotAllowedError(_("Two columns are needed: “date” and “event”. Rename them and import the file again."))
-    order = dates.detect_date_order(row.cells.get(fields["day"], "") for row in rows)
-    lines, unread = [], []
+def _build_events(rows: list[Row[Inject]]) -> list[engine.Event]:
+    order = dates.detect_date_order(row["day"] for row in rows)
+    lines = []
     for row in rows:
-        cells = {field: text.clean_line(row.cells.get(column, "")) for field, column in fields.items()}
-        if row.problem or not cells["what"]:
-            unread.append(row.line)
-            continue
-        day = dates.parse_date(cells["day"], order).value if cells["day"] else None
-        hour = text.fold(cells.get("hour") or "".join(TIME_IN_DATE.findall(cells["day"])[:1]))
-        lines.append((row.line, day, hour, cells["what"], _format_origin(cells)))
-    notes += [_(note.message) % note.values for note in table.notes]
-    notes += _format_lines(_("Lines not imported, because they are malformed or have no event: %(lines)s."), unread)
+        day, hour, what, where, source = (text.clean_line(row[each.name]) for each in ChronologyImporter.columns)
+        # The place, time and source are shown below the event, because sources may disagree.
+        origin = ", ".join(filter(None, (where, f"{day} {hour}".strip())))
+        origin += "\n\n" + _("According to: %(source)s") % {"source": source} if source else ""
+        hour = text.fold(hour or "".join(TIME_IN_DATE.findall(day)[:1]))
+        lines.append((row.line, dates.parse_date(day, order).value if day else None, hour, what, origin))
     return engine.build_events(lines)
-
-
-def _format_origin(cells: dict[str, str]) -> str:
-    """Format a row's place, time and source, which are shown below the event because sources may disagree."""
-    when = " ".join(filter(None, (cells["day"], cells.get("hour", ""))))
-    description = ", ".join(filter(None, (cells.get("where", ""), when)))
-    source = cells.get("source", "")
-    return "\n\n".join(
-        filter(None, (description, _("According to: %(source)s") % {"source": source} if source else ""))
-    )

@@ -1,0 +1,109 @@
+"""The base class of a list's importer. `docs/reference/components.md` has an example."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Container, Hashable, Mapping, Sequence
+from typing import Any, BinaryIO, ClassVar, Generic
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.commons.imports import sheets
+from boucle.commons.imports.columns import Column, match_headers
+from boucle.commons.imports.report import Display, Outcome, Record, Report, Row
+from boucle.foundation import files
+from boucle.foundation.core.errors import NotAllowedError
+
+
+class Importer(ABC, Generic[Record]):
+    """One import of one file. A subclass declares `columns`, turns a row into a record, and saves."""
+
+    columns: ClassVar[Sequence[Column]]
+    max_rows: ClassVar[int] = 5000
+    has_headings: ClassVar[bool] = False  # whether a row of one cell may be a section's title
+    # Whether hidden and struck rows are imported by default: a filter left on must not bury a call for help.
+    keeps_withdrawn: ClassVar[bool] = False
+
+    options: Mapping[str, Any]  # the upload form's cleaned data
+    mapping: Mapping[str, str]  # header → column name
+    report: Report[Record]
+
+    @abstractmethod
+    def parse(self, row: Row[Record]) -> Record:
+        """Return the row's record without writing anything. Raise NotAllowedError to leave the row out."""
+
+    @abstractmethod
+    def describe(self, record: Record) -> Display: ...
+
+    @abstractmethod
+    def get_key(self, record: Record) -> Hashable:
+        """Return what identifies a record, so that a repeated row or a file sent again adds nothing."""
+
+    @abstractmethod
+    def find_known(self, keys: list[Any]) -> Container[Any]:
+        """Return those of the keys that are already stored."""
+
+    @abstractmethod
+    def save(self, rows: list[Row[Record]]) -> Sequence[int]:
+        """Save the new rows, and return the ids that an undo would remove."""
+
+    def prepare(self, rows: list[Row[Record]]) -> None:
+        """Look at all the rows before each is parsed. Raise NotAllowedError to refuse the file."""
+
+    def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]:
+        return match_headers(self.columns, sheet.table.columns, sheet.rows)
+
+    def summarize(self, count: int) -> str:
+        return ngettext("%(count)s row imported.", "%(count)s rows imported.", count) % {"count": count}
+
+    def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
+        known = {header for column in self.columns for header in column.headers.split("|")}
+        return sheets.read_sheet(
+            file, name=name, sheet=worksheet, known=known, max_rows=self.max_rows, has_headings=self.has_headings
+        )
+
+    def review(self, sheet: sheets.Sheet, mapping: Mapping[str, str], options: Mapping[str, Any]) -> Report[Record]:
+        """Decide what would become of each row. Nothing is saved before `commit`."""
+        for column in self.columns:
+            if column.required and column.name not in mapping.values():
+                raise NotAllowedError(_("Choose the column that holds “%(name)s”.") % {"name": column.label})
+        self.options, self.mapping = options, mapping
+        self.report = report = Report([self._build_row(row) for row in sheet.rows], list(sheet.notes))
+        if unused := [header for header, name in mapping.items() if not name]:
+            report.notes.append(_("Columns not imported: %(names)s.") % {"names": ", ".join(unused)})
+        if rows := report.select(Outcome.NEW):
+            self.prepare(rows)
+        for row in report.select(Outcome.NEW):
+            try:
+                row.record = self.parse(row)
+                row.display = self.describe(row.record)
+            except NotAllowedError as error:
+                row.leave_out(str(error))
+        self._mark_known(report.select(Outcome.NEW))
+        return report
+
+    def commit(self) -> Sequence[int]:
+        return self.save(self.report.select(Outcome.NEW))
+
+    def _build_row(self, source: files.Row) -> Row[Record]:
+        row: Row[Record] = Row(source.line, {}, Display(" · ".join(source.cells.values())))
+        for header, name in self.mapping.items():
+            if name and (cell := source.cells.get(header)) and row.values.setdefault(name, cell) != cell:
+                row.doubts.append(_("“%(cell)s” (%(column)s) is not imported.") % {"cell": cell[:80], "column": header})
+        if source.is_withdrawn:
+            row.doubts.append(_("This row is hidden or struck through in the workbook."))
+            if not self.options.get("keeps_withdrawn", self.keeps_withdrawn):
+                row.outcome = Outcome.LEFT_OUT
+        if problem := sheets.describe_problem(source):
+            row.leave_out(problem)
+        return row
+
+    def _mark_known(self, rows: list[Row[Record]]) -> None:
+        keys = [self.get_key(row.record) for row in rows]
+        known = self.find_known(keys)
+        first: dict[Hashable, Row[Record]] = {}
+        for row, key in zip(rows, keys, strict=True):
+            if key in known:
+                row.outcome = Outcome.KNOWN
+            elif first.setdefault(key, row) is not row:
+                row.outcome = Outcome.KNOWN
+                row.doubts.append(_("This row repeats row %(line)d.") % {"line": first[key].line})

@@ -1,0 +1,107 @@
+"""The steps that every importer shares, as a person goes through them."""
+
+import io
+
+import pytest
+import xlsxwriter
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+
+from boucle.commons.imports import sheets
+from tests.factories import plan_active, plans
+from tests.roles import read_main
+
+pytestmark = pytest.mark.django_db
+EVENTS = b"Date;Fait\n14/07/2021 08:00;Alerte\n14/07/2021 09:00;Repli\n"
+
+
+@pytest.fixture
+def scenario(client):
+    scenario = plan_active.scenario()
+    client.force_login(plans.manager(scenario.plan))
+    return scenario
+
+
+def submit(page, **changes):
+    fields = dict(read_main(page).node.find(".//form").form_values())
+    return page.client.post(page.request["PATH_INFO"], fields | changes)
+
+
+def upload(client, scenario, content):
+    page = client.get(reverse("plans:chronology", args=[scenario.plan.slug, scenario.pk]))
+    return submit(page, file=SimpleUploadedFile("crue", content))
+
+
+def list_titles(scenario):
+    return sorted(scenario.injects.values_list("title", flat=True))
+
+
+def build_workbook():
+    file = io.BytesIO()
+    with xlsxwriter.Workbook(file) as book:
+        first, other = book.add_worksheet("Été"), book.add_worksheet("Hiver")
+        first.write_row(0, 0, ["Date", "Fait"])
+        for line, event in enumerate(("Alerte", "Rumeur", "Repli"), start=1):
+            first.write_row(line, 0, ["14/07/2021", event], book.add_format({"font_strikeout": event == "Rumeur"}))
+        other.write_row(0, 0, ["Fait", "Date"])
+        other.write_row(1, 0, ["Verglas", "14/01/2021"])
+    return file.getvalue()
+
+
+def test_the_preview_saves_nothing_and_accounts_for_every_row_doubts_first(client, scenario):
+    page = upload(client, scenario, EVENTS + b"un jour;Pluie\n14/07/2021 09:00;Repli\n")
+    undated, repeated, *plain = read_main(page).names("listitem")
+    assert "pas de date valide" in undated and "répète la ligne 3" in repeated and len(plain) == 2
+    assert list_titles(scenario) == []
+    submit(page)
+    assert submit(page).context["report"].counts == {"new": 0, "known": 3, "left_out": 1}
+    assert list_titles(scenario) == ["Alerte", "Repli"]
+
+
+def test_competing_columns_are_asked_about_even_without_a_preview(client, scenario):
+    file = SimpleUploadedFile("a.csv", b"Date;Fait;Description\n14/07/2021;oui;Le pont ferme\n")
+    page = client.post(
+        reverse("plans:chronology", args=[scenario.plan.slug, scenario.pk]), {"file": file, "minutes": 60}
+    )
+    assert "Fait, Description ?" in read_main(page).text and list_titles(scenario) == []
+    submit(page, column_1="", column_2="what")
+    assert list_titles(scenario) == ["Le pont ferme"]
+
+
+@pytest.mark.parametrize("wrong", [{"minutes": "1"}, {"column_1": ""}, {"column_1": "unknown"}, {"sheet": "Absente"}])
+def test_a_wrong_choice_does_not_lose_the_file(client, scenario, wrong):
+    page = submit(upload(client, scenario, build_workbook()), **wrong)
+    assert page.status_code == 422 and list_titles(scenario) == []
+    submit(page, minutes=60, column_1="what")
+    assert list_titles(scenario) == ["Alerte", "Repli"]
+
+
+def test_a_struck_row_is_named_and_imported_only_on_request(client, scenario):
+    page = upload(client, scenario, build_workbook())
+    assert "Écartée" in read_main(page).get("listitem", "Rumeur").text
+    submit(page, keeps_withdrawn="on")
+    assert "Rumeur" in list_titles(scenario)
+
+
+def test_another_worksheet_is_previewed_with_its_own_columns(client, scenario):
+    page = submit(upload(client, scenario, build_workbook()), sheet="Hiver")
+    assert list_titles(scenario) == []
+    submit(page)
+    assert list_titles(scenario) == ["Verglas"]
+
+
+def test_undo_removes_only_what_that_import_added(client, scenario):
+    submit(upload(client, scenario, EVENTS))
+    report = submit(upload(client, scenario, EVENTS + b"14/07/2021 08:30;Crue\n"))
+    submit(report, undo="cut short")
+    assert list_titles(scenario) == ["Alerte", "Crue", "Repli"]
+    submit(report)
+    assert list_titles(scenario) == ["Alerte", "Repli"]
+
+
+def test_a_file_too_large_to_carry_is_asked_for_again(client, scenario, monkeypatch):
+    monkeypatch.setattr(sheets, "MAX_CARRIED_BYTES", 10)
+    page = upload(client, scenario, EVENTS)
+    assert "choisissez-le de nouveau" in page.text
+    submit(page, file=SimpleUploadedFile("crue", EVENTS))
+    assert list_titles(scenario) == ["Alerte", "Repli"]
