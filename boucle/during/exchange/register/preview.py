@@ -3,18 +3,15 @@
 The list is private, so it is not stored. Instead, the preview form posts the file again.
 """
 
-import base64
-import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 from django import forms
-from django.core.files.uploadedfile import SimpleUploadedFile
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.utils.datastructures import MultiValueDict
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
+from boucle.commons.imports import sheets
 from boucle.during.exchange.register import actions, columns, parser
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.forms import ColumnMappingForm
@@ -31,16 +28,6 @@ TARGETS: Mapping[str, Any] = {
     "third_party": columns.ROLE_LABELS["third_party"],
     "ignored": columns.ROLE_LABELS["ignored"],
 }
-
-
-def get_uploads(request: HttpRequest) -> Any:
-    """Return `request.FILES`, or an equivalent holding the file that the preview form sent back in base64."""
-    try:
-        content = base64.b64decode(request.POST.get("file_content", ""))
-    except ValueError:
-        content = b""
-    name = "list" + "".join(re.findall(r"\.\w{1,8}$", request.POST.get("file_name", "")))
-    return MultiValueDict({"list": [SimpleUploadedFile(name, content)]}) if content else request.FILES
 
 
 def get_chosen_roles(request: HttpRequest, targets: Mapping[str, Any] = TARGETS) -> dict[str, str]:
@@ -62,7 +49,6 @@ def render_preview(
     for name, column in form.columns.items():
         if column not in chosen:
             form.fields[name].widget = forms.Select(choices=[("", parsed.columns[column]), *targets.items()])
-    file.seek(0)
     people = parsed.people[:MAX_PEOPLE_SHOWN]
     context = {
         "place": territory,
@@ -70,8 +56,7 @@ def render_preview(
         "people": people,
         "known": known,
         "columns": form.list_columns(files_queries.collect_samples([each.cells for each in people], parsed.columns)),
-        "file_content": base64.b64encode(file.read()).decode(),
         "kept": {name: request.POST[name] for name in ("do", "have_agreed") if name in request.POST}
-        | {"file_name": file.name},
+        | sheets.carry_upload(file),
     }
     return render(request, "exchange/register/preview.html", context)

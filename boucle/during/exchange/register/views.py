@@ -10,6 +10,7 @@ from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 
+from boucle.commons.imports.sheets import get_uploads
 from boucle.during.exchange.board.access import get_board_territory
 from boucle.during.exchange.enums import Access
 from boucle.during.exchange.models import Campaign, RegisterAccess, RegisteredPerson
@@ -33,7 +34,7 @@ def register_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List the register of vulnerable people, and import a file into it."""
     territory, form = (
         get_board_territory(request, slug),
-        ImportForm(form_actions.get_post_data(request), preview.get_uploads(request) or None),
+        ImportForm(form_actions.get_post_data(request), get_uploads(request, "list") or None),
     )
     pages: list[HttpResponse] = []
     if form_actions.run_form_action(

@@ -146,7 +146,9 @@ def test_the_preview_saves_nothing_and_its_chosen_columns_are_used(crew, client)
     path = "/t/bron/alerts/subscribers/"
     page = client.post(path, {"do": "import", "have_agreed": "on", "list": file, "preview": "1"})
     assert len(page.context["people"]) == 2 and not AlertSubscriber.objects.exists()
-    hidden = {**page.context["kept"], "file_content": page.context["file_content"]}
+    hidden = {
+        **page.context["kept"],
+    }
     client.post(path, {**hidden, "header": list(page.context["parsed"].columns), "column_2": "consent"})
     assert AlertSubscriber.objects.get().name == "Anne"
 

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods
 
+from boucle.commons.imports.sheets import get_uploads
 from boucle.during.exchange.register import parser, preview
 from boucle.during.watch.alerts import display
 from boucle.during.watch.alerts import queries as alerts_queries
@@ -82,7 +83,7 @@ def _enrol(request: HttpRequest, form: EnrolForm, user: User) -> None:
 
 def _run_import(request: HttpRequest, territory: Territory, user: User) -> dict[str, Any]:
     form = (
-        ImportForm(request.POST, preview.get_uploads(request)) if request.POST.get("do") == "import" else ImportForm()
+        ImportForm(request.POST, get_uploads(request, "list")) if request.POST.get("do") == "import" else ImportForm()
     )
     context: dict[str, Any] = {"import_form": form}
 
