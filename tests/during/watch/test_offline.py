@@ -3,6 +3,7 @@
 import io
 import uuid
 from io import BytesIO
+from types import SimpleNamespace
 
 import pytest
 from django.test import Client
@@ -11,7 +12,6 @@ from django.urls import reverse
 from boucle.during.watch.log import exports
 from boucle.during.watch.log.actions import annotations, entries
 from boucle.during.watch.log.offline import importer
-from boucle.during.watch.log.offline.importer import import_entries
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.offline import queries
@@ -34,9 +34,26 @@ def crew() -> Crew:
     return watch.crew()
 
 
-def import_file(crew: Crew, text: str = KEPT) -> list[importer.RowResult]:
+def import_entries(*, room, file, name, user, role, notes=None):
+    log = importer.LogImporter(room, user, role)
+    sheet = log.read(file, name)
+    report = log.review(sheet, log.guess_mapping(sheet), {})
+    log.commit()
+    if notes is not None:
+        notes += report.notes
+    return [
+        SimpleNamespace(number=None, is_duplicate=False, error=row.doubts[0])
+        if row.outcome == "left_out"
+        else SimpleNamespace(
+            number=room.entries.get(uid=row.record.uid).number, is_duplicate=row.outcome == "known", error=""
+        )
+        for row in report.rows
+    ]
+
+
+def import_file(crew: Crew, text: str = KEPT) -> list[SimpleNamespace]:
     file = io.BytesIO(text.encode())
-    return importer.import_entries(room=crew.room, file=file, name="lignes.csv", user=crew.mayor, role="mayor")
+    return import_entries(room=crew.room, file=file, name="lignes.csv", user=crew.mayor, role="mayor")
 
 
 def test_offline_entries_are_imported_once_with_their_time_and_author(crew: Crew) -> None:

@@ -81,6 +81,11 @@ def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, rol
     return entry
 
 
+def check_draft(room: Room, draft: EntryDraft) -> None:
+    """Raise NotAllowedError if `create_entry` would refuse the draft's content."""
+    _validate_entry(_build_entry(room, draft))
+
+
 def _build_entry(room: Room, draft: EntryDraft) -> LogEntry:
     now = clock.now()
     return LogEntry(

@@ -2,95 +2,136 @@
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from itertools import islice
-from typing import Any, BinaryIO
+from typing import Any
 from uuid import UUID, uuid5
 
 from django.utils import timezone
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, ngettext
 
+from boucle.commons.imports.columns import DAY, EVENT, HOUR, TEXT, Column
+from boucle.commons.imports.importer import Importer
+from boucle.commons.imports.report import Display, Outcome, Row
+from boucle.commons.imports.sheets import Sheet
 from boucle.during.watch.enums import Channel, Direction, EntryKind, Priority
 from boucle.during.watch.log.actions import annotations, entries
 from boucle.during.watch.log.actions.submission import follow_as_emergency, submit_entry
 from boucle.during.watch.log.forms import EntryForm
 from boucle.during.watch.models import LogEntry, Room
-from boucle.foundation import files
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, errors, text
+from boucle.foundation.core import clock, formatting, text
 from boucle.foundation.files.cells import dates, datetimes
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
-MAX_ROWS = 2000
-# The accepted column names of each field, normalised. The first is the name that exports use.
-COLUMN_ALIASES = {
-    "day": ("date", "jour", "day"),
-    "happened_at": ("heure", "when", "time", "hour", "date heure", "date et heure", "quand"),
-    "kind": ("nature", "kind", "type"),
-    "direction": ("sens", "direction"),
-    "channel": ("canal", "channel", "moyen"),
-    "sender": ("de", "from", "sender", "emetteur", "expediteur"),
-    "recipient": ("a", "to", "recipient", "destinataire"),
-    "text": ("quoi", "what", "text", "texte", "message", "evenement", "fait"),
-    "priority": ("priorite", "priority"),
-    "reason": ("raison", "reason", "pourquoi", "why"),
-    "rests_on": ("fonde sur", "rests on"),
-    "due_at": ("echeance", "due", "due at"),
-    "asked_roles": ("a pointer par", "to tick by"),
-    "settles": ("regle la ligne", "settles"),
-    "signal": ("signal",),
-    "role": ("role", "fonction"),
-    "uid": ("identifiant", "uid", "id"),
-    "number": ("numero", "number"),
-    "author": ("auteur", "author"),
-    "struck": ("barre car", "struck out because"),
-    "corrected_by": ("corrige par", "corrected by"),
-}
+COLUMNS = (
+    Column("day", gettext_lazy("Date"), DAY),
+    Column("happened_at", gettext_lazy("Time"), f"{HOUR}|when|date heure|date et heure|quand"),
+    Column("kind", gettext_lazy("Type"), "nature|kind|type"),
+    Column("direction", gettext_lazy("Direction"), "sens|direction"),
+    Column("channel", gettext_lazy("Channel"), "canal|channel|moyen"),
+    Column("sender", gettext_lazy("Sender"), "de|from|sender|emetteur|expediteur"),
+    Column("recipient", gettext_lazy("Recipient"), "a|to|recipient|destinataire"),
+    Column("text", gettext_lazy("Event"), f"{EVENT}|{TEXT}", required=True),
+    Column("priority", gettext_lazy("Priority"), "priorite|priority"),
+    Column("reason", gettext_lazy("Reason"), "raison|reason|pourquoi|why"),
+    Column("rests_on", gettext_lazy("Based on"), "fonde sur|rests on"),
+    Column("due_at", gettext_lazy("Deadline"), "echeance|due|due at"),
+    Column("asked_roles", gettext_lazy("To tick by"), "a pointer par|to tick by"),
+    Column("settles", gettext_lazy("Settles entry"), "regle la ligne|settles"),
+    Column("signal", gettext_lazy("Signal"), "signal"),
+    Column("role", gettext_lazy("Role"), "role|fonction"),
+    Column("uid", gettext_lazy("Identifier"), "identifiant|uid|id"),
+    Column("number", gettext_lazy("Number"), "numero|number"),
+    Column("author", gettext_lazy("Author"), "auteur|author"),
+    Column("struck", gettext_lazy("Struck out because"), "barre car|struck out because"),
+    Column("corrected_by", gettext_lazy("Corrected by"), "corrige par|corrected by"),
+)
 # These fields are left out of a row's hash, so that rows imported by an earlier release are still recognised.
 UNHASHED_FIELDS = ("uid", "number", "author", "struck", "corrected_by")
 CHOICES: dict[str, Any] = {"kind": EntryKind, "direction": Direction, "channel": Channel, "priority": Priority}
 
 
-@dataclass(frozen=True)
-class RowResult:
-    row_number: int  # in the file
-    text: str
-    number: int | None = None  # of the log entry
-    is_duplicate: bool = False
-    error: str = ""
+@dataclass
+class LogImporter(Importer[entries.EntryDraft]):
+    room: Room
+    user: User
+    role: str
+    columns = COLUMNS
+    max_rows = 2000
+    keeps_withdrawn = True
 
+    def guess_mapping(self, sheet: Sheet) -> dict[str, str]:
+        """Map every recognised header: a row's hash covers the first filled cell of each field."""
+        names = {header: each.name for each in COLUMNS for header in each.find_headers(sheet.table.columns)}
+        return {header: names.get(header, "") for header in sheet.table.columns}
 
-def import_entries(
-    *, room: Room, file: BinaryIO, name: str, user: User, role: str, notes: list[str] | None = None
-) -> list[RowResult]:
-    """Import a file's rows into the log, skipping those already there. Parsing notes are appended to `notes`.
+    def prepare(self, rows: list[Row[entries.EntryDraft]]) -> None:
+        self.order = dates.detect_date_order(row["day"] or row["happened_at"] for row in rows)
+        self.is_numbered = all(row["number"].isdecimal() for row in rows)
 
-    Raises NotAllowedError for an unusable file.
-    """
-    notes = [] if notes is None else notes
-    rows = _read_file(file, name, notes)
-    is_numbered = all(data.get("number", "").isdecimal() for _row_number, data in rows)
-    if is_numbered:
-        rows.sort(key=lambda row: int(row[1]["number"][:18]))  # the export lists the newest first
-    uids = [_compute_uid(room, data) for _row_number, data in rows]
-    stored = set(LogEntry.objects.filter(uid__in=uids, room=room).values_list("uid", flat=True))
-    known = stored.copy()
-    order = dates.detect_date_order(data.get("day") or data.get("happened_at", "") for _row_number, data in rows)
-    results = []
-    numbers: dict[str | None, int | None] = {}  # the file's numbers → this log's
-    for (row_number, data), uid in zip(rows, uids, strict=True):
-        links = {"settles": numbers.get(data.get("settles")), "signal": None} if is_numbered else {}
-        fields = {**data, **_parse_datetimes(data, order), **links, "uid": uid}
-        results.append(_import_row(room, row_number, fields, user, role, is_duplicate=uid in known))
-        known |= {uid} if results[-1].number else set()
-        if is_numbered:
-            numbers[data["number"]] = results[-1].number
-    for (_row_number, data), result in zip(rows, results, strict=True):
-        if data.get("struck") and result.number and not room.situation.is_closed:
-            correction = room.entries.filter(number=numbers.get(data.get("corrected_by")) or 0).first()
-            entry = room.entries.get(number=result.number)
-            annotations.restore_strike(entry=entry, user=user, reason=data["struck"], correction=correction)
-    notes += _warn_about_corrections(room, set(uids) - stored, set(uids))
-    return results
+    def parse(self, row: Row[entries.EntryDraft]) -> entries.EntryDraft:
+        is_bare_time = datetimes.TRAILING_TIME.fullmatch(text.fold(row["happened_at"]))
+        if "day" in self.mapping.values() and is_bare_time and not row["day"]:  # it would otherwise be dated today
+            raise NotAllowedError(_("This row has a time but no date."))
+        draft = self._build_draft(row, settles=None)  # the entry that it settles may be in this file
+        entries.check_draft(self.room, draft)
+        return draft
+
+    def describe(self, record: entries.EntryDraft) -> Display:
+        when = formatting.format_numeric_datetime(record.happened_at) if record.happened_at else ""
+        return Display(record.text, [when, str(EntryKind(record.kind).label), record.sender])
+
+    def get_key(self, record: entries.EntryDraft) -> UUID:
+        return record.uid
+
+    def find_known(self, keys: list[Any]) -> set[UUID]:
+        return set(self.room.entries.filter(uid__in=keys).values_list("uid", flat=True))
+
+    def save(self, rows: list[Row[entries.EntryDraft]]) -> list[int]:
+        """Go through the known rows too, since a new row may settle or correct one. The log cannot be undone."""
+        listed = self.report.select(Outcome.NEW, Outcome.KNOWN)
+        if listed and self.is_numbered:
+            listed.sort(key=lambda row: int(row["number"][:18]))  # the export lists the newest first
+        saved: list[tuple[Row[entries.EntryDraft], LogEntry]] = []
+        by_number: dict[str, LogEntry] = {}  # the file's numbers
+        for row in listed:
+            settled = by_number.get(row["settles"])
+            try:
+                entry = self._save_row(row, (settled and settled.number) if self.is_numbered else row["settles"])
+            except NotAllowedError as error:
+                row.leave_out(str(error))
+                continue
+            saved.append((row, entry))
+            if self.is_numbered:
+                by_number[row["number"]] = entry
+        for row, entry in saved:
+            if row["struck"] and not self.room.situation.is_closed:
+                correction = by_number.get(row["corrected_by"])
+                annotations.restore_strike(entry=entry, user=self.user, reason=row["struck"], correction=correction)
+        new, in_file = ({row.record.uid for row in each} for each in (rows, listed))
+        self.report.notes += _warn_about_corrections(self.room, new, in_file)
+        return []
+
+    def summarize(self, count: int) -> str:
+        return ngettext("%(count)d entry imported", "%(count)d entries imported", count) % {"count": count}
+
+    def _build_draft(self, row: Row[entries.EntryDraft], settles: object) -> entries.EntryDraft:
+        data = {name: _parse_cell(name, cell) for name, cell in row.values.items()}
+        data |= {**_parse_datetimes(data, self.order), "uid": _compute_uid(self.room, data), "settles": settles}
+        form = EntryForm(data | {"signal": None} if self.is_numbered else data, room=self.room)
+        if not form.is_valid():
+            raise NotAllowedError(form.format_errors())
+        return form.build_draft()
+
+    def _save_row(self, row: Row[entries.EntryDraft], settles: object) -> LogEntry:
+        draft = self._build_draft(row, settles) if settles else row.record
+        # The importing user becomes the entry's author, so the original author's name is appended to the role.
+        role = text.clean_line(", ".join(filter(None, (row["role"], row["author"]))))[:60]
+        save = entries.create_entry if row["struck"] else submit_entry  # a struck entry raises no alarm
+        entry = save(room=self.room, draft=draft, user=self.user, role=role or self.role)
+        if not row["struck"] and entry.is_danger_asked:  # its author is not here to be asked
+            follow_as_emergency(entry=entry, user=None)
+        return entry
 
 
 def _warn_about_corrections(room: Room, new_uids: set[UUID], file_uids: set[UUID]) -> Iterator[str]:
@@ -105,46 +146,6 @@ def _warn_about_corrections(room: Room, new_uids: set[UUID], file_uids: set[UUID
     for entry in logged:
         if entry.uid in new_uids and (old := by_text.get(entry.text) or by_time.get(entry.happened_at)):
             yield message % {"new": entry.number, "old": old.number}
-
-
-def _read_file(file: BinaryIO, name: str, notes: list[str]) -> list[tuple[int, dict[str, Any]]]:
-    """Return (row number, values by field) for each row. Raise NotAllowedError for an unusable file."""
-    try:
-        rows = list(islice(_parse_rows(file, name, notes), MAX_ROWS + 1))
-    except errors.TranslatableError as error:
-        raise NotAllowedError(_(error.message) % error.values) from error
-    if len(rows) > MAX_ROWS:
-        raise NotAllowedError(_("This file has more than %(limit)d rows: split it.") % {"limit": MAX_ROWS})
-    if not any(data.get("text") for _row_number, data in rows):
-        raise NotAllowedError(_("This file contains no log entries: it needs a “what” column describing the events."))
-    return rows
-
-
-def _parse_rows(file: BinaryIO, name: str, notes: list[str]) -> Iterator[tuple[int, dict[str, Any]]]:
-    fields = {name: field for field, names in COLUMN_ALIASES.items() for name in names}
-    table = files.read_table(file, name=name, known=list(fields), has_headings=False)
-    columns = {column: fields.get(files.normalize_header(column), "") for column in table.columns}
-    for row in table.rows:
-        data: dict[str, Any] = {}
-        for column, field in columns.items():
-            if field and row.cells.get(column):
-                data.setdefault(field, _parse_cell(field, row.cells[column]))
-        if error := _find_row_error(row, data, has_date_column="day" in columns.values()):
-            data["error"] = error
-        if data:
-            yield row.line, data
-    notes += [_(note.message) % note.values for note in table.notes]
-    if unused := [column for column, field in columns.items() if not field]:
-        notes.append(_("Columns not imported: %(names)s.") % {"names": ", ".join(unused)})
-
-
-def _find_row_error(row: files.Row, data: Mapping[str, Any], *, has_date_column: bool) -> str:
-    if row.problem in ("quote", "cells", "table", "json"):
-        return _("This row does not fit the columns: check its separators and quotation marks.")
-    is_bare_time = datetimes.TRAILING_TIME.fullmatch(text.fold(data.get("happened_at", "")))
-    if has_date_column and is_bare_time and "day" not in data:  # it would otherwise be dated today
-        return _("This row has a time but no date.")
-    return ""
 
 
 def _parse_datetimes(data: Mapping[str, Any], order: str) -> dict[str, Any]:
@@ -179,24 +180,3 @@ def _compute_uid(room: Room, data: Mapping[str, Any]) -> UUID:
     except ValueError:
         text = repr(sorted((name, value) for name, value in data.items() if name not in UNHASHED_FIELDS))
         return uuid5(UUID(int=room.pk), text)
-
-
-def _import_row(
-    room: Room, row_number: int, data: dict[str, Any], user: User, role: str, *, is_duplicate: bool
-) -> RowResult:
-    excerpt = str(data.get("text", ""))[:160]
-    if "error" in data:
-        return RowResult(row_number, excerpt, error=data["error"])
-    # The importing user becomes the entry's author, so the original author's name is appended to the role.
-    author_role = text.clean_line(", ".join(filter(None, (data.pop("role", ""), data.get("author")))))[:60]
-    form = EntryForm(data, room=room)
-    if not form.is_valid():
-        return RowResult(row_number, excerpt, error=form.format_errors())
-    try:
-        save = entries.create_entry if data.get("struck") else submit_entry  # a struck entry raises no alarm
-        entry = save(room=room, draft=form.build_draft(), user=user, role=author_role or role)
-        if not data.get("struck") and entry.is_danger_asked:  # its author is not here to be asked
-            follow_as_emergency(entry=entry, user=None)
-    except NotAllowedError as error:
-        return RowResult(row_number, excerpt, error=str(error))
-    return RowResult(row_number, excerpt, entry.number, is_duplicate)
