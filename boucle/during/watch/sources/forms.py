@@ -9,6 +9,7 @@ from django.utils.translation import pgettext_lazy
 from boucle.during.watch.enums import SourceType
 from boucle.foundation.core.fields import FlagField, IdField, LineField
 from boucle.foundation.core.forms import ButtonForm
+from boucle.foundation.files.forms import SpreadsheetField
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -41,7 +42,9 @@ class SourceForm(forms.Form):
 
 
 class MessageImportForm(forms.Form):
-    file = forms.FileField(
+    file = SpreadsheetField(
+        max_bytes=10 * 1024 * 1024,
+        widget=forms.FileInput,
         label=_("File"),
         help_text=_(
             "CSV, a spreadsheet or JSON Lines, with a column for the messages. Importing a file twice creates no "

@@ -1,5 +1,6 @@
 """Views for watched sources: list, preview, add, change, and import a message file."""
 
+from functools import partial
 from typing import Any
 
 from django.contrib import messages
@@ -10,8 +11,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST
 
-from boucle.during.watch import actions
-from boucle.during.watch import queries as watch_queries
+from boucle.commons.imports.views import import_page
 from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import Source
 from boucle.during.watch.sources import coverage, discovery, error_messages, footprints, presets, queries
@@ -28,13 +28,10 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
-
-MAX_UPLOAD_BYTES = 10 * 1024 * 1024
 
 
 def get_territory_and_user(request: HttpRequest, slug: str) -> tuple[Territory, User]:
@@ -160,27 +157,13 @@ def update_source(request: HttpRequest, number: int) -> HttpResponseBase:
 def import_messages(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Import messages from a file, and report what was imported and skipped."""
     territory, user = get_territory_and_user(request, slug)
-    return form_actions.form_page(
+    lede = _("Import messages collected by another tool or service into the room. They need verifying like any others.")
+    return import_page(
         request,
-        MessageImportForm,
-        form_options={"territory": territory},
-        save=lambda data: _import_upload(data, user),
-        next_url=lambda result: render(request, "watch/sources/import_result.html", {"place": territory, **result}),
+        file_import.MessageImporter(user),
+        form=partial(MessageImportForm, territory),
+        map_territory=territory,
+        back_url=reverse("watch:sources", args=[slug]),
         template="watch/sources/file.html",
-        place=territory,
+        context={"place": territory, "title": _("Messages from a file"), "lede": lede},
     )
-
-
-def _import_upload(data: dict[str, Any], user: User) -> dict[str, Any]:
-    file, situation = data["file"], data["situation"]
-    if file.size > MAX_UPLOAD_BYTES:
-        raise NotAllowedError(
-            _("The file weighs more than %(limit)s MB: cut it in several.") % {"limit": MAX_UPLOAD_BYTES // 1024**2}
-        )
-    parsed = file_import.parse_file(file, file.name)
-    room = actions.get_or_create_room(situation)
-    seat = watch_queries.find_seat(room, user)
-    count = file_import.import_messages(
-        room=room, user=user, role=seat.role if seat else "", name=file.name, drafts=parsed.drafts
-    )
-    return {"room": room, "parsed": parsed, "count": count, "known": len(parsed.drafts) - count}

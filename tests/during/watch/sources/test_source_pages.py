@@ -153,9 +153,14 @@ def test_messages_of_a_file_are_imported_once(crew: Crew) -> None:
     assert "1 nouveau message" in page and "Cette ligne ne contient pas de message." in page
     message = Message.objects.get()
     assert (message.text, message.said_at.isoformat()) == ("Rue inondée", "2021-07-13T12:05:00+00:00")
-    assert "1 y était déjà." in upload_file(crew, written.encode())
+    assert "Déjà présente" in upload_file(crew, written.encode())
     assert Message.objects.count() == 1
     assert [entry.role for entry in LogEntry.objects.all()] == ["phone"]
+
+
+def test_messages_with_a_point_are_mapped_and_half_a_point_is_a_doubt(crew: Crew) -> None:
+    page = upload_file(crew, b"message;lat;lon\nRue sous l eau;45.73;4.91\nArbre au sol;45.74;\n")
+    assert page.count('class="pin"') == 1 and "incomplètes ou incorrectes" in page and Message.objects.count() == 2
 
 
 def test_json_lines_are_parsed_and_a_broken_one_is_reported(crew: Crew) -> None:
