@@ -34,7 +34,7 @@ def read_sheet(file: BinaryIO, *, known: Container[str], max_rows: int, **option
     if len(rows) > max_rows:
         raise NotAllowedError(_("This list has more than %(most)s rows: split it.") % {"most": max_rows})
     if not rows:
-        raise NotAllowedError(_("The file has no row under its header."))
+        raise NotAllowedError(_("The list contains only the header row."))
     return Sheet(table, rows, [_(note.message) % note.values for note in table.notes])
 
 

@@ -16,6 +16,7 @@ from boucle.commons.imports.forms import ChoicesForm, UploadForm
 from boucle.commons.imports.importer import Importer
 from boucle.commons.imports.report import Outcome, Report
 from boucle.commons.maps.queries import static_map
+from boucle.foundation import files
 from boucle.foundation.core import form_pages
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.files import queries as files_queries
@@ -61,6 +62,30 @@ def import_page(
     response = render(request, template, page, status=form_pages.STATUS_INVALID if bound.errors else 200)
     if bound.is_bound:
         add_never_cache_headers(response)
+    return response
+
+
+def ask_worksheet(request: HttpRequest, file: Any) -> HttpResponse | None:
+    """For an import with its own preview, ask which worksheet to read. The answer is the same post, with `sheet`."""
+    if not file or "sheet" in request.POST or file.size > sheets.MAX_CARRIED_BYTES:
+        return None
+    try:
+        table = files.read_table(file, max_rows=0)
+    except files.UnreadableFileError:
+        return None  # the import reports it
+    finally:
+        file.seek(0)
+    if len(table.worksheets) < 2:
+        return None
+    form, names = forms.Form(), [(name, name) for name in table.worksheets]
+    form.fields["sheet"] = forms.ChoiceField(
+        label=_("Worksheet"), choices=names, initial=table.worksheet, widget=forms.RadioSelect
+    )
+    context = {"form": form, "title": file.name, "submit_label": _("See the preview"), "cancel_url": request.path}
+    response = render(
+        request, "imports/worksheet.html", {**context, "carried": {**request.POST.dict(), **sheets.carry_upload(file)}}
+    )
+    add_never_cache_headers(response)
     return response
 
 

@@ -269,6 +269,16 @@ def test_a_workbook_is_imported_and_the_default_kind_can_be_chosen(db: None) -> 
     ]
 
 
+def test_a_workbook_with_several_worksheets_asks_which_to_read(client: Client, db: None) -> None:
+    section = plan_entries.section(Content.MEANS)
+    client.force_login(plans.manager(section.plan))
+    address = reverse("plans:entries_import", args=[section.contribution.reference])
+    book = write_xlsx({name: [["Matériel", "Quantité"], [name, 1]] for name in ("Pompe", "Tente")})
+    asked = client.post(address, {"file": SimpleUploadedFile("moyens.xlsx", book)})
+    preview = client.post(address, {**asked.context["carried"], "sheet": "Tente"})
+    assert [row.title for row in preview.context["report"].rows] == ["Tente"]
+
+
 def test_an_invalid_workbook_is_rejected_on_the_page(db: None) -> None:
     section = plan_entries.section(Content.MEANS)
     client = Client()

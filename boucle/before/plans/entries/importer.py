@@ -13,6 +13,7 @@ from boucle.before.plans.entries.import_report import ImportReport
 from boucle.before.plans.entries.row_importer import RowImporter
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.models import Person, Section
+from boucle.commons.imports import sheets
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.files import queries as files_queries
@@ -100,17 +101,9 @@ def _link_deputies(section: Section, principals: Mapping[int, str]) -> list[str]
 
 def parse_file(file: BinaryIO, content: str) -> tuple[list[files.Row], list[str], list[str]]:
     """Return the file's (rows, column names, notes for the user). Raises if it is unreadable, empty or too long."""
-    try:
-        table = files.read_table(file, known=engine.list_headers(content))
-        rows = [csv_text.restore_origin(row, table.columns) for row in table.rows]
-    except files.UnreadableFileError as error:
-        raise NotAllowedError(_(error.message) % error.values) from error
-    if len(rows) > MAX_ROWS:
-        raise NotAllowedError(_("This list has more than %(most)s rows: split it.") % {"most": MAX_ROWS})
-    if not rows:
-        raise NotAllowedError(_("The list contains only the header row."))
-    columns = [each for each in table.columns if each != csv_text.ORIGIN_COLUMN]
-    return rows, columns, [_(note.message) % note.values for note in table.notes]
+    sheet = sheets.read_sheet(file, known=engine.list_headers(content), max_rows=MAX_ROWS)
+    rows = [csv_text.restore_origin(row, sheet.table.columns) for row in sheet.rows]
+    return rows, [each for each in sheet.table.columns if each != csv_text.ORIGIN_COLUMN], sheet.notes
 
 
 def _format_missing_column(type_: EntryType, mapping: Mapping[str, str]) -> str:

@@ -1,4 +1,4 @@
-"""The steps shared by every file import: upload, map the columns, preview, confirm."""
+"""The steps of the imports that have their own preview: upload, map the columns, preview, confirm."""
 
 from abc import ABC, abstractmethod
 from dataclasses import dataclass
@@ -7,6 +7,7 @@ from typing import Any, ClassVar, Generic, TypeVar
 from django import forms
 from django.http import HttpRequest, HttpResponse, QueryDict
 
+from boucle.commons.imports import sheets
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 
@@ -28,7 +29,9 @@ class ImportWizard(ABC, Generic[Upload]):
 
     def handle_upload(self) -> HttpResponse:
         """Show the upload form, or accept its file."""
-        form = self.build_upload_form(form_actions.get_post_data(self.request), self.request.FILES or None)
+        form = self.build_upload_form(
+            form_actions.get_post_data(self.request), sheets.get_uploads(self.request) or None
+        )
         if form.is_valid():
             try:
                 return self.accept_upload(form)

@@ -12,7 +12,7 @@ from boucle.foundation.files.engine.table import Note, Row, Table, convert_isola
 ORIGIN_COLUMN, WITHDRAWN = "workbook_row", "withdrawn"
 
 
-def read_as_csv(file: BinaryIO, notes: list[Note] | None = None, *, with_origin: bool = False) -> str:
+def read_as_csv(file: BinaryIO, notes: list[Note] | None = None, *, sheet: str = "", with_origin: bool = False) -> str:
     """Return a text file's decoded content, or a workbook's table as CSV. Raise UnreadableFileError.
 
     The workbook's parser notes, such as cell comments, are appended to `notes`.
@@ -25,14 +25,14 @@ def read_as_csv(file: BinaryIO, notes: list[Note] | None = None, *, with_origin:
     if not file.read(8).startswith((ZIP_MAGIC, OLE_MAGIC)):
         return encodings.decode(file)
     with convert_isolation_errors():
-        text, found = isolation.FILES.run(_convert, file, with_origin)
+        text, found = isolation.FILES.run(_convert, file, sheet, with_origin)
     if notes is not None:
         notes += found
     return text
 
 
-def _convert(file: BinaryIO, with_origin: bool) -> tuple[str, list[Note]]:
-    table = parse_table(file)
+def _convert(file: BinaryIO, sheet: str, with_origin: bool) -> tuple[str, list[Note]]:
+    table = parse_table(file, sheet=sheet)
     rows = _iter_with_origin(table) if with_origin else _iter_aligned(table)
     return csv_writer.format_rows(rows, escape=False), table.notes
 

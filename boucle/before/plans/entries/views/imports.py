@@ -18,6 +18,7 @@ from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.entries.views import detail
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Section
+from boucle.commons.imports.views import ask_worksheet
 from boucle.commons.opendata.views.wizard import MAX_ROWS_SHOWN, ImportWizard
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
@@ -77,12 +78,14 @@ class UploadForm(forms.Form):
             self.add_error("file", _("Choose a file, or paste a list."))
         return data
 
-    def read_text(self, notes: list[files.Note]) -> str:
+    def read_text(self, notes: list[files.Note], sheet: str) -> str:
         file = self.cleaned_data["file"]
         if not file:
             return str(self.cleaned_data["pasted"])
         try:
-            return csv_text.read_as_csv(file.file, notes, with_origin=not isinstance(self, NationalUploadForm))
+            return csv_text.read_as_csv(
+                file.file, notes, sheet=sheet, with_origin=not isinstance(self, NationalUploadForm)
+            )
         except files.UnreadableFileError as error:
             raise NotAllowedError(_(error.message) % error.values) from error
 
@@ -129,7 +132,9 @@ class EntryImport(ImportWizard[str]):
         return (NationalUploadForm if self.is_national else UploadForm)(data, uploads)
 
     def accept_upload(self, form: UploadForm) -> HttpResponse:
-        return self.handle_review(form.read_text(self.workbook_notes), QueryDict())
+        if question := ask_worksheet(self.request, form.cleaned_data["file"]):
+            return question
+        return self.handle_review(form.read_text(self.workbook_notes, self.request.POST.get("sheet", "")), QueryDict())
 
     def build_mapping_form(self, upload: str, data: QueryDict | None) -> ColumnMappingForm:
         header: list[str] = []
