@@ -13,6 +13,7 @@ from boucle.together.consultations.panel import imports as panel_imports
 from tests import scenes
 from tests.factories import consultations
 from tests.foundation.files.workbooks import write_xlsx
+from tests.roles import read_main
 from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 PROJECTS = """N°;Nom du porteur;Intitulé du projet;Coût estimé (€);Description;Latitude;Longitude;Photo
@@ -63,6 +64,16 @@ def test_projects_come_with_their_image_and_place_and_stay_private_until_the_vot
     assert [pin.number for pin in public.context["map"].pins] == [1, 2] and image in public.text
     assert "Odile" not in public.text and "Abri" not in public.text
     assert Image.open(io.BytesIO(client_for().get(image).content)).width == 640
+
+
+def test_the_chosen_worksheet_is_the_one_previewed_and_saved(row):
+    client, url = client_for(row.facilitator), consultation_url(row, "projects_import")
+    book = write_xlsx({"A": [["Titre", "Coût"], ["Verger", 20], ["Banc", 9]], "B": [["Coût", "Titre"], [30, "Mare"]]})
+    page = client.post(url, {"file": SimpleUploadedFile("projets.xlsx", book)})
+    for answer in ({"sheet": "B"}, {"go": "1"}):
+        [form] = read_main(page).node.xpath(".//form[.//input[@name='sheet']]")
+        page = client.post(url, dict(form.form_values()) | answer)
+    assert list(row.items.values_list("text", "cost")) == [("Mare", 30)]
 
 
 def test_a_renamed_project_is_reported_as_kept(row):

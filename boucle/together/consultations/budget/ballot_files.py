@@ -62,12 +62,14 @@ class PaperBallot:
     number: str = ""
 
 
-def read_rows(file: BinaryIO, items: Sequence[Item], notes: list[str]) -> tuple[list[str], list[files.Row]]:
+def read_rows(
+    file: BinaryIO, items: Sequence[Item], notes: list[str], worksheet: str = ""
+) -> tuple[list[str], list[files.Row]]:
     known = [word for words in (*BALLOT_WORDS.values(), *TOTALS_WORDS.values()) for word in words]
     known += [files.normalize_header(label) for item in items for label in (item.text, f"projet {item.number}")]
     known += CHOICE_HEADERS  # or a ballot that lists titles would be taken for the header
     # A ballot with a single “X” looks like a heading.
-    return spreadsheets.read_rows(file, MAX_BALLOTS, known, notes, has_headings=False)
+    return spreadsheets.read_rows(file, MAX_BALLOTS, known, notes, worksheet, has_headings=False)
 
 
 def guess_mapping(columns: Sequence[str], items: Sequence[Item]) -> dict[str, str]:

@@ -9,8 +9,10 @@ from typing import BinaryIO
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
+from boucle.commons.imports import sheets
 from boucle.foundation import files
 from boucle.foundation.core import text
+from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.files.cells import numbers, scalars, units
 
 MAX_PROJECTS, MAX_ERRORS, MAX_BYTES, MAX_AMOUNT = 500, 20, 5_000_000, 10**12
@@ -53,26 +55,22 @@ class Project:
 
 
 def read_rows(
-    file: BinaryIO, limit: int, known: Sequence[str], notes: list[str], *, has_headings: bool = True
+    file: BinaryIO, limit: int, known: Sequence[str], notes: list[str], worksheet: str, *, has_headings: bool = True
 ) -> tuple[list[str], list[files.Row]]:
     """Return a file's columns and rows, or raise ValidationError. Parsing notes are appended to `notes`."""
     try:
-        table = files.read_table(file, known=known, has_headings=has_headings)
-        rows = [row for _index, row in zip(range(limit + 1), table.rows, strict=False)]
-    except files.UnreadableFileError as error:
-        raise ValidationError(_(error.message) % error.values) from error
-    if len(rows) > limit:
-        raise ValidationError(_("This list has more than %(most)s rows: split it.") % {"most": limit})
-    if not rows:
-        raise ValidationError(_("The file has no row under its header."))
+        sheet = sheets.read_sheet(file, known=known, max_rows=limit, sheet=worksheet, has_headings=has_headings)
+    except NotAllowedError as error:
+        raise ValidationError(str(error)) from error
+    rows = sheet.rows
     raise_errors([format_error(row.line, _(files.OTHER_TABLE_ERROR)) for row in rows if row.problem == "table"])
     raise_errors(
         [format_error(row.line, _("A quotation mark or a separator is misplaced.")) for row in rows if row.problem]
     )
     withdrawn = _("This row is hidden or struck through in the workbook.")
     raise_errors([format_error(row.line, withdrawn) for row in rows if row.is_withdrawn])
-    notes += [_(note.message) % note.values for note in table.notes]
-    return table.columns, rows
+    notes += sheet.notes
+    return sheet.table.columns, rows
 
 
 def format_error(line: int, message: str) -> str:
@@ -93,8 +91,8 @@ def match_columns(columns: Sequence[str], words: Mapping[str, Sequence[str]]) ->
     return matched
 
 
-def read_project_rows(file: BinaryIO, notes: list[str]) -> tuple[list[str], list[files.Row]]:
-    return read_rows(file, MAX_PROJECTS, [word for words in PROJECT_WORDS.values() for word in words], notes)
+def read_project_rows(file: BinaryIO, notes: list[str], worksheet: str = "") -> tuple[list[str], list[files.Row]]:
+    return read_rows(file, MAX_PROJECTS, [word for words in PROJECT_WORDS.values() for word in words], notes, worksheet)
 
 
 def guess_project_mapping(columns: Sequence[str]) -> dict[str, str]:

@@ -35,7 +35,7 @@ class PanelImport(ConsultationImport):
         return views.ImportPeopleForm(data, uploads)
 
     def read_rows(self, file: BinaryIO) -> tuple[list[str], list[files.Row]]:
-        return imports.read_rows(file, self.notes)
+        return imports.read_rows(file, self.notes, self.worksheet)
 
     def list_targets(self) -> dict[str, Any]:
         return TARGETS

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import islice
 from typing import BinaryIO
 
 from django.core.exceptions import ValidationError
@@ -11,6 +10,7 @@ from django.core.validators import validate_email
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from boucle.commons.imports import sheets
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
@@ -78,22 +78,17 @@ def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedP
     return parse_rows(rows, guess_mapping(columns, rows), notes)
 
 
-def read_rows(file: BinaryIO, notes: list[str]) -> tuple[list[str], list[files.Row]]:
+def read_rows(file: BinaryIO, notes: list[str], worksheet: str = "") -> tuple[list[str], list[files.Row]]:
     """Return a list's columns and rows. Raise ValidationError if the file is unreadable, empty or too long."""
     try:
         known = [alias for aliases in COLUMN_ALIASES.values() for alias in aliases]
-        table = files.read_table(file, known=known, lists_people=True)
-        rows = list(islice(table.rows, MAX_ROWS + 1))
-    except files.UnreadableFileError as error:
-        if error.code == "columns":
+        sheet = sheets.read_sheet(file, known=known, max_rows=MAX_ROWS, sheet=worksheet, lists_people=True)
+    except NotAllowedError as error:
+        if isinstance(error.__cause__, files.UnreadableFileError) and error.__cause__.code == "columns":
             raise ValidationError(_("The first row must name at least two columns, such as name and email.")) from error
-        raise ValidationError(_(error.message) % error.values) from error
-    if len(rows) > MAX_ROWS:
-        raise ValidationError(_("This list has more than %(most)s rows: split it.") % {"most": MAX_ROWS})
-    if not rows:
-        raise ValidationError(_("The list contains only the header row."))
-    notes += [_(note.message) % note.values for note in table.notes]
-    return table.columns, [replace(row, heading=_name_section(table, row)) for row in rows]
+        raise ValidationError(str(error)) from error
+    notes += sheet.notes
+    return sheet.table.columns, [replace(row, heading=_name_section(sheet.table, row)) for row in sheet.rows]
 
 
 def _name_section(table: files.Table, row: files.Row) -> str:

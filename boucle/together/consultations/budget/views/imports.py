@@ -85,7 +85,7 @@ class ProjectImport(ConsultationImport):
         return ProjectsForm(data, uploads)
 
     def read_rows(self, file: BinaryIO) -> tuple[list[str], list[files.Row]]:
-        return spreadsheets.read_project_rows(file, self.notes)
+        return spreadsheets.read_project_rows(file, self.notes, self.worksheet)
 
     def list_targets(self) -> dict[str, Any]:
         return TARGETS

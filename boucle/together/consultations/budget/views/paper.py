@@ -9,6 +9,7 @@ from django.http import HttpResponse, HttpResponseBase, QueryDict
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
+from boucle.commons.imports import sheets
 from boucle.foundation import files
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import formatting
@@ -128,7 +129,7 @@ class BallotImport(ConsultationImport):
 
     def build_mapping_form(self, upload: bytes, data: QueryDict | None) -> ReviewForm:
         form = cast("ReviewForm", super().build_mapping_form(upload, data))
-        if data is None and (file := self.request.FILES.get("file")):
+        if data is None and (file := sheets.get_uploads(self.request).get("file")):
             form.data = {**form.data, "name": (file.name or "")[:120]}
         if self.earlier:
             form.add_mode_field(self.earlier)
@@ -165,7 +166,7 @@ class BallotImport(ConsultationImport):
         return super().accept_upload(form)
 
     def read_rows(self, file: BinaryIO) -> tuple[list[str], list[files.Row]]:
-        return ballot_files.read_rows(file, self.items, self.notes)
+        return ballot_files.read_rows(file, self.items, self.notes, self.worksheet)
 
     def list_targets(self) -> dict[str, Any]:
         return TARGETS | {str(item.number): f"{item.number}. {item.text[:60]}" for item in self.items}

@@ -10,6 +10,7 @@ from typing import Any, BinaryIO, ClassVar
 from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.http import HttpResponse, QueryDict
 
+from boucle.commons.imports.views import ask_worksheet
 from boucle.commons.opendata.views.wizard import ImportWizard
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
@@ -35,6 +36,10 @@ class ConsultationImport(ImportWizard[bytes]):
     review_form: ClassVar[type[ColumnMappingForm]]
     upload_template = "facilitate/import"
 
+    @property
+    def worksheet(self) -> str:
+        return self.request.POST.get("sheet", "")
+
     def handle(self) -> HttpResponse:
         try:
             content = base64.b64decode(self.request.POST.get("content", ""))
@@ -44,6 +49,8 @@ class ConsultationImport(ImportWizard[bytes]):
 
     def accept_upload(self, form: Any) -> HttpResponse:
         file = form.cleaned_data["file"]
+        if question := ask_worksheet(self.request, file):
+            return question
         return self.review(file.read() if file else form.cleaned_data["text"].encode(), None)
 
     def review(self, upload: bytes, data: QueryDict | None) -> HttpResponse:
@@ -67,6 +74,7 @@ class ConsultationImport(ImportWizard[bytes]):
         return {
             **result,
             "content": base64.b64encode(upload).decode(),
+            "worksheet": self.worksheet,
             "columns": form.list_columns(files_queries.collect_samples([row.cells for row in self.rows], self.columns)),
             "options": [each for each in form if each.name not in form.columns],
             "warnings": self.notes + result.get("warnings", []),
