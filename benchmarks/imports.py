@@ -7,6 +7,7 @@ matters little.
 """
 
 import csv
+import gc
 import io
 import itertools
 import json
@@ -20,6 +21,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any, BinaryIO, NamedTuple
 
 from benchmarks import ground, raw
+from config import cli
 
 FORMATS = ("csv", "xlsx")
 PARTS = 10  # the first and last parts of the import are compared
@@ -83,6 +85,8 @@ def measure(file_format: str, number: int) -> Measurement:
     ground.setup_database(f"imports-{file_format}")
     from boucle.commons.opendata.actions import batches
 
+    gc.freeze()  # as `boucle import` and the worker do
+    gc.set_threshold(cli.GC_THRESHOLD)
     territory = _seed_territory()
     path = ground.DATA_DIR / f"imports-{file_format}" / f"list.{file_format}"
     path.write_bytes(_build_file(file_format, number))

@@ -13,7 +13,8 @@ declare(
 declare_impersonal(
     "opendata",
     FollowedFile="url sheet etag last_modified digest error",
-    ImportRun="kind file_name encoding delimiter columns mapping themes places namesakes default_theme source licence",
-    ImportRow="problem key digest",
+    ImportRun="kind file_name encoding delimiter columns mapping rivals themes places namesakes default_theme source"
+    " licence",
+    ImportRow="problem key digest doubt",
     ApiKey="name secret_hash",
 )

@@ -11,6 +11,8 @@ class Stage(models.TextChoices):
     WAITING = "waiting", _("importing")
     DONE = "done", _("done")
     STOPPED = "stopped", _("stopped")
+    UNDOING = "undoing", _("being undone")
+    UNDONE = "undone", _("import undone")
 
 
 class Outcome(models.TextChoices):
@@ -20,5 +22,6 @@ class Outcome(models.TextChoices):
     SKIPPED = "aside", _("rejected")
 
 
+RUNNING_STAGES = (Stage.DRY_RUNNING, Stage.WAITING, Stage.UNDOING)
 OPEN_LICENCE = "etalab-2.0"  # SPDX
 LICENCE_URL = "https://www.etalab.gouv.fr/licence-ouverte-open-licence/"

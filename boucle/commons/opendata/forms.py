@@ -6,6 +6,7 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from boucle.commons.opendata.actions.communes import LEADING_CODE, CommuneResolver
 from boucle.commons.opendata.actions.runs import ImportChoices
 from boucle.commons.opendata.enums import Stage
 from boucle.commons.opendata.models import ImportRun
@@ -81,7 +82,9 @@ class MappingForm(files_forms.ColumnMappingForm):
     )
     licence = forms.ChoiceField(label=gettext_lazy("Licence of the data"), choices=LICENCES)
     default_theme = forms.ChoiceField(
-        label=gettext_lazy("Theme of the rows whose category is not known"), required=False
+        label=gettext_lazy("Theme of this list"),
+        help_text=gettext_lazy("It replaces the guessed themes."),
+        required=False,
     )
     publishes = forms.BooleanField(
         label=gettext_lazy("Publish immediately: I have checked this data"),
@@ -93,7 +96,11 @@ class MappingForm(files_forms.ColumnMappingForm):
         help_text=gettext_lazy("Otherwise these rows go to the referents."),
         required=False,
     )
-
+    confirms_columns = forms.BooleanField(
+        label=gettext_lazy("Several columns give a place: I have chosen the right ones"),
+        help_text=gettext_lazy("Otherwise these rows go to the referents."),
+        required=False,
+    )
     hours = forms.TypedChoiceField(
         label=gettext_lazy("Download the file again"),
         help_text=gettext_lazy("New and changed rows are imported with these choices. Removed rows are flagged."),
@@ -106,7 +113,7 @@ class MappingForm(files_forms.ColumnMappingForm):
         coerce=int,
     )
 
-    def __init__(self, *args: Any, run: ImportRun, **options: Any) -> None:
+    def __init__(self, *args: Any, run: ImportRun, is_disputed: bool = True, **options: Any) -> None:
         mapping = {column: run.mapping.get(column, "") for column in run.columns}
         targets = {"": _("left out, never shown"), **imports.get_column_targets(run.kind)}
         super().__init__(*args, mapping=mapping, targets=targets, **options)
@@ -114,6 +121,8 @@ class MappingForm(files_forms.ColumnMappingForm):
         if run.stage != Stage.DRY_RUN_DONE or not run.rows.filter(has_personal_data=True).exists():
             # This option is offered only once the personal data has been previewed.
             del self.fields["publishes_personal_data"]
+        if not run.rivals or not is_disputed:
+            del self.fields["confirms_columns"]
         if run.followed is None:
             del self.fields["hours"]
         elif run.stage != Stage.READ:
@@ -122,20 +131,24 @@ class MappingForm(files_forms.ColumnMappingForm):
             self.fields[name].initial = getattr(run, name)
         self.categories = [category for category in run.themes if category]  # `default_theme` covers the other rows
         themes = _list_theme_choices(run.situation)
-        guessed = imports.list_guessed_themes(run)
+        self.guessed = imports.list_guessed_themes(run)
         for index, category in enumerate(self.categories):
             self.fields[f"theme_{index}"] = forms.ChoiceField(
                 label=category,
-                help_text=_("guessed, to be checked") if category in guessed else "",
+                help_text=_("guessed, to be checked") if category in self.guessed else "",
                 choices=themes,
                 required=False,
                 initial=run.themes[category],
             )
         self.places = list(run.places)
+        resolver = CommuneResolver(run.territory, {})
         for index, place_name in enumerate(self.places):
             self.fields[f"place_{index}"] = forms.CharField(
                 label=place_name, required=False, max_length=120, initial=run.places[place_name]
             )
+            if LEADING_CODE.fullmatch(place_name) and (both := resolver.resolve("", place_name).options):
+                offered = [(each.label, each.label) for each in both if each.is_inside]
+                self.fields[f"place_{index}"].widget = forms.Select(choices=[("", _("A referent decides")), *offered])
         default = self.fields["default_theme"]
         assert isinstance(default, forms.ChoiceField)
         default.choices = [("", _("Guess it for each row, or else reject the row")), *themes[1:]]
@@ -148,7 +161,8 @@ class MappingForm(files_forms.ColumnMappingForm):
 
     def clean(self) -> dict[str, Any]:
         cleaned: dict[str, Any] = super().clean() or self.cleaned_data
-        if "title" not in self.get_mapping().values():
+        titles = {"title"} if "title" in self.run.mapping.values() else {"title", "theme"}  # a list may have no names
+        if titles.isdisjoint(self.get_mapping().values()):
             raise forms.ValidationError(_("Select the column that contains the title."))
         is_previewed = all(self.run.mapping.get(column, "") == target for column, target in self.get_mapping().items())
         if cleaned.get("publishes_personal_data") and "go" in self.data and not is_previewed:
@@ -157,13 +171,17 @@ class MappingForm(files_forms.ColumnMappingForm):
 
     def get_import_choices(self) -> ImportChoices:
         cleaned = self.cleaned_data
+        themes = {category: cleaned[f"theme_{index}"] for index, category in enumerate(self.categories)}
+        if cleaned["default_theme"] not in ("", self.run.default_theme):
+            themes |= {category: "" for category in self.guessed if themes[category] == self.run.themes[category]}
         return ImportChoices(
             columns=self.get_mapping(),
-            themes={category: cleaned[f"theme_{index}"] for index, category in enumerate(self.categories)},
+            themes=themes,
             places={place_name: cleaned[f"place_{index}"].strip() for index, place_name in enumerate(self.places)},
             default_theme=cleaned["default_theme"],
             source=cleaned["source"],
             licence=cleaned["licence"],
+            confirms_columns=cleaned.get("confirms_columns", not self.run.rivals),
             publishes=cleaned["publishes"],
             publishes_personal_data=cleaned.get("publishes_personal_data", False),
         )
@@ -171,4 +189,4 @@ class MappingForm(files_forms.ColumnMappingForm):
 
 def _list_theme_choices(situation: Situation | None) -> list[tuple[str, str]]:
     offered = situations_queries.build_theme_choices(situations_queries.list_offered_themes(situation), indent="– ")
-    return [("", _("unknown: reject")), *offered]
+    return [("", _("the theme of this list")), *offered]

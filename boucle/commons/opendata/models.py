@@ -31,6 +31,7 @@ class FollowedFile(models.Model):
     tried_at = models.DateTimeField()
     error = models.CharField(max_length=500, blank=True)  # of the last attempt
     vanished = models.ManyToManyField(Contribution, related_name="+")  # fiches whose row has left the file
+    closed = models.ManyToManyField(Contribution, related_name="+")  # fiches archived because their row says “closed”
 
     class Meta:
         ordering = ["-id"]
@@ -52,6 +53,7 @@ class ImportRun(models.Model):
     columns = models.JSONField()  # names, in the file's order
     notes = models.JSONField(default=list)  # parser notes, as (message, values) pairs
     mapping = models.JSONField(default=dict)  # column → target
+    rivals = models.JSONField(default=dict)  # column left out → column guessed instead, until the user chooses
     themes = models.JSONField(default=dict)  # category in the file → theme slug; key "" for rows without one
     places = models.JSONField(default=dict)  # unrecognised place in the file → its correction
     # Titles and identifiers that several rows share. They are not enough to match a row to a fiche.
@@ -100,6 +102,9 @@ class ImportRow(models.Model):
     digest = models.CharField(max_length=64, blank=True)  # hash of the imported content, to detect changes
     outcome = models.CharField(max_length=7, choices=Outcome.choices, blank=True)  # empty: not processed yet
     sentence = models.CharField(max_length=500, blank=True)  # why it was skipped, or what was fixed
+    doubt = models.CharField(max_length=300, blank=True)  # the failed checks, which hold the row for review
+    replaced_revision = models.PositiveIntegerField(null=True, blank=True)  # the number that an undo goes back to
+    is_undone = models.BooleanField(default=False)  # the undo has handled this row; `sentence` says how
     has_personal_data = models.BooleanField(default=False)  # True if the row's public fields hold personal data
     title = models.CharField(max_length=120, blank=True)
     contribution = models.ForeignKey(Contribution, models.SET_NULL, null=True, blank=True, related_name="+")

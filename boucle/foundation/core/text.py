@@ -3,10 +3,12 @@
 import re
 import unicodedata
 from functools import lru_cache
+from itertools import filterfalse
 
 import snowballstemmer
 
 WORD = re.compile(r"[a-z0-9]+")
+LATIN_ACCENTS = re.compile(r"[\u0300-\u0328]")
 # Characters that hide or reorder text. Tabs, line feeds and right-to-left letters are allowed.
 CONTROL_CHARACTERS = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\ufeff]")
 NARROW_SPACE_POSITION = re.compile(r"(?<=\S) (?=[?!;])")
@@ -53,7 +55,8 @@ def fold(value: str) -> str:
     if value.isascii():
         return value
     value = value.replace("œ", "oe").replace("æ", "ae").replace("ß", "ss")
-    return "".join(char for char in unicodedata.normalize("NFKD", value) if not unicodedata.combining(char))
+    value = LATIN_ACCENTS.sub("", unicodedata.normalize("NFKD", value))
+    return value if value.isascii() else "".join(filterfalse(unicodedata.combining, value))
 
 
 def tokenize(value: str) -> list[str]:

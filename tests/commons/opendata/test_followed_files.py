@@ -8,6 +8,7 @@ from django.forms import model_to_dict
 
 from boucle.commons.opendata import jobs
 from boucle.commons.opendata.actions import fiches, follow, runs
+from boucle.commons.opendata.models import ImportRun
 from boucle.foundation.core import clock, http_client
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution, Delivery
@@ -83,3 +84,23 @@ def test_bulk_creation_stores_the_same_as_one_by_one(bron, monkeypatch, publishe
             ]
         )
     assert stored[0] == stored[1]
+
+
+def test_a_place_closes_fills_and_reopens_with_its_source_without_review(partner, client):
+    def serve(status, theme="logement"):
+        rows = f"Nom;Thème;Complet;Statut\nGymnase;{theme};;{status}\nFoyer;logement;;ouvert\n"
+        partner.pages["/abris.csv"] = web.Reply(rows.encode())
+
+    ImportRun.objects.update(publishes=False)
+    fiche = Contribution.objects.get(title="Gymnase")
+    path = lifecycle_queries.build_detail_path(fiche.kind, fiche.reference)
+    serve("fermé")
+    assert refresh(2) == {"Foyer": False}
+    page = client.get(path).text
+    assert "Fermé selon sa source" in page and "n’y figure plus" not in page
+    assert "Gymnase" not in client.get("/t/bron/list/").text
+    serve("complet", "manger")
+    assert refresh(4) == {"Gymnase": True, "Foyer": False}
+    fiche.refresh_from_db()
+    assert (fiche.theme.slug, fiche.has_waiting_revision) == ("logement", True)
+    assert all("Complet pour le moment" in client.get(each).text for each in (path, "/t/bron/list/"))

@@ -186,3 +186,8 @@ def test_codes_of_districts_and_of_merged_communes_give_the_commune_of_today(cou
         == queries.find_by_code("BE-82003")
         == queries.find_by_code("BE-82039")
     )
+
+
+def test_a_name_with_a_neighbours_postal_code_offers_both(country: dict[str, Territory]) -> None:
+    assert codes("69500 Villeurbanne") == ["69266", "69029"]
+    assert queries.search_places("69500 Villeurbanne").only is None

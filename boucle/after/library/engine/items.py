@@ -134,7 +134,7 @@ def format_iso_date(parts: list[int], separator: str = "-") -> str:
 
 def parse_date(value: str) -> list[int]:
     """Parse `2020-05-12`, `2020/05` or `12 mai 2020` into [year, month, day], leaving out the missing parts."""
-    if numeric := re.fullmatch(r"(\d{4}(?:[-/]\d{1,2}){0,2})(?:/+\D*|[T ]\d\d:.*)?", value.strip()):
+    if numeric := re.fullmatch(r"(\d{4}(?:[-/]\d{1,2}){0,2})(?:/+\D*|[T /]\d\d:.*)?", value.strip()):
         year, *rest = map(int, re.findall(r"\d+", numeric[1]))
         month = rest[:1] if rest and 1 <= rest[0] <= 12 else []
         day = rest[1:2] if month and len(rest) > 1 and 1 <= rest[1] <= 31 else []

@@ -1,23 +1,37 @@
 """Start imports and dry runs, and process their rows in batches. A failed row does not affect the others."""
 
 from collections.abc import Mapping
+from copy import copy
 
 from django.db import IntegrityError, connection, transaction
+from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.commons.opendata import rules
-from boucle.commons.opendata.actions import follow
+from boucle.commons.opendata.actions import follow, undo
 from boucle.commons.opendata.actions.fiches import RowResult
 from boucle.commons.opendata.actions.rows import RowImporter
-from boucle.commons.opendata.enums import Outcome, Stage
+from boucle.commons.opendata.enums import RUNNING_STAGES, Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
+from boucle.commons.opendata.queries import imports
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 
 BATCH_SIZE = 300  # rows per transaction, so that other writers do not wait long
 MAX_MESSAGE_LENGTH = 500
-RESULT_FIELDS = ("outcome", "sentence", "title", "contribution", "key", "digest", "has_personal_data")
+RESULT_FIELDS = (
+    "outcome",
+    "sentence",
+    "title",
+    "contribution",
+    "key",
+    "digest",
+    "has_personal_data",
+    "doubt",
+    "replaced_revision",
+)
+PREVIEW_SIZE = 10
 MAX_PLACES = 200  # unresolved places saved for the user to correct
 
 
@@ -34,9 +48,30 @@ def start_import(*, run: ImportRun) -> None:
     _start_stage(run, Stage.WAITING)
 
 
+@transaction.atomic
+def resume_import(*, run: ImportRun) -> None:
+    """Queue the rows that an interrupted import has not reached."""
+    rules.check_situation(run.situation)
+    if not imports.can_resume(run):
+        raise rules.ImportRefusedError(_("This import cannot be resumed: import the file again."))
+    ImportRun.objects.filter(pk=run.pk, stage=Stage.STOPPED).update(stage=Stage.WAITING, finished_at=None)
+    wakeup.wake_workers()
+
+
+def preview_rows(*, run: ImportRun) -> list[tuple[ImportRow, RowResult]]:
+    """Return a few rows as they would be imported, with doubts and rejections first. Nothing is saved."""
+    trial = copy(run)
+    trial.stage = Stage.DRY_RUNNING
+    first = run.rows.alias(is_fine=Q(doubt="") & ~Q(outcome=Outcome.SKIPPED)).order_by("is_fine", "number")
+    rows = sorted(first[:PREVIEW_SIZE], key=lambda row: row.number)
+    importer = RowImporter(trial, rows)
+    results = [(row, _try_import_row(importer, row)) for row in rows]
+    return sorted(results, key=lambda each: (not each[0].doubt, each[1].outcome != Outcome.SKIPPED))
+
+
 def _start_stage(run: ImportRun, stage: Stage) -> None:
     # Also clear the matches of the dry run, because FicheMatcher skips the fiches that this run has already matched.
-    run.rows.update(outcome="", sentence="", title="", has_personal_data=False, contribution=None)
+    run.rows.update(outcome="", sentence="", title="", doubt="", has_personal_data=False, contribution=None)
     run.stage = stage
     run.save(update_fields=["stage"])
     wakeup.wake_workers()
@@ -46,8 +81,10 @@ def _start_stage(run: ImportRun, stage: Stage) -> None:
 def process_batch(*, run_id: int, limit: int = BATCH_SIZE) -> int:
     """Process the next rows and return their count. Return 0 if none is left or another worker holds the run."""
     run = _lock_run(run_id)
-    if run is None or run.stage not in (Stage.DRY_RUNNING, Stage.WAITING):
+    if run is None or run.stage not in RUNNING_STAGES:
         return 0
+    if run.stage == Stage.UNDOING:
+        return undo.undo_batch(run=run)
     try:
         count = _import_rows(run, limit, is_bulk=True)
     except (lifecycle_rules.NotAllowedError, lifecycle_rules.ForbiddenError, IntegrityError):

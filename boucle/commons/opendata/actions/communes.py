@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.utils.translation import gettext as _
 
@@ -26,6 +26,7 @@ class Resolution:
     code: str = ""
     note: str = ""
     error: str = ""
+    options: tuple[Candidate, ...] = ()  # if name and postal code disagree: the named commune, then those of the code
 
 
 class CommuneResolver:
@@ -35,7 +36,8 @@ class CommuneResolver:
     collects the places that were not found, in the same form.
     """
 
-    def __init__(self, territory: Territory, corrections: Mapping[str, str]) -> None:
+    def __init__(self, territory: Territory, corrections: Mapping[str, str], *, is_official: bool = False) -> None:
+        self.is_official = is_official  # the commune column holds INSEE codes, many of which are also postal codes
         self.territory = territory
         self.corrections = corrections
         self.cache: dict[tuple[str, str], Resolution] = {}
@@ -51,11 +53,18 @@ class CommuneResolver:
                 Resolution(self._match([], correction).code) if correction else self._match_cells(postal_code, name)
             )
         resolution = self.cache[postal_code, name]
-        if not resolution.code:
+        if not resolution.code or resolution.options:
             self.unknown[query] = self.corrections.get(query, "")
         return resolution
 
+    def list_exact(self, cell: str) -> list[Territory]:
+        """Return every commune, in the territory or not, that has this name, postal code or official code."""
+        official = territories_queries.find_by_code(cell.zfill(5)) if cell.isdecimal() else None
+        return [*filter(None, [official]), *(each.territory for each in self._search(cell) if each.is_exact)]
+
     def _match_cells(self, postal_code: str, name: str) -> Resolution:
+        if self.is_official and (commune := territories_queries.find_by_code(name.zfill(5))):
+            return self._choose([each for each in self._search(commune.name) if each.territory == commune])
         if found := LEADING_CODE.fullmatch(name):
             postal_code, name = postal_code or found[1], found[2]
         codes = scalars.list_postal_codes(name if name.isdecimal() else postal_code)
@@ -73,7 +82,8 @@ class CommuneResolver:
             return self._choose(both or coded)
         if any(each.is_inside for each in exact):
             note = _("%(code)s is not the postal code of %(name)s: the name was followed.") % values
-            return self._choose(exact, note if codes and exact[0].postal_codes else "")
+            chosen = self._choose(exact, note if codes and exact[0].postal_codes else "")
+            return replace(chosen, options=(exact[0], *coded)) if chosen.note and coded else chosen
         agreed = [each for each in named if each.territory in [other.territory for other in coded]]
         if agreed or (coded and not exact):
             return self._choose(agreed or coded, guessed_from=name)

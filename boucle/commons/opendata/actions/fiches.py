@@ -16,6 +16,7 @@ from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports
 from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Origin, Reason, State
@@ -32,6 +33,7 @@ class RowResult:
     message: str = ""
     title: str = ""
     contribution: Contribution | None = None
+    fields: Content | None = None  # what the preview shows
 
 
 class FicheWriter:
@@ -45,6 +47,7 @@ class FicheWriter:
         self.matcher = FicheMatcher(run, drafts)
         self.by = lifecycle_rules.Principal(user=run.user, is_system=True)
         self.is_bulk = registry.get_kind(run.kind).build is not None
+        self.closed_ids = set(run.followed.closed.values_list("pk", flat=True)) if run.followed else set()
         self.pending: list[lifecycle_actions.Proposal] = []
 
     def save(
@@ -73,6 +76,22 @@ class FicheWriter:
         lifecycle_actions.archive(contribution=fiche, by=self.by, reason=Reason.PERSONAL)
         return _("Its fiche, imported earlier, was taken offline. A referent can restore it.")
 
+    def close(self, fiche: Contribution) -> None:
+        """Archive a fiche until its followed source stops saying that it is closed."""
+        if (
+            self.run.followed
+            and not self.is_dry_run
+            and fiche.state in (State.PROPOSED, State.RETURNED, State.PUBLISHED)
+        ):
+            lifecycle_actions.archive(contribution=fiche, by=self.by)
+            self.run.followed.closed.add(fiche)
+
+    def _reopen(self, fiche: Contribution) -> None:
+        if self.run.followed and not self.is_dry_run and fiche.pk in self.closed_ids:
+            lifecycle_actions.undo_archive(contribution=fiche, since=fiche.created_at, note="")
+            self.run.followed.closed.remove(fiche)
+            fiche.refresh_from_db()
+
     def _create(self, draft: Draft, content: Content, place: Territory, *, publishes: bool) -> Contribution:
         fields: dict[str, Any] = {
             "kind": self.run.kind,
@@ -98,11 +117,16 @@ class FicheWriter:
         self, row: ImportRow, fiche: Contribution, content: Content, draft: Draft, digest: str, *, publishes: bool
     ) -> RowResult:
         """Revise an already imported fiche and its private contact if its row has changed."""
+        self._reopen(fiche)
         if fiche.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED) or fiche.merged_into_id:
             message = _("Already imported; status: %(state)s.") % {"state": fiche.get_state_display().lower()}
             return RowResult(Outcome.KNOWN, message, content["title"], fiche)
         is_changed, note = contacts.update_contact(run=self.run, row=row, fiche=fiche, cells=draft.contact)
+        number, was_published = fiche.number, fiche.state == State.PUBLISHED
         result = self._revise(fiche, content, draft, digest, publishes=publishes)
+        # Undoing must not publish a version that nobody has reviewed.
+        if result.outcome == Outcome.REVISED and not self.is_dry_run and (was_published or not publishes):
+            row.replaced_revision = number
         outcome = Outcome.REVISED if is_changed else result.outcome
         return replace(result, outcome=outcome, message=f"{result.message} {note}".strip())
 
@@ -121,6 +145,8 @@ class FicheWriter:
         message = self._describe_changes(fiche, content)
         if not self.is_dry_run:
             by = lifecycle_rules.Principal(user=self.run.user)
+            if self.run.followed and fiche.state == State.PUBLISHED and not publishes:
+                _publish_fullness(fiche, content, by)
             fiche = lifecycle_actions.revise(contribution=fiche, content=content, by=by)
             if fiche.source_key not in ("", draft.key) and not draft.has_identifier:  # its title or place changed
                 Contribution.objects.filter(pk=fiche.pk).update(source_key=self.matcher.choose_key(draft))
@@ -134,6 +160,14 @@ class FicheWriter:
         changed = [name for name, value in content.items() if (latest.get(name) or None) != (value or None)]
         names = [str(labels[each]) for name in changed if (each := FORM_NAMES.get(name, name)) in labels]
         return _("Changed: %(fields)s.") % {"fields": ", ".join(names)} if names else ""
+
+
+def _publish_fullness(fiche: Contribution, content: Content, by: lifecycle_rules.Principal) -> None:
+    """Publish only whether the place is full, which cannot wait for the review of the row's other changes."""
+    public = lifecycle_queries.get_content(fiche)
+    if public.get("is_full") != content.get("is_full"):
+        lifecycle_actions.revise(contribution=fiche, content=public | {"is_full": content["is_full"]}, by=by)
+        lifecycle_actions.publish(contribution=fiche, by=by)
 
 
 def _is_unchanged(fiche: Contribution, content: Content, digest: str) -> bool:

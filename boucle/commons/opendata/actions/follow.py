@@ -110,6 +110,7 @@ def _refresh(followed: FollowedFile) -> None:
     # moderation.
     choices = runs.ImportChoices(
         columns=last.ordered_mapping,
+        confirms_columns=not last.rivals,
         **{
             name: getattr(last, name)
             for name in ("themes", "places", "default_theme", "source", "licence", "publishes")

@@ -9,11 +9,13 @@ from uuid import UUID
 
 from django.forms import Form, MultipleChoiceField
 from django.utils.dates import WEEKDAYS_ABBR
+from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.commons.opendata.actions.communes import CommuneResolver
+from boucle.commons.opendata.actions.doubts import RowChecker
 from boucle.commons.opendata.actions.fiches import FicheWriter, RowResult
-from boucle.commons.opendata.engine import cells, drafts, mapping, privacy, schedules
+from boucle.commons.opendata.engine import cells, checks, drafts, mapping, privacy, schedules
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports
@@ -22,10 +24,12 @@ from boucle.foundation.core import phones
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.cells import confidentiality, statuses, weekly_hours
 from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 THEME_HINT_LENGTH = 200  # characters of the description used to guess a theme
+MAX_DOUBT_LENGTH = 300
 POINT_FIELDS = ("lat", "lon", "point")
 EMAILS = re.compile(r"([^\s@,;]+@[\w-]+(\.[\w-]+)+[\s,;/]*)+")
 
@@ -42,10 +46,17 @@ class RowImporter:
         self.form = form_class({}, territory=run.territory, situation=run.situation)
         for name, field in self.form.fields.items():  # cache the validation, because most values are empty or repeated
             field.clean = field.clean if self.is_multiple_choice(name) else lru_cache(field.clean)
+        self.find_request = lru_cache(confidentiality.find_request)
+        self.is_about_publication = lru_cache(cells.is_about_publication)
         self.labels = imports.get_column_targets(run.kind)
-        self.communes = _get_resolver(run.uid, run.territory, tuple(item for item in run.places.items() if item[1]))
+        headers = (files.normalize_header(column) for column, target in run.mapping.items() if target == "commune")
+        is_official = run.territory.country == "FR" and any(map(checks.OFFICIAL_CODE_HEADER.search, headers))
+        corrections = tuple(item for item in run.places.items() if item[1])
+        self.communes = _get_resolver(run.uid, run.territory, corrections, is_official)
+        self.checker = RowChecker(run, self.communes)
         self.choices = imports.get_choice_labels(run.kind)
         self.theme_names = imports.list_theme_names(run.situation)
+        self.theme_labels = {theme.slug: theme.names[get_language() == "en"] for theme in self.theme_names}
         shared, columns = frozenset(run.namesakes), run.ordered_mapping
         readable = (row for row in rows if row.problem in ImportRow.READABLE)
         self.drafts = {row.pk: drafts.build_draft(row.cells, columns, shared) for row in readable}
@@ -76,7 +87,7 @@ class RowImporter:
                 first.contribution,
             )
         if closure_message := self._find_closure(row):
-            return RowResult(Outcome.SKIPPED, closure_message, draft.data["title"])
+            return self._skip_closed(draft, closure_message)
         if error := self.communes.resolve(draft.postal_code, draft.commune).error:
             return self._skip_invalid(draft, error)
         notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.parser_notes)]
@@ -85,6 +96,8 @@ class RowImporter:
             draft.data.get("hours", ""), [row.cells.get(each, "") for each in self.hours_columns]
         )
         data = self.build_form_data(draft, notes)
+        if any(cells.FULL_STATUS.fullmatch(row.cells.get(column, "")) for column in self.status_columns):
+            data["is_full"] = "true"
         self.form.data = data
         self.form.full_clean()
         if self.form.errors:
@@ -102,10 +115,10 @@ class RowImporter:
 
     def _find_publication_ban(self, row: ImportRow) -> str:
         """Return an error message if the file says that this row must not be published, or else ""."""
-        if words := next(filter(None, map(confidentiality.find_request, row.cells.values())), ""):
+        if words := next(filter(None, map(self.find_request, row.cells.values())), ""):
             return _("Not imported, because the row says “%(words)s”.") % {"words": words}
         about_publication = {
-            column: cell for column, cell in row.cells.items() if cells.is_about_publication(f"{column} {cell}")
+            column: cell for column, cell in row.cells.items() if self.is_about_publication(f"{column} {cell}")
         }
         if column := cells.find_excluding_column(about_publication, self.flag_columns):
             # The cell is not quoted: it may be personal, and the report is stored.
@@ -120,15 +133,25 @@ class RowImporter:
         """
         draft = self.drafts[row.pk]
         if first is row:
-            self.form.data = self.build_form_data(draft, [])
-            self.form.full_clean()
-            content = {**draft.data, "territory": self.form.data["territory"]}
-            fiche = self.writer.matcher.find(draft, content if self.form.errors else self.form.content())
+            fiche = self._find_fiche(draft)
         else:
             self.writer.flush()
             fiche = first.contribution
         withdrawal = self.writer.withdraw(fiche) or _("If it is already on the site, remove it.")
         return RowResult(Outcome.SKIPPED, f"{ban} {withdrawal}", draft.data["title"], fiche)
+
+    def _find_fiche(self, draft: drafts.Draft) -> Contribution | None:
+        self.form.data = self.build_form_data(draft, [])
+        self.form.full_clean()
+        content = {**draft.data, "territory": self.form.data["territory"]}
+        return self.writer.matcher.find(draft, content if self.form.errors else self.form.content())
+
+    def _skip_closed(self, draft: drafts.Draft, message: str) -> RowResult:
+        fiche = self._find_fiche(draft) if self.run.followed else None
+        if fiche:
+            self.writer.close(fiche)
+            message = _("Closed according to its source: the fiche leaves the lists until it reopens.")
+        return RowResult(Outcome.SKIPPED, message, draft.data["title"], fiche)
 
     def _find_closure(self, row: ImportRow) -> str:
         """Return an error message if the file marks this row as closed, cancelled or inactive, or else ""."""
@@ -173,7 +196,13 @@ class RowImporter:
         content, place = self.form.content(), self.form.place
         if content.get("address") and place == self.run.territory and place.level != Level.COMMUNE:
             notes.append(_("No commune was found: the fiche is listed for all of %(name)s.") % {"name": place})
-        result = self.writer.save(row, draft, content, place, " ".join(notes), publishes=publishes)
+        row.doubt = " ".join(self.checker.iter_doubts(row.cells, draft, place))[:MAX_DOUBT_LENGTH]
+        if row.doubt:
+            notes.insert(0, f"{row.doubt} " + _("A referent decides whether to publish it."))
+        result = self.writer.save(row, draft, content, place, " ".join(notes), publishes=publishes and not row.doubt)
+        if self.writer.is_dry_run:
+            shown = {"place": place, "theme": self.theme_labels.get(content.get("theme"))}
+            result = replace(result, fields=content | shown | {"hours": _format_hours(content.get("hours", ""))})
         result = self._handle_possibly_confidential(row, result) if row.problem == ImportRow.SECRET else result
         return self._add_privacy_warning(result, details, publishes=publishes) if details else result
 
@@ -285,9 +314,11 @@ class RowImporter:
 
 
 @lru_cache(maxsize=1)
-def _get_resolver(_run_uid: UUID, territory: Territory, corrections: tuple[tuple[str, str], ...]) -> CommuneResolver:
+def _get_resolver(
+    _run_uid: UUID, territory: Territory, corrections: tuple[tuple[str, str], ...], is_official: bool
+) -> CommuneResolver:
     """Return the same resolver for each batch of a run, so that every place is searched once."""
-    return CommuneResolver(territory, dict(corrections))
+    return CommuneResolver(territory, dict(corrections), is_official=is_official)
 
 
 def format_parse_error(problem: str) -> str:
@@ -322,14 +353,19 @@ def _list_hours_notes(expression: str, written: Sequence[str]) -> list[str]:
         return []
     warning = _("“%(days)s” is read as a range of days. If it means these two days only, write “and”.")
     ambiguous = filter(None, map(schedules.find_ambiguous_days, written))
-    return [_format_hours_note(expression), *(warning % {"days": days} for days in ambiguous)]
+    reading = _("Opening hours read as: %(hours)s.") % {"hours": _format_hours(expression)}
+    return [reading, *(warning % {"days": days} for days in ambiguous)]
 
 
-def _format_hours_note(expression: str) -> str:
+def _format_hours(expression: str) -> str:
+    return _translate_hours(expression, get_language())
+
+
+@lru_cache(maxsize=512)
+def _translate_hours(expression: str, _language: str) -> str:
     words = {name: str(WEEKDAYS_ABBR[day]) for day, name in enumerate(weekly_hours.DAYS)}
     words |= {"unknown": _("not given"), "off": _("closed all day"), "PH": _("public holidays")}
-    hours = re.sub(r"[A-Za-z]+", lambda found: words.get(found[0], found[0]), expression)
-    return _("Opening hours read as: %(hours)s.") % {"hours": hours}
+    return re.sub(r"[A-Za-z]+", lambda found: words.get(found[0], found[0]), expression)
 
 
 def _format_duplicate_note(first: ImportRow, has_identifier: bool) -> str:

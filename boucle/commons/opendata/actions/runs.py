@@ -9,11 +9,10 @@ from typing import BinaryIO
 
 from django.db import transaction
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_noop
 
 from boucle.commons.opendata import rules
-from boucle.commons.opendata.actions.communes import CommuneResolver
-from boucle.commons.opendata.engine import column_content, drafts, mapping, privacy, synonyms
+from boucle.commons.opendata.actions.columns import HEADING_COLUMN, ColumnGuesser
+from boucle.commons.opendata.engine import drafts, mapping, privacy, synonyms
 from boucle.commons.opendata.enums import OPEN_LICENCE, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports, sources
@@ -31,7 +30,6 @@ STALE_RUN_AGE = timedelta(days=7)  # an abandoned run's cells may hold personal 
 LICENCES = {"odbl": "ODbL-1.0", "cc0": "CC0-1.0", "cc by": "CC-BY-4.0", "cc-by": "CC-BY-4.0"}
 MAX_CELL_LENGTH = 10_000
 MAX_NOTES = 60
-HEADING_COLUMN = gettext_noop("Heading above the row")
 
 
 @dataclass(frozen=True)
@@ -47,6 +45,7 @@ class ImportChoices:
     default_theme: str = ""
     source: str = ""
     licence: str = ""
+    confirms_columns: bool = True  # False if `columns` may only repeat the guesses
     publishes: bool = False
     publishes_personal_data: bool = False
 
@@ -161,11 +160,13 @@ def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
     targets = imports.get_column_targets(run.kind)
     _check_columns(run, choices, targets)
     sample = imports.list_privacy_sample_rows(run)
-    columns = _guess_columns(run, sample, frozenset(targets))
+    guesser = ColumnGuesser(run, sample, frozenset(targets))
+    columns = guesser.guess()
     run.lists_people = privacy.is_list_of_people(columns, run.columns, sample)
     run.mapping = choices.columns or _drop_hidden_columns(
         run, privacy.make_private(columns, run.columns, sample) if run.lists_people else columns
     )
+    run.rivals = {} if choices.columns and choices.confirms_columns else guesser.find_rivals(run.mapping)
     run.default_theme = choices.default_theme
     run.licence = choices.licence or run.licence
     run.publishes, run.publishes_personal_data = choices.publishes, choices.publishes_personal_data
@@ -176,25 +177,12 @@ def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
     if "theme" not in run.mapping.values():
         guessed[""] = imports.guess_default_theme(run, theme_names)
     run.places = {**run.places, **choices.places}
-    run.themes = {**guessed, **choices.themes}
+    run.themes = guessed
+    if run.default_theme:  # the user's choice wins over a guess
+        run.themes |= dict.fromkeys(imports.list_guessed_themes(run), "")
+    run.themes |= choices.themes
     run.save()
     return run
-
-
-def _guess_columns(run: ImportRun, sample: list[dict[str, str]], targets: frozenset[str]) -> dict[str, str]:
-    columns = mapping.guess_columns(run.columns, targets)
-    if set(run.columns) >= synonyms.EXPORT_SIGNATURE:
-        return columns
-    heading = _(HEADING_COLUMN)
-    columns = column_content.complete_mapping(
-        columns, [each for each in run.columns if each != heading], sample, targets
-    )
-    columns = privacy.protect_columns(columns, run.columns)
-    headings = {cells[heading] for cells in sample if heading in cells}
-    resolver = CommuneResolver(run.territory, {})
-    resolved = [resolver.resolve("", each) for each in headings]
-    target = "commune" if all(each.code and not each.note for each in resolved) else "theme"
-    return {**columns, heading: target} if headings and target not in columns.values() else columns
 
 
 def _drop_hidden_columns(run: ImportRun, columns: dict[str, str]) -> dict[str, str]:
@@ -230,9 +218,9 @@ def _check_columns(run: ImportRun, choices: ImportChoices, targets: dict[str, ob
 
 @transaction.atomic
 def stop_run(*, run: ImportRun) -> None:
-    """Stop the run. Rows that are already imported are kept."""
-    ImportRun.objects.filter(pk=run.pk).update(stage=Stage.STOPPED, finished_at=clock.now())
-    ImportRow.objects.filter(run=run).update(cells={})
+    """Stop an import, which can then be resumed or undone. A dry run goes back to the choice of columns."""
+    ImportRun.objects.filter(pk=run.pk, stage=Stage.WAITING).update(stage=Stage.STOPPED, finished_at=clock.now())
+    ImportRun.objects.filter(pk=run.pk, stage=Stage.DRY_RUNNING).update(stage=Stage.READ)
 
 
 @transaction.atomic
@@ -242,10 +230,12 @@ def delete_run(*, run: ImportRun) -> None:
 
 
 def purge_stale_runs() -> int:
-    """Delete the runs that were created over a week ago and never started. Return how many."""
+    """After a week, clear the cells of stopped runs and delete the runs never started. Return how many were deleted."""
     stale = ImportRun.objects.filter(
         stage__in=[Stage.READ, Stage.DRY_RUN_DONE], created_at__lt=clock.now() - STALE_RUN_AGE
     )
+    stopped = ImportRun.objects.filter(stage=Stage.STOPPED, finished_at__lt=clock.now() - STALE_RUN_AGE)
+    ImportRow.objects.filter(run__in=stopped).exclude(cells={}).update(cells={})
     count = stale.count()
     stale.delete()
     return count

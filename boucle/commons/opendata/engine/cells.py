@@ -1,6 +1,7 @@
 """Normalise imported cells for the fiche forms. Detect the rows that a file marks as closed or private."""
 
 import hashlib
+import json
 import re
 from collections.abc import Iterable, Mapping
 from datetime import UTC, date, datetime
@@ -11,9 +12,12 @@ from boucle.foundation.core import text
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells import dates, scalars, statuses, units
 from boucle.foundation.files.cells.result import ParsedCell
+from boucle.foundation.files.engine import geojson
 
 DECIMAL = re.compile(r"^[+-]?\d{1,3}[.,]\d+$|^[+-]?\d{1,3}$")
 MAX_TITLE_LENGTH = 120
+WKT_POINT = re.compile(r"POINT ?\( ?(-?[\d.]+) (-?[\d.]+) ?\)", re.IGNORECASE)
+FULL_STATUS = re.compile(r"complet|compl[eè]te|pleine?|satur[eé]e?|full", re.IGNORECASE)
 AMOUNT, ISO_DAY = re.compile(r"\d{1,5}([.,]\d\d?)?"), re.compile(r"(\d{4})-(\d\d)-(\d\d)")
 PRICE_HEADER = re.compile(r"(tarif|prix|cout|cotisation)s?( (?!.*(cent|chf|xpf|cfp)).*)?")
 PERIOD = re.compile(r"(?:du |from )?(.+?)\s+(?:au|to|jusqu.au|[-–→>]+)\s+(?!\d+ ?[h:])(.*\d.*)", re.IGNORECASE)
@@ -30,8 +34,19 @@ PUBLICATION = re.compile(
 
 def normalize_degrees(value: str) -> str:
     """Replace a decimal comma, so that `45,77` becomes `45.77`. Invalid values are left for the form to reject."""
-    squeezed = value.replace("\u00a0", "").replace(" ", "").replace("°", "")
+    squeezed = value.replace("\u00a0", "").replace(" ", "").replace("°", "").replace("−", "-").replace("–", "-")
     return squeezed.replace(",", ".") if DECIMAL.match(squeezed) else value
+
+
+def normalize_point(value: str) -> str:
+    """Convert a GeoJSON geometry or a WKT point, which put the longitude first, to `latitude, longitude`."""
+    if found := WKT_POINT.fullmatch(value):
+        return f"{found[2]}, {found[1]}"
+    try:
+        lat, lon = geojson.find_point(json.loads(value)) if value.startswith("{") else ("", "")
+    except (ValueError, RecursionError):
+        return value
+    return f"{float(lat):.7f}, {float(lon):.7f}" if lat else value
 
 
 def parse_start_date(value: str) -> ParsedCell[str]:
@@ -72,7 +87,7 @@ def parse_is_full(value: str) -> ParsedCell[str]:
     Only a clear yes gives "true", because a place wrongly marked as full turns people away.
     """
     words = text.tokenize(value)
-    answer = True if words in (["complet"], ["complete"], ["plein"], ["full"]) else scalars.parse_boolean(value)
+    answer = True if FULL_STATUS.fullmatch(" ".join(words)) else scalars.parse_boolean(value)
     if answer is None:
         return ParsedCell("false", NEITHER_NOTE, {"cell": value[:60]})
     return ParsedCell(

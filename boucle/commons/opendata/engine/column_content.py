@@ -3,21 +3,22 @@
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 
-from boucle.commons.opendata.engine import schedules, synonyms
+from boucle.commons.opendata.engine import checks, schedules, synonyms
 from boucle.foundation import files
 from boucle.foundation.core import text
 
 Rows = Sequence[Mapping[str, str]]
-MIN_SHARE = 0.7  # of a column's filled cells
 MIN_DESCRIPTION_WORDS = 7
 POSITION = re.compile(r"\d[.,]\d{3}|\d ?°|\d{6}[ ,;]+\d{6}|\d[.,]\d+[,;] ?-?\d")
 DATE = re.compile(r"\d[/-]\d\d?[/-]\d|\b20\d\d\b")
+TIME_RANGE = re.compile(r"\d ?[h:].*\d ?[h:]", re.IGNORECASE)
 TIME_HEADER = re.compile(r"debut|fin|start|end|de|a|du|au|from|to|a partir de|jusqu a")  # dates or times of day
 # A phone or email column that is recognised only by its content goes to a private field.
 CONTENT_PATTERNS = {
     "contact_email": re.compile(r"^\S+@\S+\.\w+$"),
     "contact_phone": re.compile(r"^(?:\+|0)(?:[\s./()-]*\d){8,12}$"),
     "public_url": re.compile(r"^(?:https?://|www\.)\S+$"),
+    "hours": re.compile(r"^(?:(?:mo|tu|we|th|fr|sa|su)[-, ])+\d\d:\d\d-|^24/7$"),
     "postal_code": re.compile(r"^\d{5}$"),
     "address": re.compile(rf"^\d+\w{{0,3}},? (?:\w+ )?{synonyms.STREET.pattern}|^{synonyms.STREET.pattern}.*\d"),
 }
@@ -42,6 +43,8 @@ def complete_mapping(
             unknown.append(column)
         elif target in targets and (target == synonyms.DETAILS or target not in guessed.values()):
             guessed[column] = target
+    guessed = checks.correct_mapping(guessed, cells, unknown, targets)
+    unknown = [column for column in unknown if not checks.is_mostly(checks.MACHINE_TEXT.match, cells[column])]
     for target, fits in _list_content_tests():
         # Guess the description from content only in a file without headers. In other files, long texts under an unknown
         # header are often private remarks.
@@ -65,6 +68,10 @@ def _find_schedule_columns(guessed: Mapping[str, str], cells: Mapping[str, Seque
     dated = [column for column in parts if any(DATE.search(cell) for cell in cells[column])]
     found = {column: synonyms.DATES for column in dated if parts[column] == "days"}
     hours = {column: "hours" for column, part in parts.items() if part and column not in dated}
+    prefixed = [column for column in hours if parts[column] == "prefixed"]
+    written = [cell for column in prefixed for cell in cells[column] if not schedules.CLOSED.fullmatch(cell)]
+    if len(prefixed) < len(hours) or "hours" in guessed.values() or not checks.is_mostly(TIME_RANGE.search, written):
+        hours = {column: "hours" for column in hours if column not in prefixed}
     return hours | ({} if {synonyms.DATES, "starts_on"} & set(guessed.values()) else found)
 
 
@@ -78,10 +85,10 @@ def _has_positions(cells: Sequence[str]) -> bool:
 
 def _list_content_tests() -> list[tuple[str, Callable[[Sequence[str]], bool]]]:
     def match(pattern: re.Pattern[str]) -> Callable[[Sequence[str]], bool]:
-        return lambda cells: sum(bool(pattern.search(text.fold(cell))) for cell in cells) >= MIN_SHARE * len(cells)
+        return lambda cells: checks.is_mostly(pattern.search, [text.fold(cell) for cell in cells])
 
     def is_title(cells: Sequence[str]) -> bool:
-        return len(set(cells)) >= MIN_SHARE * len(cells) and match(re.compile(r"^[^@]*[a-z]{3}[^@]*$"))(cells)
+        return len(set(cells)) >= checks.MIN_SHARE * len(cells) and match(re.compile(r"^[^@]*[a-z]{3}[^@]*$"))(cells)
 
     def is_description(cells: Sequence[str]) -> bool:
         return sum(len(cell.split()) for cell in cells) >= MIN_DESCRIPTION_WORDS * len(cells)

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 
 from boucle.commons.opendata.engine import cells as opendata_cells
 from boucle.commons.opendata.engine import schedules, synonyms
+from boucle.commons.opendata.engine.privacy import MAX_ACRONYM_LENGTH
 from boucle.foundation.core import text
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells import scalars
@@ -23,6 +24,7 @@ SEPARATORS = {
 CLEANERS: dict[str, Callable[[str], str]] = {
     "lat": opendata_cells.normalize_degrees,
     "lon": opendata_cells.normalize_degrees,
+    "point": opendata_cells.normalize_point,
     "postal_code": opendata_cells.normalize_postal_code,
     "public_phone": scalars.format_phones,
     "contact_phone": scalars.format_phones,
@@ -157,6 +159,7 @@ def _build_title(fields: Mapping[str, str], category: str, fixes: list[str]) -> 
     if not fields.get("title"):
         if category:
             fixes.append("title_made")
+        category = category.lower() if category.isupper() and len(category) > MAX_ACRONYM_LENGTH else category
         return ", ".join(
             part for part in (category[:1].upper() + category[1:80], fields.get("address", "")[:30]) if part
         )

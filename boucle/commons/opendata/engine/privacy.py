@@ -41,7 +41,7 @@ PLAIN_CONTACT_WORDS = synonyms.PHONE_WORDS | synonyms.EMAIL_WORDS | {"n", "de"}
 PUBLIC_CONTACT_WORDS = frozenset(
     "accueil adresse boutique bureau commerce contact courriels electronique emails fixe general generique info infos"
     " inscription inscriptions magasin mails mairie permanence principal pro professionnel public publique"
-    " renseignements reservation salle secretariat siege standard telephones".split()
+    " rdv renseignements reservation salle secretariat siege standard telephones".split()
 ).union(PLAIN_CONTACT_WORDS, synonyms.LINKING_WORDS, synonyms.GENERIC_NOUNS)
 HOME_ADDRESS = re.compile(r"\b(chez|domiciles?|bij|c/o)\b", re.IGNORECASE)
 HOST = re.compile(

@@ -21,6 +21,7 @@ PARTS = {
     "times": re.compile(rf"{PREFIX}(?:heures?|matin|apres midi|soir|(?:heure d )?ouverture|horaires?)"),
     "closed": re.compile(r"(?:(?:jours?|heure) de )?fermeture(?: hebdomadaire)?|ferme le"),
 }
+PREFIXED_DAY = re.compile(rf"(?!ferm)[a-z]+ ({WEEKDAY})")  # `rdv_lundi`: only the cells tell whether these are hours
 LONE_TIME = re.compile(r"\d{1,2} ?[h:] ?(\d\d)?(:00)?", re.IGNORECASE)
 HOURS_OR_CLOSED = re.compile(r"\d|ferm|closed|gesloten", re.IGNORECASE)
 CLOSED = re.compile(r"(ferm[ée]e?|fermeture|closed|gesloten)\W*", re.IGNORECASE)
@@ -33,10 +34,12 @@ OSM_COLUMNS = frozenset({"hours", "opening_hours"})  # in OpenStreetMap syntax, 
 def classify_column(column: str) -> tuple[str, str]:
     """Return (column type, days) for a header, such as ("weekday", "lun-ven") for “Lun au ven”.
 
-    The type is a key of PARTS, or "" for an unrelated column. The days are "" unless the type is "weekday".
+    The type is a key of PARTS, "prefixed", or "" for an unrelated column. The days are "" if the header names none.
     """
     name = files.normalize_header(column)
     part, found = next(((part, found) for part, each in PARTS.items() if (found := each.fullmatch(name))), ("", None))
+    if not part and (found := PREFIXED_DAY.fullmatch(name)):
+        return "prefixed", found[1]
     return part, re.sub(r"(?<!week) (au )?", "-", found[1]) if found and part == "weekday" else ""
 
 
@@ -94,6 +97,7 @@ def _parse_columns(cells: Mapping[str, str], columns: Sequence[str], *, is_one_d
     return parsed
 
 
+@lru_cache(maxsize=512)
 def find_ambiguous_days(cell: str) -> str:
     """Return two days joined by a dash that could mean a range or just those two (“mardi - jeudi”), or "".
 

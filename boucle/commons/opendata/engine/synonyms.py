@@ -40,7 +40,7 @@ HEADERS: dict[str, str] = {
     "starts_on": "debut|date debut|date de debut|start|start date|starts on|du|a partir du",
     "ends_on": "fin|date fin|date de fin|end|end date|ends on|jusqu au|au",
     "dates": "date|dates|date de l evenement|periode|date et heure",
-    "access": "acces|accessibilite|access|modalites d acces|modalites acces",
+    "access": "acces|accessibilite|access|modalites d acces|modalites acces|implantation",
     "organisation": "organisation|organisme|porteur|association|structure|operator|organization|organisateur"
     "|nom du porteur|porteur de projet|nom de la structure|nom structure|nom de l association|nom association"
     "|structure parente|porte par",

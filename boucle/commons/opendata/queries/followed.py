@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 
 from boucle.commons.opendata.enums import Stage
 from boucle.commons.opendata.models import FollowedFile
@@ -24,11 +24,13 @@ def list_due() -> list[FollowedFile]:
 def find_for_fiche(fiche: Contribution) -> FollowedFile | None:
     """Return the followed file that a fiche was imported from, or None.
 
-    The result is annotated with `has_vanished`, which is non-zero if the fiche's row is no longer in the file.
+    The result is annotated with `has_vanished` (the fiche's row has left the file) and `says_closed`.
     """
     if fiche.origin != Origin.IMPORT:
         return None
     files = select_followed().filter(
         last_run__source=fiche.source, last_run__territory__inward__inside=fiche.territory_id
     )
-    return files.annotate(has_vanished=Count("vanished", filter=Q(vanished=fiche))).order_by("-pk").first()
+    same = FollowedFile.objects.filter(pk=OuterRef("pk"))
+    flags = {"has_vanished": Exists(same.filter(vanished=fiche)), "says_closed": Exists(same.filter(closed=fiche))}
+    return files.annotate(**flags).order_by("-pk").first()

@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.commons.opendata.engine import mapping, synonyms
 from boucle.commons.opendata.engine.cells import truncate_title
-from boucle.commons.opendata.enums import Outcome, Stage
+from boucle.commons.opendata.enums import RUNNING_STAGES, Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle import registry
@@ -104,6 +104,8 @@ def format_run_notes(run: ImportRun) -> list[str]:
     if guesses := list_guessed_themes(run):
         listed = ", ".join(f"{category} → {theme}" for category, theme in guesses.items())
         notes.append(gettext("Themes that were guessed, to be checked: %(names)s.") % {"names": listed})
+    if run.stage in (Stage.DRY_RUN_DONE, Stage.DONE) and (doubtful := run.rows.exclude(doubt="").count()):
+        notes.append(gettext("Rows that failed a check: %(count)s.") % {"count": doubtful})
     if run.lists_people:
         notes.append(gettext("This looks like a list of people: their contact details are private by default."))
     if (
@@ -126,11 +128,15 @@ def get_review_warning(fiche: Contribution) -> str:
     if fiche.origin != Origin.IMPORT or not is_waiting:
         return ""
     row = ImportRow.objects.filter(contribution=fiche).order_by("pk").last()
-    if row and row.problem == ImportRow.WITHDRAWN:
+    return f"{row.doubt} {_get_privacy_warning(row)}".strip() if row else ""
+
+
+def _get_privacy_warning(row: ImportRow) -> str:
+    if row.problem == ImportRow.WITHDRAWN:
         return gettext("Its row was hidden or struck through in the imported file. Check that it still applies.")
-    if row and row.problem == ImportRow.SECRET:
+    if row.problem == ImportRow.SECRET:
         return gettext("The imported file may mark it as confidential. Ask the file’s author before publishing it.")
-    if row and row.has_personal_data:
+    if row.has_personal_data:
         return gettext(
             "The import found what may be a person’s name, mobile, email or home address. Publish it only with their"
             " consent."
@@ -168,7 +174,7 @@ def find_categories_and_duplicates(run: ImportRun) -> tuple[list[str], list[str]
     The duplicates are the titles that several rows share, and the identifiers that appear with different titles.
     """
     categories: dict[str, None] = {}
-    titles: Counter[str] = Counter()
+    seen: set[int] = set()  # hashes of titles
     named: dict[str, int] = {}  # identifier → hash of its first title, to save memory
     shared: dict[str, None] = {}
     columns = {
@@ -182,11 +188,13 @@ def find_categories_and_duplicates(run: ImportRun) -> tuple[list[str], list[str]
         if content and len(categories) < MAX_CATEGORIES:
             categories.setdefault(content)
         title = truncate_title(" ".join(cells[column] for column in columns["title"] if cells.get(column)))[0]
-        titles.update([title] if title else [])
+        if title and hash(title) in seen:
+            shared.setdefault(title)
+        seen.add(hash(title))
         for column in columns[synonyms.ID]:
             if cells.get(column) and named.setdefault(cells[column], hash(title)) != hash(title):
                 shared.setdefault(cells[column])
-    return list(categories), [*(title for title, count in titles.items() if count > 1), *shared]
+    return list(categories), list(shared)
 
 
 def guess_default_theme(run: ImportRun, themes: Sequence[mapping.ThemeNames]) -> str:
@@ -210,12 +218,16 @@ def count_outcomes(run: ImportRun) -> dict[str, int]:
     return found
 
 
+def count_done(run: ImportRun) -> int:
+    return run.total - run.rows.filter(Q(is_undone=False) if run.stage == Stage.UNDOING else Q(outcome="")).count()
+
+
+def can_resume(run: ImportRun) -> bool:
+    return run.stage == Stage.WAITING or (run.stage == Stage.STOPPED and run.rows.exclude(cells={}).exists())
+
+
 def list_pending_run_ids() -> list[int]:
-    return list(
-        ImportRun.objects.filter(stage__in=[Stage.DRY_RUNNING, Stage.WAITING])
-        .order_by("id")
-        .values_list("pk", flat=True)
-    )
+    return list(ImportRun.objects.filter(stage__in=RUNNING_STAGES).order_by("id").values_list("pk", flat=True))
 
 
 def iter_report_rows(run: ImportRun) -> Iterator[ImportRow]:

@@ -5,14 +5,16 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
+from django.contrib import messages
+from django.db.models import Q
 from django.http import HttpRequest, HttpResponse, QueryDict, StreamingHttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 
 from boucle.commons.opendata import rules
-from boucle.commons.opendata.actions import batches, follow
+from boucle.commons.opendata.actions import batches, follow, undo
 from boucle.commons.opendata.actions import runs as opendata_runs
-from boucle.commons.opendata.enums import Outcome, Stage
+from boucle.commons.opendata.enums import RUNNING_STAGES, Outcome, Stage
 from boucle.commons.opendata.forms import MappingForm, UploadForm
 from boucle.commons.opendata.models import ImportRun
 from boucle.commons.opendata.queries import followed as followed_queries
@@ -29,7 +31,6 @@ from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-RUNNING_STAGES = (Stage.DRY_RUNNING, Stage.WAITING)
 MAX_RECENT_RUNS = 10
 
 
@@ -55,14 +56,15 @@ class FicheImport(ImportWizard[ImportRun]):
         return redirect("opendata:import_run", self.territory.slug, run.uid)
 
     def build_mapping_form(self, upload: ImportRun, data: QueryDict | None) -> MappingForm:
-        return MappingForm(data, run=upload)
+        self.previews = batches.preview_rows(run=upload)
+        return MappingForm(data, run=upload, is_disputed=any(row.doubt for row, _result in self.previews))
 
     def preview(self, upload: ImportRun, form: MappingForm) -> HttpResponse:
         return self.save(upload, form, is_dry_run=True) if form.is_valid() else super().preview(upload, form)
 
     def build_preview_context(self, upload: ImportRun, form: MappingForm) -> dict[str, Any]:
         samples = files_queries.collect_samples([row.cells for row in imports.list_sample_rows(upload)], upload.columns)
-        return {**_build_report_context(upload), "columns": form.list_columns(samples)}
+        return {**_build_report_context(upload), "columns": form.list_columns(samples), "previews": self.previews}
 
     def save(self, upload: ImportRun, form: MappingForm, *, is_dry_run: bool = False) -> HttpResponse:
         opendata_runs.save_choices(run=upload, choices=form.get_import_choices())
@@ -89,7 +91,13 @@ def run_detail(request: MemberRequest, slug: str, uid: uuid.UUID) -> HttpRespons
     run = _get_run_or_404(request, slug, uid)
     if run.stage in RUNNING_STAGES:
         return render(request, "opendata/import_progress.html", _build_progress_context(run))
-    if run.stage in (Stage.DONE, Stage.STOPPED):
+    if run.stage in (Stage.DONE, Stage.STOPPED, Stage.UNDONE):
+        if action := {"resume": batches.resume_import, "undo": undo.start_undo}.get(request.POST.get("action", "")):
+            try:
+                action(run=run)
+            except rules.ImportRefusedError as error:
+                messages.error(request, str(error))
+            return redirect("opendata:import_run", slug, uid)
         return render(request, "opendata/import_report.html", _build_report_context(run))
     return FicheImport(request, run.territory).handle_review(run, form_actions.get_post_data(request))
 
@@ -107,15 +115,16 @@ def run_progress(request: MemberRequest, slug: str, uid: uuid.UUID) -> HttpRespo
 def _build_progress_context(run: ImportRun) -> dict[str, Any]:
     counts = imports.count_outcomes(run)
     outcomes = [(outcome, counts[outcome.value]) for outcome in Outcome]
-    return {"run": run, "outcomes": outcomes, "done": run.total - counts["waiting"]}
+    return {"run": run, "outcomes": outcomes, "done": imports.count_done(run), "waiting": counts["waiting"]}
 
 
 def _build_report_context(run: ImportRun) -> dict[str, Any]:
-    rows = run.rows.exclude(sentence="").order_by("-has_personal_data", "number")
+    rows = run.rows.exclude(sentence="").alias(is_sure=Q(doubt="")).order_by("-has_personal_data", "is_sure", "number")
     return {
         **_build_progress_context(run),
         "is_dry_run_done": run.stage == Stage.DRY_RUN_DONE,
         "rows": [(row.number, row.title, row.get_outcome_display(), row.sentence) for row in rows[:MAX_ROWS_SHOWN]],
+        "can_resume": imports.can_resume(run),
         "row_count": rows.count(),
         "notes": imports.format_run_notes(run),
     }

@@ -43,6 +43,9 @@ TOKENS = re.compile(
     r"|[\s,;/&+.:|()]+|\b(?:et|and|puis|then|de|du|des|d'|le|les|la|l'|on|the|from|ouvert(?:ure|es?|s)?|open"
     r"|horaires?|opening hours|hours|non[- ]stop|sans interruption)(?:(?<=')|\b)"
 )
+# In “lundi : | mardi : 14h-16h”, Monday must not share Tuesday's hours.
+ANY_DAY = rf"\b(?:{'|'.join(DAY_NAMES)})\b\.?"
+BLANK_DAY = re.compile(rf"({ANY_DAY}) ?:[ |;,/–—-]*(?={ANY_DAY}|$)")
 OSM_DAYS = re.compile(r"24/7|\b(Mo|Tu|We|Th|Fr|Sa|Su)\b")
 ONE_AM, SEVEN_AM = 60, 7 * 60
 EXPLICIT_MORNING = re.compile(r"(?<![\d:h.])0[1-7]\s?[h:]|\d\s?a\.?m\b")
@@ -75,7 +78,7 @@ def parse_opening_hours(cell: str) -> ParsedCell[str]:
     folded = text.fold(value).replace("’", "'")
     remark = _format_remark(value)
     try:
-        rules = _parse_rules(folded)
+        rules = _parse_rules(BLANK_DAY.sub(r"\1 ferme; ", folded))
         if not EXPLICIT_MORNING.search(folded) and any(
             _may_be_afternoon(span) for rule in rules for span in rule.spans
         ):

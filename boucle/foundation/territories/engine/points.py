@@ -3,8 +3,8 @@
 import re
 
 MAX_INPUT_LENGTH = 2000  # map URLs are long
-NUMBER = r"[-+−]?\d{1,3}(?:[.,]\d{1,15})?"
-DECIMAL = r"[-+−]?\d{1,3}[.,]\d{1,15}"
+NUMBER = r"[-+−]?\d{1,3}(?:[.,]\d+)?"
+DECIMAL = r"[-+−]?\d{1,3}[.,]\d+"
 # Patterns for geo: URIs (RFC 5870) and for OpenStreetMap, Google, Apple, Bing and Géoportail URLs. If a URL has a
 # marker, it is used instead of the map's centre.
 MAP_URL_PATTERNS = [

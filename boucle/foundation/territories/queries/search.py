@@ -80,8 +80,13 @@ def search_places(
         commune = reverse_geocoder.find_commune_at(*point, inside=inside) or reverse_geocoder.find_commune_at(*point)
         ranked = [(commune.pk, EXACT)] if commune else []
         return PlaceSearchResult(_build_candidates(ranked, inside), point)
-    for query in names.parse_place_queries(cleaned):
+    readings = names.parse_place_queries(cleaned)
+    for query in readings:
         ranked = _rank_territories(query, inside, levels, limit)
+        if ranked and query.postal_code and not query.name and readings[0].name:
+            # The name and the postal code disagree, and either may be the mistake.
+            named = _rank_territories(names.PlaceQuery(name=readings[0].name), inside, levels, limit)
+            ranked = [*[each for each in named if each[1] == EXACT][: max(1, limit // 2)], *ranked][:limit]
         if ranked:
             return PlaceSearchResult(_build_candidates(ranked, inside))
     return PlaceSearchResult()

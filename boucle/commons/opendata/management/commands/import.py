@@ -1,6 +1,7 @@
 """`boucle import FILE --territory CODE --situation NAME`: import a file and report on its rows."""
 
 import json
+import time
 from pathlib import Path
 from typing import Any
 
@@ -10,11 +11,12 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.commons.opendata import rules
-from boucle.commons.opendata.actions import batches, runs
-from boucle.commons.opendata.enums import Outcome
+from boucle.commons.opendata.actions import batches, runs, undo
+from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRun
 from boucle.commons.opendata.queries import imports
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import progress
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -26,8 +28,8 @@ class Command(BaseCommand):
     help = "Import contributions from a spreadsheet, CSV or map file, skipping duplicates."
 
     def add_arguments(self, parser: CommandParser) -> None:
-        parser.add_argument("file", type=Path, help="xlsx, xls, ods, CSV, GeoJSON, KML or a JSON list")
-        parser.add_argument("--territory", required=True, metavar="CODE", help="code or slug of the territory")
+        parser.add_argument("file", type=Path, nargs="?", help="xlsx, xls, ods, CSV, GeoJSON, KML or a JSON list")
+        parser.add_argument("--territory", metavar="CODE", help="code or slug of the territory")
         parser.add_argument("--situation", default="", metavar="NAME", help="name or slug; default: none")
         parser.add_argument("--kind", default=DEFAULT_KIND, help="kind of contribution")
         parser.add_argument(
@@ -36,7 +38,7 @@ class Command(BaseCommand):
         parser.add_argument(
             "--mapping", type=Path, metavar="FILE", help='JSON: {"columns": {…}, "themes": {…}, "places": {…}}'
         )
-        parser.add_argument("--theme", default="", metavar="SLUG", help="theme for rows with an unknown category")
+        parser.add_argument("--theme", default="", metavar="SLUG", help="theme for every row that does not name one")
         parser.add_argument("--source", default="", help="source shown on each row; default: the file name")
         parser.add_argument(
             "--licence", default="", help="SPDX identifier; default: what the file says, else etalab-2.0"
@@ -50,18 +52,23 @@ class Command(BaseCommand):
             action="store_true",
             help="with --publish: also the rows that show personal details, which --dry-run lists",
         )
-        parser.add_argument("--dry-run", action="store_true", help="validate every row without saving")
+        mode = parser.add_mutually_exclusive_group()
+        mode.add_argument("--resume", type=int, metavar="NUMBER", help="finish an interrupted import")
+        mode.add_argument("--undo", type=int, metavar="NUMBER", help="withdraw an import's fiches and corrections")
+        mode.add_argument("--dry-run", action="store_true", help="validate every row without saving")
         parser.add_argument("--json", action="store_true", help="print the report as JSON")
 
     def handle(self, *args: Any, **options: Any) -> None:
         try:
-            run = _create_run(options)
+            run = _start_run(options)
         except rules.ImportRefusedError as error:
             raise CommandError(str(error)) from None
-        (batches.start_dry_run if options["dry_run"] else batches.start_import)(run=run)
+        is_verbose = options["verbosity"] > (0 if run.total > batches.BATCH_SIZE else 1)
+        next_at = 0.0
         while batches.process_batch(run_id=run.pk):
-            if options["verbosity"] > 1:
-                self.stderr.write(f"{run.total - imports.count_outcomes(run)['waiting']} / {run.total}")
+            if is_verbose and time.monotonic() >= next_at:
+                next_at = time.monotonic() + progress.INTERVAL_SECONDS
+                self.stderr.write(f"Import {run.pk}: {imports.count_done(run)} / {run.total}")
         run.refresh_from_db(fields=["stage"])
         self.print_json(run) if options["json"] else self.print_lines(run)
         if options["dry_run"]:
@@ -69,6 +76,7 @@ class Command(BaseCommand):
 
     def print_json(self, run: ImportRun) -> None:
         head = {
+            "import": run.pk,
             "file": run.file_name,
             "total": run.total,
             "counts": _count_processed(run),
@@ -93,8 +101,27 @@ class Command(BaseCommand):
         for row in imports.iter_report_rows(run):
             if row.sentence:
                 self.stdout.write(f"{row.number}\t{row.title}\t{row.sentence}")
+        if run.stage != Stage.DRY_RUN_DONE:
+            self.stdout.write(f"Import {run.pk}: {run.get_stage_display()}.")
+        if run.stage == Stage.UNDONE:
+            return
         summary = ", ".join(f"{Outcome(name).label} {count}" for name, count in _count_processed(run).items())
         self.stdout.write(_("%(total)s rows: %(words)s.") % {"total": run.total, "words": summary})
+
+
+def _start_run(options: dict[str, Any]) -> ImportRun:
+    if number := options["resume"] or options["undo"]:
+        run = ImportRun.objects.filter(pk=number).first()
+        if run is None:
+            raise CommandError(_("No import has the number %(number)s.") % {"number": number})
+        (undo.start_undo if options["undo"] else batches.resume_import)(run=run)
+        run.refresh_from_db()
+        return run
+    if not options["file"] or not options["territory"]:
+        raise CommandError(_("Give a file and --territory."))
+    run = _create_run(options)
+    (batches.start_dry_run if options["dry_run"] else batches.start_import)(run=run)
+    return run
 
 
 def _create_run(options: dict[str, Any]) -> ImportRun:
