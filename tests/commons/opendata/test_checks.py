@@ -29,12 +29,12 @@ PORTALS = {
         "address": "3 Rue du Stade",
         "lon": -0.4921,
         "public_phone": "05 36 49 00 01",
-        "hours": "We,Th,Fr,Sa,Su unknown; Tu 14:00-17:00",
+        "hours": "Tu 14:00-17:00; We-Su unknown",
     },
     "no-name-column": {"title": "Toilettes, 4 rue Basse", "lat": 46.3251},
     "walloon-schema": {"address": "Rue du Hall 14", "lat": 50.5731, "hours": "Mo-Fr 09:00-12:00"},
     "defibrillators": {"theme": "soins", "access": "Dans le hall, à gauche du guichet"},
-    "blank-day": {"hours": "Tu,We 14:00-16:00"},
+    "blank-day": {"hours": "Tu-We 14:00-16:00"},
 }
 
 
@@ -73,6 +73,8 @@ def test_an_insee_code_is_not_read_as_a_postal_code(sevres):
         ("Nom;Commune;CP\nHalle;Niort;79300", "Bressuire"),
         ("Nom;Commune;Capacité\nHalle;Niort;200 120", "capacité"),
         ("Nom;site_voie;siege_voie\nHalle;rue Basse;rue Haute", "siege_voie"),
+        ("Nom;Commune;CP\nHalle;Niort;79.300", "Bressuire"),
+        ("Nom;Commune;Lat;Lon\nHalle;Niort;4.68401E+01;-0.4921", "hors de la commune"),
         (RIVALS, "siege_cp"),
     ],
 )

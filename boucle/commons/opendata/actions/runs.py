@@ -166,7 +166,7 @@ def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
     run.mapping = choices.columns or _drop_hidden_columns(
         run, privacy.make_private(columns, run.columns, sample) if run.lists_people else columns
     )
-    run.rivals = {} if choices.columns and choices.confirms_columns else guesser.find_rivals(run.mapping)
+    run.rivals = {} if choices.columns and choices.confirms_columns else guesser.find_rivals(run.ordered_mapping)
     run.default_theme = choices.default_theme
     run.licence = choices.licence or run.licence
     run.publishes, run.publishes_personal_data = choices.publishes, choices.publishes_personal_data

@@ -15,6 +15,7 @@ from boucle.foundation.files.cells.result import ParsedCell
 from boucle.foundation.files.engine import geojson
 
 DECIMAL = re.compile(r"^[+-]?\d{1,3}[.,]\d+$|^[+-]?\d{1,3}$")
+EXPONENT = re.compile(r"[+-]?\d[.,]\d+[eE][+-]?0?\d")
 MAX_TITLE_LENGTH = 120
 WKT_POINT = re.compile(r"POINT ?\( ?(-?[\d.]+) (-?[\d.]+) ?\)", re.IGNORECASE)
 FULL_STATUS = re.compile(r"complet|compl[eè]te|pleine?|satur[eé]e?|full", re.IGNORECASE)
@@ -35,6 +36,8 @@ PUBLICATION = re.compile(
 def normalize_degrees(value: str) -> str:
     """Replace a decimal comma, so that `45,77` becomes `45.77`. Invalid values are left for the form to reject."""
     squeezed = value.replace("\u00a0", "").replace(" ", "").replace("°", "").replace("−", "-").replace("–", "-")
+    if EXPONENT.fullmatch(squeezed):
+        return f"{float(squeezed.replace(',', '.')):.7f}"
     return squeezed.replace(",", ".") if DECIMAL.match(squeezed) else value
 
 
@@ -192,11 +195,11 @@ def _format_detail(column: str, value: str) -> str:
 
 
 def normalize_postal_code(value: str) -> str:
-    """Remove the decimals that a spreadsheet adds to a postal code.
+    """Remove the decimals and the thousands separator that a spreadsheet adds to a postal code.
 
     A four-digit code gets no leading zero, because it may be Belgian.
     """
-    return value.split(".")[0].strip()
+    return re.sub(r"^(\d\d?)[\s.,](\d{3})$", r"\1\2", value).split(".")[0].strip()
 
 
 def make_row_key(values: Iterable[object]) -> str:
