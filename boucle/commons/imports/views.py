@@ -56,7 +56,7 @@ def import_page(
         except NotAllowedError as error:
             bound.add_error(None if "choices" in page else "file", str(error))
     if "report" in page:
-        page |= _describe_report(page["report"], map_territory)
+        page |= describe_report(page["report"], map_territory)
     if undo and page.get("saved_ids"):
         page["undo_token"] = signing.dumps(page["saved_ids"], salt=salt, compress=True)
     response = render(request, template, page, status=form_pages.STATUS_INVALID if bound.errors else 200)
@@ -113,7 +113,7 @@ def _process_upload(request: HttpRequest, importer: Importer[Any], form: forms.F
         page["summary"] = importer.summarize(len(report.select(Outcome.NEW)))
 
 
-def _describe_report(report: Report[Any], territory: Territory | None) -> dict[str, Any]:
+def describe_report(report: Report[Any], territory: Territory | None) -> dict[str, Any]:
     plain = [row for row in report.select(Outcome.NEW) + report.select(Outcome.KNOWN) if not row.doubts]
     places = [
         (row.line, row.display.title, row.display.lat, row.display.lon)

@@ -89,7 +89,7 @@ def test_the_preview_puts_doubts_first_and_offers_both_places(sevres, client):
     run = read(sevres, "Nom;Commune;CP;GPS\nPréau;Niort;79000;46.3251, -0.4601\nHalle;Niort;79300;", choices=CHOICES)
     url = f"/t/{sevres.slug}/import/{run.uid}/"
     page = client.get(url).text
-    assert page.index("Halle") < page.index('data-lat="46.3251"') < page.index("Préau")
+    assert page.index("Halle") < page.index("Préau") and client.get(url).context["map"]
     client.post(url, get_default_mapping(client, url))
     jobs.process_imports()
     assert '<option value="Bressuire (79300)"' in client.get(url).text

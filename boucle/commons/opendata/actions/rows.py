@@ -12,6 +12,7 @@ from django.utils.dates import WEEKDAYS_ABBR
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
+from boucle.commons.imports import sheets
 from boucle.commons.opendata.actions.communes import CommuneResolver
 from boucle.commons.opendata.actions.doubts import RowChecker
 from boucle.commons.opendata.actions.fiches import FicheWriter, RowResult
@@ -73,7 +74,9 @@ class RowImporter:
 
     def import_row(self, row: ImportRow) -> RowResult:
         if row.pk not in self.drafts:
-            return RowResult(Outcome.SKIPPED, format_parse_error(row.problem))
+            return RowResult(
+                Outcome.SKIPPED, sheets.describe_problem(files.Row(line=row.number, cells={}, problem=row.problem))
+            )
         draft = self.drafts[row.pk]
         row.key = draft.key
         first = self.first_by_key.setdefault(draft.key, row) if draft.has_identifier or draft.data["title"] else row
@@ -319,16 +322,6 @@ def _get_resolver(
 ) -> CommuneResolver:
     """Return the same resolver for each batch of a run, so that every place is searched once."""
     return CommuneResolver(territory, dict(corrections), is_official=is_official)
-
-
-def format_parse_error(problem: str) -> str:
-    return {
-        "quote": _("A quotation mark on this row is not closed. Close it or remove it."),
-        "cells": _("This row has more cells than there are columns: a quotation mark is probably missing."),
-        "table": _(files.OTHER_TABLE_ERROR),
-        "json": _("This line is cut short."),
-        "empty": _("This row is empty."),
-    }[problem]
 
 
 def _list_contact_warnings(contact: dict[str, str]) -> list[str]:

@@ -5,6 +5,7 @@ A *target* is the form field that a column fills. *Folded* text is in lower case
 
 import re
 
+from boucle.commons.imports import columns
 from boucle.foundation import files
 
 ID, KEYWORDS, POSTAL_CODE, SOURCE = "id", "keywords", "postal_code", "source"
@@ -33,8 +34,8 @@ HEADERS: dict[str, str] = {
     "|nom de la commune|municipalite|addresslocality|commune code insee",
     "point": "coordonnees|point|geo|geo point|geo point 2d|coordonnees gps|gps|coordinates|position|geopoint|latlon"
     "|localisation gps",
-    "lat": "lat|latitude|y|lat wgs84|y wgs84|latitude wgs84|bf latitude",
-    "lon": "lon|lng|long|longitude|x|lon wgs84|x wgs84|longitude wgs84|bf longitude",
+    "lat": f"{columns.LATITUDE}|lat wgs84|y wgs84|latitude wgs84|bf latitude",
+    "lon": f"{columns.LONGITUDE}|lon wgs84|x wgs84|longitude wgs84|bf longitude",
     "hours": "opening hours|openhours|openhoursmoreinfos|openhours more infos|horaires|horaire|hours"
     "|horaires ouverture|horaires d ouverture|heures d ouverture|horaires accueil|jours et horaires|ouverture|quand",
     "starts_on": "debut|date debut|date de debut|start|start date|starts on|du|a partir du",

@@ -2,12 +2,10 @@
 
 import uuid
 from collections.abc import Iterator
-from dataclasses import dataclass
 from typing import Any
 
 from django.contrib import messages
-from django.db.models import Q
-from django.http import HttpRequest, HttpResponse, QueryDict, StreamingHttpResponse
+from django.http import HttpRequest, HttpResponse, StreamingHttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 
@@ -19,10 +17,10 @@ from boucle.commons.opendata.forms import MappingForm, UploadForm
 from boucle.commons.opendata.models import ImportRun
 from boucle.commons.opendata.queries import followed as followed_queries
 from boucle.commons.opendata.queries import imports
-from boucle.commons.opendata.views.wizard import MAX_ROWS_SHOWN, ImportWizard
-from boucle.foundation.accounts.views import current_user
+from boucle.commons.opendata.views import report
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import csv_writer, downloads
+from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.lifecycle.views import form_actions
@@ -34,55 +32,29 @@ from boucle.foundation.territories.models import Territory
 MAX_RECENT_RUNS = 10
 
 
-@dataclass
-class FicheImport(ImportWizard[ImportRun]):
-    """The import wizard for fiches. It stores the rows in an ImportRun, which the worker then processes."""
-
-    territory: Territory
-    upload_template = "opendata/import.html"
-    preview_template = "opendata/import_columns.html"
-
-    def build_upload_form(self, data: QueryDict | None, uploads: Any) -> UploadForm:
-        return UploadForm(data, uploads, territory=self.territory)
-
-    def accept_upload(self, form: UploadForm) -> HttpResponse:
-        upload, user = form.cleaned_data["file"], current_user.get_member(self.request)
-        options = {name: form.cleaned_data[name] for name in ("situation", "kind", "sheet")}
-        options |= {"territory": self.territory, "user": user}
-        if upload:
-            run = opendata_runs.create_run(file=upload.file, name=upload.name, **options)
-        else:
-            run = follow.create_run_from_url(url=form.cleaned_data["url"], **options)
-        return redirect("opendata:import_run", self.territory.slug, run.uid)
-
-    def build_mapping_form(self, upload: ImportRun, data: QueryDict | None) -> MappingForm:
-        self.previews = batches.preview_rows(run=upload)
-        return MappingForm(data, run=upload, is_disputed=any(row.doubt for row, _result in self.previews))
-
-    def preview(self, upload: ImportRun, form: MappingForm) -> HttpResponse:
-        return self.save(upload, form, is_dry_run=True) if form.is_valid() else super().preview(upload, form)
-
-    def build_preview_context(self, upload: ImportRun, form: MappingForm) -> dict[str, Any]:
-        samples = files_queries.collect_samples([row.cells for row in imports.list_sample_rows(upload)], upload.columns)
-        return {**_build_report_context(upload), "columns": form.list_columns(samples), "previews": self.previews}
-
-    def save(self, upload: ImportRun, form: MappingForm, *, is_dry_run: bool = False) -> HttpResponse:
-        opendata_runs.save_choices(run=upload, choices=form.get_import_choices())
-        if upload.followed is not None:
-            follow.set_interval(followed=upload.followed, hours=form.cleaned_data["hours"])
-        (batches.start_dry_run if is_dry_run else batches.start_import)(run=upload)
-        return redirect("opendata:import_run", self.territory.slug, upload.uid)
-
-    def render_page(self, template: str, context: dict[str, Any], status: int) -> HttpResponse:
-        runs = ImportRun.objects.filter(territory=self.territory)[:MAX_RECENT_RUNS]
-        followed = followed_queries.select_followed().filter(last_run__territory=self.territory)
-        return render(self.request, template, {"runs": runs, "followed_files": followed, **context}, status=status)
-
-
 @member_view("GET", "POST")
 def upload_file(request: MemberRequest, slug: str) -> HttpResponse:
     """Upload a file and parse it into an import run. No fiche is created yet."""
-    return FicheImport(request, require_import_territory(request, slug)).handle_upload()
+    territory = require_import_territory(request, slug)
+    form = UploadForm(form_actions.get_post_data(request), request.FILES or None, territory=territory)
+    if form.is_valid():
+        upload = form.cleaned_data["file"]
+        options = {name: form.cleaned_data[name] for name in ("situation", "kind", "sheet")}
+        options |= {"territory": territory, "user": request.user}
+        try:
+            if upload:
+                run = opendata_runs.create_run(file=upload.file, name=upload.name, **options)
+            else:
+                run = follow.create_run_from_url(url=form.cleaned_data["url"], **options)
+            return redirect("opendata:import_run", slug, run.uid)
+        except NotAllowedError as error:
+            form.add_error("file" if upload else None, str(error))
+    context = {
+        "form": form,
+        "runs": ImportRun.objects.filter(territory=territory)[:MAX_RECENT_RUNS],
+        "followed_files": followed_queries.select_followed().filter(last_run__territory=territory),
+    }
+    return render(request, "opendata/import.html", context, status=form_actions.STATUS_INVALID if form.errors else 200)
 
 
 @member_view("GET", "POST")
@@ -98,8 +70,30 @@ def run_detail(request: MemberRequest, slug: str, uid: uuid.UUID) -> HttpRespons
             except rules.ImportRefusedError as error:
                 messages.error(request, str(error))
             return redirect("opendata:import_run", slug, uid)
-        return render(request, "opendata/import_report.html", _build_report_context(run))
-    return FicheImport(request, run.territory).handle_review(run, form_actions.get_post_data(request))
+        return render(
+            request, "opendata/import_report.html", _build_report_context(run) | report.build_context(run, [])
+        )
+    return _review_run(request, run)
+
+
+def _review_run(request: MemberRequest, run: ImportRun) -> HttpResponse:
+    previews = batches.preview_rows(run=run)
+    is_disputed = any(row.doubt for row, _result in previews) or "confirms_columns" in request.POST
+    form = MappingForm(form_actions.get_post_data(request), run=run, is_disputed=is_disputed)
+    if form.is_valid():
+        try:
+            opendata_runs.save_choices(run=run, choices=form.get_import_choices())
+            if run.followed is not None:
+                follow.set_interval(followed=run.followed, hours=form.cleaned_data["hours"])
+            (batches.start_import if "go" in request.POST else batches.start_dry_run)(run=run)
+            return redirect("opendata:import_run", run.territory.slug, run.uid)
+        except NotAllowedError as error:
+            form.add_error(None, str(error))
+    samples = files_queries.collect_samples([row.cells for row in imports.list_sample_rows(run)], run.columns)
+    context = _build_report_context(run) | report.build_context(run, previews)
+    context |= {"form": form, "columns": form.list_columns(samples), "previewed": len(previews)}
+    status = form_actions.STATUS_INVALID if form.errors else 200
+    return render(request, "opendata/import_columns.html", context, status=status)
 
 
 @member_view("GET")
@@ -119,13 +113,10 @@ def _build_progress_context(run: ImportRun) -> dict[str, Any]:
 
 
 def _build_report_context(run: ImportRun) -> dict[str, Any]:
-    rows = run.rows.exclude(sentence="").alias(is_sure=Q(doubt="")).order_by("-has_personal_data", "is_sure", "number")
     return {
         **_build_progress_context(run),
         "is_dry_run_done": run.stage == Stage.DRY_RUN_DONE,
-        "rows": [(row.number, row.title, row.get_outcome_display(), row.sentence) for row in rows[:MAX_ROWS_SHOWN]],
         "can_resume": imports.can_resume(run),
-        "row_count": rows.count(),
         "notes": imports.format_run_notes(run),
     }
 

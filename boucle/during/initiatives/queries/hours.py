@@ -11,9 +11,11 @@ from django.utils.translation import gettext as _
 
 from boucle.during.initiatives.engine import hours as initiatives_hours
 from boucle.during.initiatives.engine import semantics
+from boucle.during.initiatives.enums import Side
 from boucle.during.initiatives.models import Initiative
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.files.cells.weekly_hours import MINUTES_PER_DAY, Span
+from boucle.foundation.lifecycle.enums import Origin
 
 MAX_WEEKDAY_DAYS = 7  # beyond this, a date is clearer than a weekday
 MAX_BADGE_LENGTH = 60
@@ -21,7 +23,7 @@ MAX_BADGE_LENGTH = 60
 
 @dataclass(frozen=True)
 class OpenBadge:
-    """An opening status badge: CSS class (open, soon, closed), short label, and full text for the fiche."""
+    """An opening status badge: CSS class (open, soon, full, closed), short label, and full text for the fiche."""
 
     css: str
     words: str
@@ -29,7 +31,7 @@ class OpenBadge:
 
     @property
     def tone(self) -> str:
-        return {"open": "success", "soon": "warning"}.get(self.css, "")
+        return {"open": "success", "soon": "warning", "full": "warning"}.get(self.css, "")
 
 
 class Schedule(NamedTuple):
@@ -50,8 +52,15 @@ class DayRow:
 
 
 def get_open_badge(initiative: Initiative, at: datetime | None = None) -> OpenBadge | None:
+    if initiative.is_full and (full := build_full_badge(initiative.contribution.origin, initiative.side)):
+        return full
     schedule = Schedule(initiative.hours, initiative.starts_on, initiative.ends_on, _get_country(initiative))
     return build_schedule_badge(schedule, at or clock.now())
+
+
+def build_full_badge(origin: str, side: str) -> OpenBadge | None:
+    """In an imported list of places, `is_full` means no room left. Elsewhere it only means enough helpers."""
+    return _build_badge("full", _("Full at the moment")) if (origin, side) == (Origin.IMPORT, Side.NEED) else None
 
 
 def build_schedule_badge(schedule: Schedule, when: datetime) -> OpenBadge | None:

@@ -55,11 +55,15 @@ def number_rows(rows: Iterable[projection.ListRow], start: int = 1) -> list[Numb
         NumberedRow(
             number,
             row,
-            hours.build_schedule_badge(_get_row_schedule(row), now),
+            _get_full_badge(row) or hours.build_schedule_badge(_get_row_schedule(row), now),
             fiche.is_review_due(row.verified_at, row.value("c.review_on")),
         )
         for number, row in enumerate(rows, start)
     ]
+
+
+def _get_full_badge(row: projection.ListRow) -> hours.OpenBadge | None:
+    return hours.build_full_badge(row.value("c.origin"), row.value("k.side")) if row.value("k.is_full") else None
 
 
 def _get_row_schedule(row: projection.ListRow) -> hours.Schedule:
