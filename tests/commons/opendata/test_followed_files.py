@@ -10,6 +10,7 @@ from boucle.commons.opendata import jobs
 from boucle.commons.opendata.actions import fiches, follow, runs
 from boucle.commons.opendata.models import ImportRun
 from boucle.foundation.core import clock, http_client
+from boucle.foundation.lifecycle import jobs as lifecycle_jobs
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution, Delivery
 from tests.commons.opendata.test_import import read, run_import
@@ -35,6 +36,8 @@ def refresh(hours):
     with clock.freeze(clock.now() + timedelta(hours=hours)):
         follow.refresh_due_files()
         jobs.process_imports()
+        while lifecycle_jobs.process_outbox():
+            pass
     return dict(Contribution.objects.filter(state="published").values_list("title", "initiative__is_full"))
 
 
@@ -103,4 +106,5 @@ def test_a_place_closes_fills_and_reopens_with_its_source_without_review(partner
     assert refresh(4) == {"Gymnase": True, "Foyer": False}
     fiche.refresh_from_db()
     assert (fiche.theme.slug, fiche.has_waiting_revision) == ("logement", True)
-    assert all("Complet pour le moment" in client.get(each).text for each in (path, "/t/bron/list/"))
+    for each in (path, "/t/bron/list/"):
+        assert "Complet pour le moment" in client.get(each).text, each
