@@ -117,7 +117,7 @@ def test_a_stopped_import_is_resumed_undone_and_sent_again(sevres, client):
     runs.stop_run(run=run)
     client.post(f"/t/{sevres.slug}/import/{run.uid}/", {"action": "resume"})
     assert jobs.process_imports() == 1 and list_published() == expected
-    call_command("import", "--undo", run.pk, stdout=io.StringIO())
+    call_command("import", "fiches.csv", "--territory=FR-79", "--undo", stdout=io.StringIO())
     assert list_published() == {"Halle": "Avant"}
     assert run_import(read(sevres, content, choices=CHOICES, user=user)) == {"taken": 1, "revised": 1}
     assert list_published() == expected

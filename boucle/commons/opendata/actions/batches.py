@@ -1,5 +1,6 @@
 """Start imports and dry runs, and process their rows in batches. A failed row does not affect the others."""
 
+import gc
 from collections.abc import Mapping
 from copy import copy
 
@@ -92,6 +93,8 @@ def process_batch(*, run_id: int, limit: int = BATCH_SIZE) -> int:
         count = _import_rows(run, limit, is_bulk=False)
     if count < limit:
         _finish_run(run)
+    else:
+        gc.collect(1)  # a batch's rows refer to each other, and would pile up until the next collection
     return count
 
 

@@ -16,7 +16,7 @@ from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRun
 from boucle.commons.opendata.queries import imports
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import progress
+from boucle.foundation.core import progress, text
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -28,8 +28,8 @@ class Command(BaseCommand):
     help = "Import contributions from a spreadsheet, CSV or map file, skipping duplicates."
 
     def add_arguments(self, parser: CommandParser) -> None:
-        parser.add_argument("file", type=Path, nargs="?", help="xlsx, xls, ods, CSV, GeoJSON, KML or a JSON list")
-        parser.add_argument("--territory", metavar="CODE", help="code or slug of the territory")
+        parser.add_argument("file", type=Path, help="xlsx, xls, ods, CSV, GeoJSON, KML or a JSON list")
+        parser.add_argument("--territory", required=True, metavar="CODE", help="code or slug of the territory")
         parser.add_argument("--situation", default="", metavar="NAME", help="name or slug; default: none")
         parser.add_argument("--kind", default=DEFAULT_KIND, help="kind of contribution")
         parser.add_argument(
@@ -53,8 +53,8 @@ class Command(BaseCommand):
             help="with --publish: also the rows that show personal details, which --dry-run lists",
         )
         mode = parser.add_mutually_exclusive_group()
-        mode.add_argument("--resume", type=int, metavar="NUMBER", help="finish an interrupted import")
-        mode.add_argument("--undo", type=int, metavar="NUMBER", help="withdraw an import's fiches and corrections")
+        mode.add_argument("--resume", action="store_true", help="finish this file's interrupted import")
+        mode.add_argument("--undo", action="store_true", help="undo this file's last import")
         mode.add_argument("--dry-run", action="store_true", help="validate every row without saving")
         parser.add_argument("--json", action="store_true", help="print the report as JSON")
 
@@ -68,7 +68,7 @@ class Command(BaseCommand):
         while batches.process_batch(run_id=run.pk):
             if is_verbose and time.monotonic() >= next_at:
                 next_at = time.monotonic() + progress.INTERVAL_SECONDS
-                self.stderr.write(f"Import {run.pk}: {imports.count_done(run)} / {run.total}")
+                self.stderr.write(f"{imports.count_done(run)} / {run.total}")
         run.refresh_from_db(fields=["stage"])
         self.print_json(run) if options["json"] else self.print_lines(run)
         if options["dry_run"]:
@@ -76,7 +76,6 @@ class Command(BaseCommand):
 
     def print_json(self, run: ImportRun) -> None:
         head = {
-            "import": run.pk,
             "file": run.file_name,
             "total": run.total,
             "counts": _count_processed(run),
@@ -101,24 +100,23 @@ class Command(BaseCommand):
         for row in imports.iter_report_rows(run):
             if row.sentence:
                 self.stdout.write(f"{row.number}\t{row.title}\t{row.sentence}")
-        if run.stage != Stage.DRY_RUN_DONE:
-            self.stdout.write(f"Import {run.pk}: {run.get_stage_display()}.")
         if run.stage == Stage.UNDONE:
+            self.stdout.write(_("The import is undone."))
             return
         summary = ", ".join(f"{Outcome(name).label} {count}" for name, count in _count_processed(run).items())
         self.stdout.write(_("%(total)s rows: %(words)s.") % {"total": run.total, "words": summary})
 
 
 def _start_run(options: dict[str, Any]) -> ImportRun:
-    if number := options["resume"] or options["undo"]:
-        run = ImportRun.objects.filter(pk=number).first()
+    if options["resume"] or options["undo"]:
+        name, territory = options["file"].name, _resolve_territory(options["territory"])
+        started = ImportRun.objects.exclude(stage__in=(Stage.READ, Stage.DRY_RUNNING, Stage.DRY_RUN_DONE, Stage.UNDONE))
+        run = started.filter(territory=territory, file_name=text.clean_line(name)[:200]).first()
         if run is None:
-            raise CommandError(_("No import has the number %(number)s.") % {"number": number})
+            raise CommandError(_("%(file)s has no import here.") % {"file": name})
         (undo.start_undo if options["undo"] else batches.resume_import)(run=run)
         run.refresh_from_db()
         return run
-    if not options["file"] or not options["territory"]:
-        raise CommandError(_("Give a file and --territory."))
     run = _create_run(options)
     (batches.start_dry_run if options["dry_run"] else batches.start_import)(run=run)
     return run
