@@ -65,6 +65,8 @@ def get_room_context(request: HttpRequest, number: int) -> RoomContext:
     situation = fast_select.get_by_unique_field(Situation, "id", number) if number < 2**63 else None
     if situation is None:
         raise Http404
+    if situation.merged_into_id and not _reads_own_records(request):
+        return get_room_context(request, situation.merged_into_id)
     current_user.check_room_right(request, situation.territory_id)
     assert isinstance(request.user, User)
     situation.territory = fast_select.select(Territory, "WHERE id = %s", situation.territory_id)[0]
@@ -73,6 +75,17 @@ def get_room_context(request: HttpRequest, number: int) -> RoomContext:
     return RoomContext(
         room, request.user, queries.find_seat(room, request.user), live_queries.get_last_event_number(room.channel)
     )
+
+
+def _reads_own_records(request: HttpRequest) -> bool:
+    """Return whether the page is about what each crisis numbers for itself.
+
+    Any other link or queued form of a merged crisis goes on working, in the crisis that remains.
+    """
+    match = request.resolver_match
+    if match is None or (match.view_name == "watch:log" and request.method == "POST"):
+        return False
+    return match.func.__module__.startswith(tuple(f"{__package__}.{each}" for each in ("log", "reports", "orders")))
 
 
 def get_watched_territory(slug: str) -> Territory:

@@ -140,6 +140,10 @@ class Situation(models.Model):
         return self.name if self.nature == Nature.REAL else f"{self.name} ({self.get_nature_display()})"
 
     @property
+    def merged_into_id(self) -> int | None:
+        return self.report.get("merged_into") if self.is_closed else None
+
+    @property
     def is_closed(self) -> bool:
         return self.closed_at is not None
 

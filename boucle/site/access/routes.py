@@ -119,7 +119,7 @@ DECLARED = {
         "directory": "map map_document map_gaps",
         "exchange": "register_log rules",
         "library": "session_screen sessions",
-        "moderation": "dashboard situation_close situation_reopen situations",
+        "moderation": "dashboard situation_close situation_merge situation_reopen situations",
         "plans": "conduct kept notes out",
         "watch": (
             "choose_gauge debrief_publish neighbour_site new_neighbour_site people_accesses readers start "

@@ -8,6 +8,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from boucle.during.watch.models import Room
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import formatting
 from boucle.standby.journals import changes
@@ -31,6 +32,8 @@ TABLE_LABELS = {
     "watch.Party": gettext_lazy("Entry in the list of people"),
     "watch.StatusUpdate": gettext_lazy("Entry in the list of people"),
     "watch.Household": gettext_lazy("Household in a shelter"),
+    "tasks.Step": gettext_lazy("Task"),
+    "watch.LogEntry": gettext_lazy("Log line"),
     "watch.Message": gettext_lazy("Message"),
     "watch.PublicAlert": gettext_lazy("Alert"),
     "watch.Resource": gettext_lazy("Resource"),
@@ -49,20 +52,24 @@ COLUMN_LABELS = {
         "text texts sentences detail introduction banner instructions": gettext_lazy("Text"),
         "owner role": gettext_lazy("Assigned to"),
         "outcome evidence answer": gettext_lazy("Outcome"),
-        "heard reply": gettext_lazy("Note"),
+        "heard reply note needs remarks": gettext_lazy("Note"),
+        "room situation": gettext_lazy("Situation"),
+        "shelter": gettext_lazy("Shelter"),
         "severity": gettext_lazy("Severity"),
-        "urgency": gettext_lazy("Urgency"),
+        "urgency priority is_urgent is_rescue": gettext_lazy("Urgency"),
         "evacuated": gettext_lazy("People evacuated"),
         "begins_at from_at": gettext_lazy("Start"),
         "reason override_reason": gettext_lazy("Reason"),
         "by written_by created_by started_by proposed_by": gettext_lazy("Author"),
-        "at written_at created_at started_at proposed_at": gettext_lazy("Date"),
-        "ended_at closed_at": gettext_lazy("Ended on"),
+        "at happened_at opened_at received_at arrived_at written_at created_at started_at proposed_at": gettext_lazy(
+            "Date"
+        ),
+        "ended_at closed_at left_at released_at": gettext_lazy("Ended on"),
         "ended_by": gettext_lazy("Ended by"),
         "signed_by approved_by": gettext_lazy("Approved by"),
         "signed_at sent_at": gettext_lazy("Approved on"),
         "due_at due_on expires_at": gettext_lazy("Deadline"),
-        "place address": gettext_lazy("Address or place"),
+        "place address territory street": gettext_lazy("Address or place"),
         "phone field_phone": gettext_lazy("Phone number"),
         "size quantity": gettext_lazy("Quantity"),
         "capacity": gettext_lazy("Capacity"),
@@ -85,7 +92,7 @@ class Line:
 
 
 def describe_row(change: Change, *, with_name: bool = True) -> str:
-    label = TABLE_LABELS.get(change.key[0], change.model._meta.verbose_name)
+    label = TABLE_LABELS.get(change.key[0], _("Other record"))
     name = _find_name(change) if with_name else ""
     return f"{label} · {name}" if name else str(label)
 
@@ -109,15 +116,23 @@ def list_column_differences(stored: list[Any]) -> list[Line]:
     laptop = change.new or {}
     lines = [
         Line(
-            str(COLUMN_LABELS.get(field.name, field.verbose_name)),
+            str(COLUMN_LABELS.get(field.name, _("Other detail"))),
             _format_value(field, site.get(field.attname)),
             _format_value(field, laptop.get(field.attname)),
         )
         for field in change.model._meta.concrete_fields
         if not (field.primary_key or field.name.endswith(SECRET_ENDINGS) or field.name in HIDDEN_COLUMNS)
-        and (field.name in COLUMN_LABELS or field.attname not in change.policy.combined)
+        and (
+            field.name in COLUMN_LABELS
+            or (field.attname not in change.policy.combined and _can_show(field, site, laptop))
+        )
     ]
     return [line for line in lines if line.site != line.laptop]
+
+
+def _can_show(field: Any, site: Row, laptop: Row) -> bool:
+    """A column without a label is shown if it is free text, or if it is what two versions disagree on."""
+    return bool(site and laptop) or (field.get_internal_type() in ("CharField", "TextField") and not field.choices)
 
 
 def load_site_row(change: Change) -> Row | None:
@@ -132,7 +147,8 @@ def load_site_row(change: Change) -> Row | None:
 
 
 def dump_site_row(change: Change) -> Any:
-    return changes.format_change(Change(change.model, None, load_site_row(change)))
+    row = load_site_row(change)
+    return changes.format_change(Change(change.model, None, row)) if row else [change.key[0], None, None]
 
 
 def compute_digest(change: Change) -> str:
@@ -147,7 +163,7 @@ def _format_value(field: Any, value: Any) -> str:
         return ""
     if field.is_relation:
         target = field.related_model._base_manager.filter(pk=value).first()
-        return (target.name or target.email) if isinstance(target, User) else str(target or value)
+        return (target.name or target.email) if isinstance(target, User) else _name_row(target)
     if isinstance(value, datetime):
         return formatting.format_numeric_datetime(value)
     if isinstance(value, bool):
@@ -159,6 +175,10 @@ def _format_value(field: Any, value: Any) -> str:
         if isinstance(value, dict | list)
         else str(dict(field.flatchoices).get(value, value))
     )
+
+
+def _name_row(row: Any) -> str:
+    return _("no longer on the site") if row is None else row.situation.name if isinstance(row, Room) else str(row)
 
 
 def _list_texts(value: Any) -> list[str]:

@@ -13,6 +13,7 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.models import Territory
 from boucle.standby.journals import changes, comparison
 from boucle.standby.models import Conflict
 
@@ -38,6 +39,13 @@ def find_ancestor_id(change: changes.Change, column: str) -> Any:
                 visited.add(key)
                 queue.append(changes.Change(field.related_model, None, row))
     return None
+
+
+def find_territory_id(group: list[changes.Change]) -> int | None:
+    """Return the territory whose coordinators settle these changes. On a site of one territory, that is always it."""
+    found = next(filter(None, (find_ancestor_id(each, "territory_id") for each in group)), None)
+    opened = list(Territory.objects.filter(is_open=True).values_list("pk", flat=True)[:2])
+    return found or (opened[0] if len(opened) == 1 else None)
 
 
 def list_item_sources() -> list[ItemSource]:

@@ -120,9 +120,11 @@ def test_a_decision_against_the_vote_needs_its_own_reason_and_a_confirmed_total(
     staff, page = signed_in(budget.facilitator), url("decision", budget)
     for title in ("Bancs", "Verger"):
         publish(budget, title, cost=60_000)
-    vote = consultations.open_round(budget, list(budget.items.all()))
+    consultations.open_round(budget, list(budget.items.all()))
     for _ in range(5):
-        consultations.answered(vote, 1, 0)
+        voter, code = consultations.participant(budget)
+        consultations.answers.save_answer(participant=voter, item=budget.items.get(number=1), value=1)
+        consultations.answers.submit_ballot(participant=voter, code=code)
     consultations.close(budget)
     data = staff.get(page).context["form"].initial | {"text": "Les deux.", "kept_2": "yes"}
     refused = staff.post(page, data)

@@ -134,6 +134,14 @@ def _hand_over_fiche(contribution: Contribution) -> None:
     _requeue_outbox_jobs(contribution)
 
 
+def move_fiches(*, situation: Situation, into: Situation) -> None:
+    for contribution in Contribution.objects.filter(situation=situation):
+        contribution.situation = into
+        contribution.save(update_fields=["situation"])
+        if last := lifecycle_queries.get_last_transition(contribution):  # nobody is notified again
+            Delivery.objects.get_or_create(transition=last, job="index", defaults={"next_at": clock.now()})
+
+
 def _requeue_outbox_jobs(contribution: Contribution) -> None:
     """Queue the last transition's jobs again, to refresh the search index and feeds."""
     last = lifecycle_queries.get_last_transition(contribution)

@@ -1,14 +1,18 @@
-"""Form for choosing what to end when a situation is closed. By default nothing is ended."""
+"""Forms to close a situation, which by default ends nothing, and to merge it."""
 
 from collections.abc import Sequence
 from typing import Any
 
 from django import forms
 from django.db.models import Model
+from django.utils.translation import gettext as _
 
 from boucle.commons.moderation.forms.situation_close import CloseForm, IdSetField
 from boucle.during.watch.closure.actions.situation import ClosingChoices
+from boucle.during.watch.closure.duplicates import select_mergeable
 from boucle.during.watch.closure.queries import Inventory
+from boucle.foundation.core import formatting
+from boucle.foundation.situations.models import Situation
 
 
 class ClosingForm(CloseForm):
@@ -38,3 +42,17 @@ class ClosingForm(CloseForm):
 
     def list_hidden_fields(self) -> list[tuple[str, str]]:
         return [(name, str(pk)) for name, ids in self.cleaned_data.items() if name != "step" for pk in sorted(ids)]
+
+
+class MergeForm(forms.Form):
+    def __init__(self, *args: Any, situation: Situation, **options: Any) -> None:
+        super().__init__(*args, **options)
+        others = {str(each.pk): each for each in select_mergeable(situation)}
+        self.fields["into"] = forms.TypedChoiceField(
+            label=_("Crisis to keep, with its name and public instructions"),
+            choices=[
+                (pk, f"{it.name} · {formatting.format_numeric_datetime(it.activated_at)}") for pk, it in others.items()
+            ],
+            coerce=others.__getitem__,
+            widget=forms.RadioSelect,
+        )

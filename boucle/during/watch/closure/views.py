@@ -1,10 +1,11 @@
-"""The pages to close a situation, and the page to reopen it."""
+"""The pages to close, merge and reopen a situation."""
 
 from dataclasses import replace
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
@@ -12,9 +13,10 @@ from boucle.commons.moderation.actions import close, reopen
 from boucle.commons.moderation.queries import situation as moderation_situation
 from boucle.commons.moderation.views import situation_context
 from boucle.during.watch import actions
-from boucle.during.watch.closure import queries
+from boucle.during.watch.closure import duplicates, queries
+from boucle.during.watch.closure.actions import merge
 from boucle.during.watch.closure.actions import situation as closure_situation
-from boucle.during.watch.closure.forms import ClosingForm
+from boucle.during.watch.closure.forms import ClosingForm, MergeForm
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
@@ -40,6 +42,7 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     context = {
         **situation_context.set_situation_context(request, situation),
         "form": form,
+        "can_merge": duplicates.select_mergeable(situation).exists,
         "inventory": inventory,
         "choices": choices,
         "is_exercise": is_exercise(room),
@@ -107,3 +110,26 @@ def reopen_situation(request: HttpRequest, slug: str, name: str) -> HttpResponse
         "can_reopen": accounts_rules.can_coordinate(ctx.user, situation.territory_id),
     }
     return render_room(request, ctx, "watch/closing/closed.html", context)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def merge_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
+    """Merge a crisis into another of its territory."""
+    territory, user = situation_context.require_coordinator(request, slug)
+    situation = situation_context.get_own_situation_or_404(territory, name)
+    if situation.is_closed or not duplicates.select_mergeable(situation).exists():
+        return redirect("watch:board", situation.merged_into_id or situation.pk)
+    return form_actions.form_page(
+        request,
+        MergeForm,
+        form_options={"situation": situation},
+        save=lambda data: merge.merge_situations(duplicate=situation, user=user, **data),
+        next_url=lambda kept: reverse("watch:board", args=[kept.pk]),
+        success=_("The crises are merged. Check for alerts, shelters and zones that are now listed twice."),
+        title=_("Merge into another crisis"),
+        lede=_("Everything under way in “%(name)s” moves there. This cannot be undone.") % {"name": situation.name},
+        submit_label=_("Merge the crises"),
+        cancel_url=reverse("watch:board", args=[situation.pk]),
+        **situation_context.set_situation_context(request, situation),
+    )

@@ -14,6 +14,7 @@ from boucle.before.plans.activation import open_items
 from boucle.during.exchange.queries import open_items as exchange_open_items
 from boucle.during.initiatives.queries import open_items as initiatives_open_items
 from boucle.during.watch.alerts import open_items as alerts_open_items
+from boucle.during.watch.closure import duplicates
 from boucle.during.watch.models import Escalation
 from boucle.during.watch.neighbour_sites import queries as neighbour_sites_queries
 from boucle.during.watch.open_items import sources
@@ -94,6 +95,7 @@ def _list_sources() -> list[ItemSource]:
         *subscribers_open_items.list_item_sources(),
         *open_items.list_item_sources(),
         *rest,
+        *duplicates.list_item_sources(),
         *shelters_queries.list_item_sources(),
         *resources_queries.list_item_sources(),
         *neighbour_sites_queries.list_item_sources(),

@@ -4,9 +4,10 @@ from dataclasses import dataclass
 from uuid import UUID, uuid5
 
 from django.db import transaction
+from django.db.models import Prefetch
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.models import Means, Reserve
+from boucle.before.plans.models import Reserve
 from boucle.during.watch import actions, rules
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Commitment, Resource, Room
@@ -54,13 +55,12 @@ def _lock_stock(room: Room, stock: Stock) -> Stock:
     if isinstance(source, Resource):
         return Stock(None, source, list(queries.select_current().filter(resource=source)))
     is_team = isinstance(source, Reserve)
-    resource = Resource.objects.update_or_create(
-        room=room if is_exercise(room) else None,
-        defaults={"name": source.name, "quantity": Stock(source, None, []).quantity, "is_team": is_team},
-        means=source if isinstance(source, Means) else None,
-        reserve=source if isinstance(source, Reserve) else None,
-    )[0]
-    return Stock(source, resource, list(queries.select_current().filter(resource=resource)))
+    key = {"room": room if is_exercise(room) else None, "reserve" if is_team else "means": source}
+    values = {"name": source.name, "quantity": Stock(source, None, []).quantity, "is_team": is_team}
+    rows = Resource.objects.filter(**key)
+    if not rows.update(**values):
+        Resource.objects.create(**key, **values)
+    return queries.build_stock(source, list(rows.prefetch_related(Prefetch("commitments", queries.select_current()))))
 
 
 @transaction.atomic

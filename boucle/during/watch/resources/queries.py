@@ -1,10 +1,13 @@
 """The resources that a room may use, with their commitments in every overlapping crisis."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from typing import Any
 from uuid import NAMESPACE_URL, UUID, uuid5
 
-from django.db.models import Prefetch, Q, QuerySet
+from django.db.models import BigIntegerField, F, Func, OuterRef, Prefetch, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -58,6 +61,11 @@ class Stock:
         faulty = int(self.fault.split()[0]) if self.fault else 0
         return max(0, self.quantity - faulty - sum(each.quantity for each in self.commitments))
 
+    @property
+    def excess(self) -> int:
+        """Units committed beyond what exists, as when the site and its standby laptop each sent them."""
+        return 0 if self.quantity is None else max(0, sum(each.quantity for each in self.commitments) - self.quantity)
+
     @cached_property
     def fault(self) -> str:
         """The words of the name that say it is out of order (“en panne”, “1 HS”), unless it was repaired since."""
@@ -77,6 +85,11 @@ def select_current() -> QuerySet[Commitment]:
     return Commitment.objects.filter(released_at=None).select_related("resource", "task", "room__situation")
 
 
+def build_stock(entry: Means | Reserve | None, rows: Sequence[Resource]) -> Stock:
+    """A plan's entry has two rows if the site and its standby laptop each made one."""
+    return Stock(entry, next(iter(rows), None), [each for row in rows for each in row.commitments.all()])
+
+
 def _match_added_in_nearby_crisis(room: Room) -> Q:
     """Match the resources that staff added by hand in another open, real crisis whose territory overlaps."""
     path, territory_id = "room__situation__territory", room.situation.territory_id
@@ -91,14 +104,12 @@ def list_stocks(room: Room) -> list[Stock]:
     if not is_exercise(room):
         is_listed |= _match_added_in_nearby_crisis(room) | (Q(room=None) & (Q(means__in=means) | Q(reserve__in=teams)))
     rows = list(Resource.objects.filter(is_listed).prefetch_related(Prefetch("commitments", select_current())))
-    by_means, by_reserve = {row.means_id: row for row in rows}, {row.reserve_id: row for row in rows}
-    pairs: list[tuple[Means | Reserve | None, Resource | None]] = [
-        *((entry, by_means.get(entry.pk)) for entry in means),
-        *((entry, by_reserve.get(entry.pk)) for entry in teams),
+    planned: list[tuple[Means | Reserve, list[Resource]]] = [
+        *((entry, [row for row in rows if row.means_id == entry.pk]) for entry in means),
+        *((entry, [row for row in rows if row.reserve_id == entry.pk]) for entry in teams),
     ]
-    planned = {row for _entry, row in pairs}
-    pairs += [(None, row) for row in rows if row not in planned]
-    return [Stock(entry, row, list(row.commitments.all()) if row else []) for entry, row in pairs]
+    used = {row for _entry, own in planned for row in own}
+    return [build_stock(*each) for each in planned] + [build_stock(None, [row]) for row in rows if row not in used]
 
 
 def select_idle_commitments(room_id: int) -> QuerySet[Commitment]:
@@ -120,11 +131,19 @@ def describe(commitment: Commitment, room: Room) -> str:
 
 
 def list_item_sources() -> list[ItemSource]:
+    is_planned_twin = Q(resource__means=OuterRef("resource__means")) | Q(
+        resource__reserve=OuterRef("resource__reserve")
+    )
+    is_same = Q(resource=OuterRef("resource")) | (is_planned_twin & Q(owner=OuterRef("owner")))
+    current = select_current().alias(owner=Coalesce("resource__room", 0, output_field=BigIntegerField()))
+    total = current.filter(is_same).order_by().values(total=Func("quantity", function="SUM"))
+    rows = current.filter(is_out_of_service=False).annotate(excess=Subquery(total) - F("resource__quantity"))
     return [
         ItemSource(
             kind="commitment",
             label=_("Committed resources"),
-            rows=select_current().filter(is_out_of_service=False),
+            rows=rows.order_by(F("excess").desc(nulls_last=True), "id"),
+            unattended=Q(excess__gt=0),
             build=_build_item,
             territory_field="room__situation__territory",
             situation_field="room__situation",
@@ -132,11 +151,15 @@ def list_item_sources() -> list[ItemSource]:
     ]
 
 
-def _build_item(commitment: Commitment) -> OpenItem:
+def _build_item(commitment: Any) -> OpenItem:
+    due_at = commitment.since if (commitment.excess or 0) > 0 else None
+    question = _("More are committed than exist: where are they really?")
     return OpenItem(
         key=f"commitment:{commitment.pk}",
         title=commitment.resource.name,
-        status=_("Committed: %(count)d") % {"count": commitment.quantity},
+        status=question if due_at else _("Committed: %(count)d") % {"count": commitment.quantity},
+        due_at=due_at,
+        unattended_since=due_at,
         url=reverse("watch:resources", args=[commitment.room_id]),
         territory_id=commitment.room.situation.territory_id,
         situation_id=commitment.room_id,

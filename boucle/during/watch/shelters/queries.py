@@ -236,10 +236,12 @@ def list_item_sources() -> list[ItemSource]:
         ItemSource(
             kind="shelter",
             label=_("Shelters in use"),
-            rows=shelters.annotate(has_needs=Exists(needy), has_doubts=Exists(doubtful)).select_related(
-                "room__situation"
-            ),
+            rows=shelters.annotate(has_needs=Exists(needy), has_doubts=Exists(doubtful))
+            .select_related("room__situation")
+            .order_by(F("closed_at").asc(nulls_last=True), "id"),
             build=_build_item,
+            urgent=Q(closed_at__isnull=False),
+            unattended=Q(closed_at__isnull=False),
             territory_field="room__situation__territory",
             situation_field="room__situation",
         ),
@@ -274,12 +276,16 @@ def _build_need_item(household: Household) -> OpenItem:
 
 def _build_item(shelter: Any) -> OpenItem:
     state = _("Shelter closed") if shelter.closed_at else _("Shelter full") if shelter.is_full else ""
+    question = _("reopen it, or record that they left?") if shelter.closed_at else ""
     needs = _("unmet needs") if shelter.has_needs else ""
     doubts = _("a household may be counted twice") if shelter.has_doubts else ""
     return OpenItem(
         key=f"shelter:{shelter.pk}",
         title=shelter.name,
-        status=", ".join(filter(None, [state, format_occupancy(shelter), needs, doubts])),
+        status=", ".join(filter(None, [state, format_occupancy(shelter), needs, doubts, question])),
+        is_urgent=shelter.closed_at is not None,
+        is_danger=False,
+        unattended_since=shelter.closed_at,
         url=reverse("watch:shelter", args=[shelter.room_id, shelter.pk]),
         territory_id=shelter.room.situation.territory_id,
         situation_id=shelter.room_id,

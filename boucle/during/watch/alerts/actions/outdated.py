@@ -50,6 +50,8 @@ def review_diverging_versions(room: Room) -> None:
 
     The standby laptop runs a copy of the site during an outage, and its changes are merged back afterwards.
     """
+    for ended in room.alerts.filter(Exists(queries.SENT_SUCCESSORS)):
+        settle_questions(ended)  # one side asked for an update that the other had made
     latest = room.alerts.filter(~Exists(queries.SENT_SUCCESSORS), sent_at__isnull=False, follows__isnull=False)
     versions = Counter(map(queries.find_first_version, latest))
     for alert in filter(queries.is_in_force, latest):

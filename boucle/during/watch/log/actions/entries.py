@@ -62,7 +62,7 @@ def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, rol
     locked = actions.lock_room(room)
     existing = LogEntry.objects.filter(uid=draft.uid).first()
     if existing is not None:
-        if existing.room_id != room.pk:
+        if existing.room_id != room.pk and not existing.room.situation.merged_into_id:
             raise NotAllowedError(_("This entry is in another room’s log."))
         return existing
     if locked.situation.is_closed and draft.signal is None and not draft.is_follow_up:

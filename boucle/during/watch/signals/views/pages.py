@@ -134,7 +134,7 @@ def signal_detail(request: HttpRequest, number: int, signal: int) -> HttpRespons
 
 
 def _build_signal_context(ctx: RoomContext, found: Signal, message_rows: list[queue.MessageRow]) -> dict[str, Any]:
-    lines = list(found.entries.select_related("strike").order_by("-number")[:10])
+    lines = list(found.entries.filter(room=found.room_id).select_related("strike").order_by("-number")[:10])
     passed = (line for line in lines if line.recipient == triage.EMERGENCY_SERVICES and not hasattr(line, "strike"))
     return {
         "signal": found,

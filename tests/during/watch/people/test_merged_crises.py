@@ -1,0 +1,108 @@
+"""What two sides decided differently becomes a question, and two crises can become one."""
+
+from dataclasses import replace
+from uuid import uuid4
+
+import pytest
+from django.urls import reverse
+
+from boucle.before.plans.enums import Content
+from boucle.during.watch import actions
+from boucle.during.watch.alerts.queries import is_in_force
+from boucle.during.watch.closure.actions import merge
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import Commitment, Resource, Room, Shelter
+from boucle.during.watch.open_items.queries import list_open_items
+from boucle.during.watch.resources import actions as resources_actions
+from boucle.during.watch.resources.queries import list_stocks
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.models import Situation
+from tests.during.watch.people.test_evacuation import say
+from tests.during.watch.people.town import check_in, evacuate, find, tally
+from tests.during.watch.test_alerts import send
+from tests.factories import plan_entries, plans, situations, tasks, watch
+
+pytestmark = pytest.mark.engine
+
+
+@pytest.fixture
+def twin(crew):
+    situation = situations.situation(crew.room.situation.territory, by=crew.mayor, name="Tempête")
+    Situation.objects.filter(pk=situation.pk).update(name=crew.room.situation.name)
+    return replace(crew, room=actions.get_or_create_room(situation))
+
+
+def ask(crew, kind):
+    return [item for group in list_open_items(situation=crew.room.situation, kind=kind) for item in group.items]
+
+
+def merge_into(client, duplicate, kept):
+    [question] = ask(duplicate, "duplicate_crisis")
+    assert client.get(question.url).status_code == 200
+    for _click in range(2):
+        assert client.post(question.url, {"into": kept.room.pk}).url == f"/room/{kept.room.pk}/"
+
+
+def test_a_merged_crisis_brings_its_work_and_its_links_still_lead_to_it(crew, twin, mayor):
+    signal, alert = watch.signal(crew.room, "Bloqué dans la cave"), send(crew)
+    draft = entries.EntryDraft("Qui a la clé ?", kind="question")
+    entries.create_entry(room=crew.room, draft=draft, user=crew.mayor)
+    merge_into(mayor, crew, twin)
+    assert is_in_force(twin.room.alerts.get(pk=alert.pk)) and ask(twin, "duplicate_crisis") == []
+    assert twin.room.shelters.first().fiche.situation_id == twin.room.pk
+    assert "Bloqué" in mayor.get(reverse("watch:signal", args=[crew.room.pk, signal.pk])).text
+    entries.create_entry(room=twin.room, draft=draft, user=crew.mayor)
+    assert [each.title for each in ask(twin, "log_entry")].count("Qui a la clé ?") == 1
+    mayor.post(reverse("watch:log", args=[crew.room.pk]), {"text": "Resté en attente", "uid": uuid4(), "kind": "note"})
+    assert twin.room.entries.first().text == "Resté en attente"
+    assert "fusionnée" in mayor.get(reverse("watch:log", args=[crew.room.pk])).text
+
+
+def test_people_and_planned_tasks_of_both_crises_are_counted_once(crew, twin, mayor):
+    place = crew.room.situation.territory
+    origin = plans.section(plans.plan(place)).contribution
+    for each in (crew, twin):
+        evacuate(each)
+        tasks.task(place, situation=each.room.situation, title="Barrer la route", origin=origin)
+    say(mayor, find(twin, "Aimé"), "missing")
+    total = tally(crew).total
+    merge_into(mayor, twin, crew)
+    assert tally(crew).total == total
+    assert crew.room.situation.parties.get(name__contains="Aimé", merged_into=None).status == "missing"
+    assert crew.room.situation.tasks.open().filter(title="Barrer la route").count() == 1
+
+
+def test_an_exercise_is_not_merged_with_a_real_crisis(crew, twin):
+    Situation.objects.filter(pk=twin.room.pk).update(nature="exercise")
+    with pytest.raises(NotAllowedError):
+        merge.merge_situations(duplicate=crew.room.situation, into=twin.room.situation, user=crew.mayor)
+
+
+def test_a_merge_knows_every_table_of_a_room():
+    related = {each.related_model for each in Room._meta.get_fields(include_hidden=True) if each.one_to_many}
+    apart = {each.__name__ for each in related - set(merge.OF_ROOM)}
+    assert apart == {"Seat", "LogEntry", "MunicipalOrder", "SituationReport"}
+
+
+def test_a_closed_shelter_with_people_in_it_is_an_urgent_question(crew):
+    check_in(crew, "Famille Morvan", 12)
+    Shelter.objects.filter(occupancy=12).update(closed_at=clock.now())
+    item = ask(crew, "shelter")[0]
+    assert item.is_urgent and item.status.endswith("?") and not item.wakes
+
+
+def test_equipment_that_both_sides_sent_is_a_question_until_one_releases_it(crew):
+    section = plan_entries.section(Content.MEANS, plans.plan(crew.room.situation.territory))
+    means = plan_entries.entry(section, quantity=2)
+    for _side in range(2):
+        resource = Resource.objects.create(means=means, name=means.name, quantity=2)
+        Commitment.objects.create(resource=resource, room=crew.room, quantity=2, since=clock.now(), form_key=uuid4())
+    [stock] = list_stocks(crew.room)
+    assert stock.excess == 2 and [bool(each.due_at) for each in ask(crew, "commitment")] == [True, True]
+    resource.commitments.update(released_at=clock.now())
+    assert [each.due_at for each in ask(crew, "commitment")] == [None]
+    with pytest.raises(NotAllowedError, match="Disponible"):
+        resources_actions.commit(
+            room=crew.room, user=crew.mayor, stock=stock, draft=resources_actions.CommitmentDraft(1, uuid4())
+        )
