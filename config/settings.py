@@ -274,6 +274,7 @@ LOGGING = {
 
 # Boucle
 
+PRIVATE_NEIGHBOURS = environment.get_list("BOUCLE_PRIVATE_NEIGHBOURS", "")
 BOUCLE = {
     "DEMO": environment.get_bool("BOUCLE_DEMO"),
     "NAME": environment.get_str("BOUCLE_NAME", "Boucle"),

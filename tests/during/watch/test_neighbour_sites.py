@@ -171,3 +171,26 @@ def test_followed_data_is_dated_survives_a_failure_and_is_not_exported(towns, ne
     assert all(text in poll() for text in ("Gymnase Curie", "peut-être périmées"))
     network.replies = {}
     assert "Gymnase Curie" not in poll()
+
+
+@pytest.mark.parametrize(("answer", "left"), [("accepted", ["emprunté, à restituer"]), ("refused", [])])
+def test_an_answer_notifies_the_borrower_and_a_loan_stays_open(towns, network, answer, left):
+    lender, room, mayor = towns
+    ask(room, mayor)
+    deliver()
+    take_step(lender.room, lender.mayor, answer, quantity=1)
+    deliver()
+    escalation.escalate_items()
+    [(item, notified)] = list_open_items(user=mayor, kind="resource_request")[0].urgent_rows
+    assert notified and "Réponse prise en compte" in client_for(mayor).get(item.url).text
+    take_step(room, mayor, "", is_read="on")
+    assert [
+        each.status for group in list_open_items(user=mayor, kind="resource_request") for each in group.items
+    ] == left
+
+
+def test_only_the_named_neighbour_may_have_a_private_address(settings):
+    settings.PRIVATE_NEIGHBOURS = ["http://127.0.0.1:8001/"]
+    allows = requests.fetchers.build_address_filter("http://127.0.0.1:8001/t/trooz/")
+    assert allows("127.0.0.1", 8001) and not allows("127.0.0.1", 8002) and not allows("127.0.0.2", 8001)
+    assert not requests.fetchers.build_address_filter("https://x.example/")("127.0.0.1", 8001)

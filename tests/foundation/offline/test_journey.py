@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from datetime import timedelta
+from uuid import uuid4
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -10,6 +11,7 @@ from pytest_django.live_server_helper import LiveServer
 from boucle.during.exchange.models import Need
 from boucle.during.watch.log.offline import importer
 from boucle.during.watch.models import LogEntry
+from boucle.during.watch.shelters.actions import opening, register
 from boucle.foundation.core import clock
 from boucle.foundation.offline import queries
 from boucle.foundation.tasks import actions as tasks_actions
@@ -199,3 +201,27 @@ def test_over_plain_http_a_hang_queues_and_refusals_can_be_corrected_or_forced(
     phone.locator("#settles").fill("")
     phone.locator("#text").press("Enter")
     wait_for(phone, lambda: LogEntry.objects.filter(text="On évacue").exists() and phone.evaluate(STORED) == "[]")
+
+
+def test_a_register_that_was_never_opened_works_offline_and_shows_its_queued_changes(
+    phone: Page, live_server: LiveServer, proxy: Proxy, crew: Crew
+) -> None:
+    shelter, _is_new = opening.open_shelter(
+        room=crew.room, user=crew.mayor, draft=opening.ShelterDraft("Gymnase"), form_key=uuid4()
+    )
+    drafts = [register.HouseholdDraft(name, 1) for name in ("Roux", "Blanc")]
+    register.check_in(shelter=shelter, user=crew.mayor, drafts=drafts, form_key=uuid4())
+    url = f"/room/{crew.room.pk}/shelters/{shelter.pk}/"
+    sign_in(phone, live_server, crew.mayor)
+    phone.goto(f"/room/{crew.room.pk}/")
+    wait_until_saved(phone, url, f"/room/{crew.room.pk}/people/")
+    proxy.fault = "502"
+    phone.goto(url)
+    phone.locator("[name=name]").fill("Morvan")
+    phone.locator("[name=size]").fill("3")
+    phone.keyboard.press("Enter")
+    expect(phone.locator("li[data-pending]")).to_contain_text("Morvan")
+    phone.get_by_role("listitem").filter(has_text="Roux").get_by_role("button").first.click()
+    expect(phone.locator("form[data-pending]")).to_contain_text("Roux")
+    restore(phone, proxy)
+    wait_for(phone, lambda: {each.name for each in shelter.households.filter(left_at=None)} == {"Blanc", "Morvan"})

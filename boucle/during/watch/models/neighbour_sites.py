@@ -45,6 +45,7 @@ class ResourceRequest(models.Model):
     name = models.CharField(max_length=160)
     state = models.CharField(max_length=10, choices=RequestStepKind.choices, default=RequestStepKind.ASKED)
     created_at = models.DateTimeField()
+    unread_since = models.DateTimeField(null=True, blank=True)  # the lender's answer, until somebody here notes it
 
     class Meta:
         ordering = ["-id"]

@@ -60,6 +60,7 @@ class AskForm(KeyedForm):
 
 class AnswerForm(ButtonForm):
     request = IdField()
+    is_read = forms.BooleanField(required=False)
 
 
 class StepForm(forms.Form):

@@ -1,9 +1,9 @@
-"""Query neighbouring sites and resource requests, and list unanswered or undelivered requests as open items."""
+"""Query neighbouring sites and resource requests, and list requests and loans as open items."""
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
-from django.db.models import Min, Q, QuerySet
+from django.db.models import Case, Min, Q, QuerySet, When
 from django.urls import reverse
 from django.utils.crypto import constant_time_compare
 from django.utils.translation import gettext as _
@@ -19,6 +19,7 @@ from boucle.foundation.territories.models import Territory
 
 MAX_UNDELIVERED = timedelta(minutes=2)  # after this delay, staff are told to phone the other site
 UNANSWERED = Q(is_incoming=True, state=Kind.ASKED)
+NEEDS_READING = UNANSWERED | Q(unread_since__isnull=False)
 
 
 def find_by_key(slug: str, key: str) -> NeighbourSite | None:
@@ -70,25 +71,40 @@ def format_error(code: str) -> str:
 
 def list_item_sources() -> list[ItemSource]:
     undelivered = RequestStep.objects.filter(next_at__isnull=False)
-    requests = ResourceRequest.objects.filter(UNANSWERED | Q(pk__in=undelivered.values("request")))
+    requests = ResourceRequest.objects.filter(
+        NEEDS_READING | Q(state=Kind.ACCEPTED) | Q(pk__in=undelivered.values("request"))
+    )
     rows = requests.annotate(stuck_since=Min("steps__at", filter=Q(steps__next_at__isnull=False)))
     return [
         ItemSource(
             kind="resource_request",
             label=_("Requests between neighbouring sites"),
-            rows=rows.select_related("neighbour__territory").defer("neighbour__datasets").order_by("pk"),
+            rows=rows.select_related("neighbour__territory")
+            .defer("neighbour__datasets")
+            .order_by(Case(When(NEEDS_READING, then=0), default=1), "pk"),
             build=_build_item,
             territory_field="neighbour__territory",
             situation_field="room__situation",
-            urgent=UNANSWERED & Q(is_exercise=False),
+            urgent=NEEDS_READING & Q(is_exercise=False),
             unattended=Q(pk__isnull=False),
         )
     ]
 
 
+def _find_status(request: Any) -> tuple[str, datetime | None]:
+    """Return what the request waits for, and when staff are notified of it."""
+    if request.unread_since:
+        is_refused = request.state == Kind.REFUSED
+        return _("refused: look elsewhere") if is_refused else _("answered: read the conditions"), request.unread_since
+    if request.stuck_since:
+        return _("not delivered: phone the other site"), request.stuck_since + MAX_UNDELIVERED
+    if request.state == Kind.ACCEPTED:
+        return _("lent, not yet returned") if request.is_incoming else _("borrowed, to be returned"), None
+    return _("waiting for our answer"), request.created_at
+
+
 def _build_item(request: Any) -> OpenItem:
-    due_at = request.stuck_since + MAX_UNDELIVERED if request.stuck_since else request.created_at
-    status = _("not delivered: phone the other site") if request.stuck_since else _("waiting for our answer")
+    status, due_at = _find_status(request)
     territory = request.neighbour.territory
     return OpenItem(
         key=f"resource_request:{request.pk}",
@@ -100,7 +116,8 @@ def _build_item(request: Any) -> OpenItem:
         territory_id=territory.pk,
         situation_id=request.room_id,
         since=request.stuck_since or request.created_at,
-        is_urgent=request.is_incoming and request.state == Kind.ASKED and not request.is_exercise,
+        is_urgent=bool(request.unread_since or (request.is_incoming and request.state == Kind.ASKED))
+        and not request.is_exercise,
         is_danger=False,
         unattended_since=if_past(due_at),
     )

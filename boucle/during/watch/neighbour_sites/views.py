@@ -66,7 +66,9 @@ def _take_step(request: HttpRequest, territory: Territory, room: Room | None) ->
     user, form = request.user, forms.StepForm(request.POST)
     assert isinstance(user, User)
     found = get_object_or_404(queries.select_requests(territory, room), pk=forms.AnswerForm.parse(request)["request"])
-    if form.is_valid():
+    if forms.AnswerForm.parse(request)["is_read"]:
+        requests.mark_answer_read(request=found, user=user)
+    elif form.is_valid():
         form_actions.run_with_message(
             request, "", lambda: requests.take_step(request=found, room=room, user=user, **form.cleaned_data)
         )

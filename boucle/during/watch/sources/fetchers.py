@@ -1,8 +1,11 @@
 """Fetch new items from a source with conditional requests. Writes nothing."""
 
+import socket
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.utils import timezone
@@ -58,6 +61,17 @@ def _build_user_agent() -> str:
     return f"Boucle (+{settings.ORIGIN}{contact})".encode("ascii", "ignore").decode()
 
 
+def build_address_filter(url: str) -> http_client.AddressFilter:
+    """Also allow the private address of a neighbour that the administrator named, but no other that it redirects to."""
+    own: set[object] = set()
+    if any(url.startswith(f"{origin.rstrip('/')}/") for origin in settings.PRIVATE_NEIGHBOURS):
+        parts = urlsplit(url)
+        with suppress(OSError):  # the request then reports the unknown name
+            found = socket.getaddrinfo(parts.hostname, parts.port or http_client.DEFAULT_PORTS[parts.scheme])
+            own = {each[4][:2] for each in found}
+    return lambda ip, port: (ip, port) in own or is_allowed_address(ip, port)
+
+
 def fetch_url(
     url: str, headers: Mapping[str, str] | None = None, *, timeout: float = TIMEOUT_SECONDS, method: str = "GET"
 ) -> http_client.Response:
@@ -68,7 +82,7 @@ def fetch_url(
             user_agent=_build_user_agent(),
             method=method,
             headers=headers,
-            allows=is_allowed_address,
+            allows=build_address_filter(url),
             timeout=timeout,
             max_bytes=MAX_BYTES,
         )

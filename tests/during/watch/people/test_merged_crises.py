@@ -21,7 +21,7 @@ from boucle.foundation.situations.models import Situation
 from tests.during.watch.people.test_evacuation import say
 from tests.during.watch.people.town import check_in, evacuate, find, tally
 from tests.during.watch.test_alerts import send
-from tests.factories import plan_entries, plans, situations, tasks, watch
+from tests.factories import contributions, plan_entries, plans, situations, tasks, watch
 
 pytestmark = pytest.mark.engine
 
@@ -46,11 +46,12 @@ def merge_into(client, duplicate, kept):
 
 def test_a_merged_crisis_brings_its_work_and_its_links_still_lead_to_it(crew, twin, mayor):
     signal, alert = watch.signal(crew.room, "Bloqué dans la cave"), send(crew)
+    need = contributions.contribution(territory=crew.room.situation.territory, situation=crew.room.situation)
     draft = entries.EntryDraft("Qui a la clé ?", kind="question")
     entries.create_entry(room=crew.room, draft=draft, user=crew.mayor)
     merge_into(mayor, crew, twin)
     assert is_in_force(twin.room.alerts.get(pk=alert.pk)) and ask(twin, "duplicate_crisis") == []
-    assert twin.room.shelters.first().fiche.situation_id == twin.room.pk
+    assert twin.room.shelters.exists() and twin.room.situation.contributions.filter(pk=need.pk).exists()
     assert "Bloqué" in mayor.get(reverse("watch:signal", args=[crew.room.pk, signal.pk])).text
     entries.create_entry(room=twin.room, draft=draft, user=crew.mayor)
     assert [each.title for each in ask(twin, "log_entry")].count("Qui a la clé ?") == 1

@@ -12,6 +12,7 @@ from boucle.during.exchange.models import Campaign
 from boucle.during.initiatives.models import PendingProposal
 from boucle.during.watch import actions, models
 from boucle.during.watch.closure.duplicates import select_mergeable
+from boucle.during.watch.enums import PartyKind
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import LogEntry, LogFile, Party, Room
 from boucle.during.watch.people import queries as people_queries
@@ -121,8 +122,9 @@ def _move_parties(duplicate: Situation, into: Situation) -> None:
         party.situation = into
         if party in twins:
             party.key = f"{party.key.partition(':')[0]}:merged:{party.pk}"
+            party.size *= party.kind != PartyKind.PERSON  # linked people are added up
             party.merged_into_id = twins[party].pk if party.pk in addresses else party.merged_into_id
-    Party.objects.bulk_update(moved, ["situation", "key", "merged_into"], batch_size=500)
+    Party.objects.bulk_update(moved, ["situation", "key", "size", "merged_into"], batch_size=500)
     for party, twin in twins.items():
         if party.pk not in addresses:
             listing.link(party=party, other=twin)

@@ -85,6 +85,11 @@ def take_step(
     _add_step(request, step, user)
 
 
+def mark_answer_read(*, request: ResourceRequest, user: User) -> None:
+    sources.check_manage_sources(request.neighbour.territory, user)
+    ResourceRequest.objects.filter(pk=request.pk).update(unread_since=None)
+
+
 @transaction.atomic
 def receive_step(*, neighbour: NeighbourSite, message: Message) -> None:
     """Record a step sent by the other site. Ignore a repeated step, and raise NotAllowedError for a forbidden one."""
@@ -108,7 +113,8 @@ def _add_step(request: ResourceRequest, step: RequestStep, user: User | None) ->
     step.save()
     request.state = max(request.state, step.kind, key=Kind.values.index)
     request.room = request.room or _find_room(request)
-    request.save(update_fields=["state", "room"])
+    request.unread_since = step.at if step.kind in LENDER_KINDS and not step.is_local else None
+    request.save(update_fields=["state", "room", "unread_since"])
     # Also log the earlier steps, which were not logged if the request had no room at the time.
     for each in request.steps.all():
         _log_step(request, each, user if each == step else None)
@@ -175,7 +181,7 @@ def _post_step(step: RequestStep) -> str:
             method="POST",
             headers={"Authorization": f"Bearer {site.key}", "Content-Type": "application/json"},
             body=json.dumps(asdict(message), default=str).encode(),
-            allows=fetchers.is_allowed_address,
+            allows=fetchers.build_address_filter(site.url),
             max_bytes=MAX_ACKNOWLEDGEMENT_BYTES,
         )
     except http_client.FetchError as error:

@@ -112,13 +112,29 @@ const outboxForms = (() => {
     return form.querySelector(TEXT_FIELDS)?.focus();
   }
 
+  // Rows of a list post to one URL, and their hidden fields tell them apart.
+  function isSentFrom(item, form) {
+    const sent = new Map(item.fields), url = outbox.getUrl(form);
+    const ids = [...form.querySelectorAll(`[type=hidden]:not([name=csrfmiddlewaretoken], [name=seen], ${KEY_FIELDS})`)];
+    return item.url === url && (listForms(url).length === 1 || ids.length > 0 && ids.every(field => sent.get(field.name) === field.value));
+  }
+
+  // Shows each queued change on its row's buttons, or else in the list marked `data-queued` with the start of its URL.
   function markPendingForms() {
-    const urls = outbox.listPending().filter(item => item.isDelayed || !item.isForeground).map(item => item.url);
-    for (const form of listForms()) {
-      // Only mark forms without text fields. Other forms show that they were submitted by being cleared.
-      const isOwn = !form.querySelector(TEXT_FIELDS) && listForms(outbox.getUrl(form)).length === 1;
-      if (isOwn && urls.includes(outbox.getUrl(form))) form.dataset.pending = settings.pending;
+    const items = outbox.listPending().filter(item => item.isDelayed || !item.isForeground);
+    const rows = listForms().filter(form => !form.querySelector(TEXT_FIELDS));
+    for (const form of rows) {
+      if (items.some(item => isSentFrom(item, form))) form.dataset.pending = settings.pending;
       else delete form.dataset.pending;
+    }
+    for (const list of document.querySelectorAll("[data-queued]")) {
+      const own = items.filter(item => item.url.startsWith(list.dataset.queued) && !rows.some(form => isSentFrom(item, form)));
+      list.hidden = !own.length;
+      list.replaceChildren(...own.map(item => {
+        const row = Object.assign(document.createElement("li"), { className: "item", textContent: item.label });
+        row.dataset.pending = settings.pending;
+        return row;
+      }));
     }
   }
 

@@ -1,0 +1,32 @@
+"""A conflict about a row that the site does not have."""
+
+from uuid import uuid4
+
+import pytest
+
+from boucle.foundation.core import clock
+from boucle.foundation.tasks.models import Task
+from boucle.standby.journals import changes, comparison, queries
+from boucle.standby.models import Conflict, Receipt
+from tests.factories import tasks, watch
+from tests.factories.lesson_pages import client_for
+
+
+@pytest.mark.parametrize("keep", ["site", "laptop"])
+def test_it_is_shown_in_french_and_either_button_settles_it_or_says_why_not(db, keep):
+    crew = watch.crew()
+    task = tasks.task(crew.room.situation.territory, title="Barrer le pont")
+    change = changes.Change(
+        Task,
+        None,
+        changes.load_row(Task, task.pk) | {"id": 10**6, "uid": uuid4(), "form_key": None, "situation_id": 10**6},
+    )
+    receipt = Receipt.objects.create(takeover=uuid4(), number=1, received_at=clock.now())
+    conflict = Conflict.objects.create(
+        receipt=receipt, territory_id=queries.find_territory_id([change]), changes=[changes.format_change(change)]
+    )
+    data = {"conflict": conflict.pk, "keep": keep, "seen": comparison.compute_digest(change)}
+    page = client_for(crew.mayor).post("/standby/", data, follow=True).text
+    conflict.refresh_from_db()
+    assert bool(conflict.settled_at) == (keep == "site")
+    assert "Barrer le pont" in page and not any(each in page for each in ("Is rescue", "Territory", "1000000"))
