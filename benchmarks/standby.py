@@ -68,7 +68,10 @@ def measure_speed(fiches: int = 100_000, lines: int = 10_000) -> bool:
         town.press("sign_in", member=str(town.mayor))
         weight = weigh_page(town, f"/room/{town.room}/")
         print(f"first crisis page and its styles: {weight / 1e3:.0f} kB gzipped, {weight / SLOW_LINK:.1f} s at 20 kB/s")
+        town.operate(town.site, "take_call")
+        met.append(measure("exchange of one call", town.exchange, 40))
         town.facts = town.laptop.call("operate", "write_lines", town.room, f"Ligne {lines}", 0)
+        town.link.fault = ""
         met.append(measure(f"hand-back of {lines} log lines, and refresh", lambda: town.press("hand_back"), 300))
         assert town.state["mode"] == "standby" and town.list_violations() == []
         return all(met)
@@ -85,9 +88,11 @@ def simulate_outages(seeds: int = 200, first: int = 0) -> bool:
     with run_town(0) as town:
         town.pair()
         for seed in range(first, first + seeds):
+            started = time.monotonic()
             violations = town.run_outage(seed, kill_rate=KILL_RATE)
             failed += bool(violations)
-            print(f"seed {seed}: {violations or 'ok'}; so far {failed} failed, {dict(town.totals)}", flush=True)
+            outcome = f"{violations or 'ok'} in {time.monotonic() - started:.0f} s"
+            print(f"seed {seed}: {outcome}; so far {failed} failed, {dict(town.totals)}", flush=True)
     return not failed
 
 

@@ -289,6 +289,7 @@ BOUCLE = {
     "TRUSTED_PROXIES": TRUSTED_PROXIES,
     "PAGE_CACHE_BYTES": environment.get_int("BOUCLE_READY_MEGABYTES", 64) * 1024 * 1024,  # per web process
     "MAINTENANCE": DATA / "maintenance",  # maintenance mode is on while this file exists
+    "HAS_LAPTOP": "",  # set for every server when a standby laptop first calls
     "IN_MAINTENANCE": "",  # set for every server by `boucle maintenance on`
     "DASK": environment.get_str("BOUCLE_DASK"),  # a scheduler's address, for large domino runs
     # Nightly backup directory; empty disables backups.

@@ -28,6 +28,7 @@ SQL_OF_OUR_OWN = {
     "boucle/foundation/territories": ("tests/foundation/territories/",),
     "boucle/standby/copies": ("tests/standby/test_outage.py",),
     "boucle/standby/journals": ("tests/standby/test_outage.py",),
+    "boucle/standby/laptop": ("tests/standby/test_outage.py",),
     "boucle/standby/management": ("tests/standby/test_outage.py",),
     "boucle/together/consultations": ("tests/together/consultations/test_votes_export.py",),
     "boucle/together/directory": ("tests/together/directory/test_directory.py",),

@@ -6,9 +6,12 @@ class StandbyConfig(AppConfig):
 
     def ready(self) -> None:
         from boucle.during.watch.open_items import queries as open_items_queries
+        from boucle.foundation.running import events as running_events
         from boucle.standby.journals import queries
         from boucle.standby.laptop import jobs, state
+        from boucle.standby.restores import actions as restores_actions
 
+        running_events.restoring.connect(restores_actions.create_point)
         open_items_queries.SOURCE_PROVIDERS.append(queries.list_item_sources)
         if state.is_laptop():
             jobs.configure_process()

@@ -10,10 +10,15 @@ from boucle.foundation.personal_data.registry import (
     declare_impersonal,
 )
 from boucle.standby.journals.actions import conflicts
+from boucle.standby.restores import actions as restores_actions
 
 declare(
     OPERATION,
     Table("standby.Conflict", text="changes", copies=Q(settled_at__isnull=False)),
     Purge("settled conflicts", conflicts.purge_settled),
+    Table("standby.RestorePart", personal="rows"),
+    Purge("restore points", restores_actions.purge_points),
 )
-declare_impersonal("standby", Laptop="code_hash key", Receipt="digest mapping")
+declare_impersonal(
+    "standby", Laptop="code_hash key digests", RestorePoint="version", RestorePart="name", Receipt="digest mapping"
+)

@@ -111,6 +111,7 @@ def _add_banner_and_disable_forms(request: HttpRequest, response: Any, current: 
     context = {
         "copied_at": datetime.fromisoformat(current.base["copied_at"]),
         "is_own_screen": rules.is_own_screen(request),
+        "is_linked": current.is_linked,
     }
     is_gzipped = response.get("Content-Encoding") == "gzip"
     page = (gzip.decompress(response.content) if is_gzipped else response.content).decode()

@@ -17,6 +17,12 @@ class Laptop(models.Model):
     created_at = models.DateTimeField()
     paired_at = models.DateTimeField(null=True, blank=True)
     copied_at = models.DateTimeField(null=True, blank=True)  # when the laptop last confirmed that it had stored a copy
+    # When the site last began to send a copy. A laptop that holds a later one proves that the site was restored.
+    served_at = models.DateTimeField(null=True, blank=True)
+    digests = models.JSONField(default=dict)  # of that copy's parts, so that the laptop need not list them
+    heard_at = models.DateTimeField(null=True, blank=True)
+    is_in_use = models.BooleanField(default=False)  # as of `heard_at`
+    is_ahead = models.BooleanField(default=False)  # it holds data that the site lost in a restore
     revoked_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
@@ -26,14 +32,43 @@ class Laptop(models.Model):
         return str(self.pk)
 
 
+class RestorePoint(models.Model):
+    """The site's rows just after a restore: the last state that the site and the laptop have in common."""
+
+    uid = models.UUIDField(unique=True)
+    made_at = models.DateTimeField()  # of the backup
+    restored_at = models.DateTimeField()
+    version = models.CharField(max_length=60)
+
+    class Meta:
+        ordering = ["-made_at", "-id"]
+
+    def __str__(self) -> str:
+        return str(self.uid)
+
+
+class RestorePart(models.Model):
+    point = models.ForeignKey(RestorePoint, models.CASCADE, related_name="parts")
+    name = models.CharField(max_length=120)
+    rows = models.BinaryField()  # compressed JSON
+
+    class Meta:
+        ordering = ["id"]
+
+    def __str__(self) -> str:
+        return self.name
+
+
 class Receipt(models.Model):
     """A record that a journal was merged, saved in the merge's transaction."""
 
-    takeover = models.UUIDField()
-    number = models.PositiveIntegerField()  # from 1 in each takeover
+    takeover = models.UUIDField()  # names a series of journals, which all start from the same copy
+    number = models.PositiveIntegerField()  # from 1 in each series
     digest = models.CharField(max_length=64)
     received_at = models.DateTimeField()
     changes = models.PositiveIntegerField(default=0)
+    # For a refill, the time of the copy that it brought back. Older journals that were never merged are part of it.
+    covers_until = models.DateTimeField(null=True, blank=True)
     mapping = models.JSONField(default=dict)  # `Merge.mapping`, saved for the next journal
 
     class Meta:

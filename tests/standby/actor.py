@@ -6,6 +6,7 @@ import uuid
 from contextlib import nullcontext
 from dataclasses import replace
 from datetime import timedelta
+from pathlib import Path
 
 from django.apps import apps
 from django.conf import settings
@@ -39,6 +40,8 @@ from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.personal_data.actions import columns
+from boucle.foundation.running.backups import dump, restore
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms.models import OutgoingSms
@@ -46,6 +49,7 @@ from boucle.foundation.tasks import actions as tasks
 from boucle.foundation.tasks.models import Task
 from boucle.standby.journals import changes, comparison
 from boucle.standby.journals.actions import conflicts, receive
+from boucle.standby.journals.actions import rows as merged_rows
 from boucle.standby.laptop import state
 from boucle.standby.models import Conflict, StandbyError
 from boucle.standby.pairing import actions as pairing
@@ -85,6 +89,30 @@ class Actor:
 
     def select(self, label, column, filters):
         return list(apps.get_model(label).objects.filter(**filters).values_list(column, flat=True))
+
+    def update(self, label, filters, values):
+        return apps.get_model(label).objects.filter(**filters).update(**values)
+
+    def create(self, label, values):
+        return apps.get_model(label).objects.create(**values).pk
+
+    def delete(self, label, filters):
+        return columns.delete(apps.get_model(label).objects.filter(**filters))
+
+    def blank(self, label, filters):
+        return columns.blank(apps.get_model(label).objects.filter(**filters))
+
+    def set_next_id(self, label, pk):
+        merged_rows.advance_sequence(apps.get_model(label), at_least=pk - 1)
+
+    def back_up(self):
+        dump.create_backup(target=Path(settings.DATA) / "nightly.tar.gz")
+
+    def restore(self):
+        restore.restore_backup(source=Path(settings.DATA) / "nightly.tar.gz")
+
+    def keep_present(self, facts):
+        return [fact for fact in facts if apps.get_model(fact[1]).objects.filter(**fact[2]).exists()]
 
     def operate(self, name, room, mark, minutes):
         """Run an operation with a clock that is wrong by `minutes`; no fact is returned if it is refused."""

@@ -11,6 +11,7 @@ import sys
 import threading
 import time
 from collections import Counter
+from functools import partial
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
@@ -47,6 +48,7 @@ class Link(ThreadingHTTPServer):
     def __init__(self, port):
         super().__init__(("127.0.0.1", 0), LinkHandler)
         self.port, self.fault, self.transferred = port, "", 0
+        self.during_copy = []  # functions to call, once, while the laptop waits for the site's rows
         threading.Thread(target=self.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True).start()
 
     def handle_error(self, request, client_address):
@@ -56,14 +58,17 @@ class Link(ThreadingHTTPServer):
 class LinkHandler(BaseHTTPRequestHandler):
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
-        fault = "" if self.path.endswith(("ping", "pair")) else self.server.fault
-        if fault == "502":
+        endpoint = self.path.partition("?")[0].rpartition("/")[2]
+        fault = "" if endpoint in ("ping", "pair") else self.server.fault
+        if fault == "502" or (self.server.fault == "down" and endpoint != "pair"):
             return self.send_error(502)
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.server.port)) as site:
             site.request("POST", self.path, body, dict(self.headers))
             response = site.getresponse()
             content = response.read()
-        self.server.transferred += len(body) + len(content)
+        self.server.transferred += len(body) + len(content) + len(f"{self.path}{self.headers}{response.headers}")
+        while endpoint == "copy" and self.server.during_copy:
+            self.server.during_copy.pop()()
         if self.server.fault == "other version":
             fault, content = "", content.replace(b'"version": "', b'"version": "9')
         if fault != "lost answer":
@@ -157,6 +162,7 @@ class Town:
     def __init__(self, site, laptop, link, sms_gateways, mayor):
         self.site, self.laptop, self.link, self.gateways, self.mayor = site, laptop, link, sms_gateways, mayor
         self.facts, self.totals, self.room, self.marks = [], Counter(), 0, 0
+        self.only_on_site = []  # facts that the laptop may not have received
 
     @property
     def state(self):
@@ -181,6 +187,7 @@ class Town:
         self.marks += 1
         facts = side.call("operate", name, self.room, f"{crisis} repère{self.marks}x", minutes)
         self.facts += facts
+        self.only_on_site += facts if side is self.site else []
         self.totals["operations"] += bool(facts)
         return facts
 
@@ -203,18 +210,61 @@ class Town:
         twice = [each for each, count in sent.items() if count > 1]
         return self.site.call("list_violations", self.facts, self.room) + twice
 
-    def run_outage(self, seed, *, steps=14, kill_rate=0.0):
-        """Work on both sides of a cut link, hand back through faults, and return the violations."""
-        rng, crisis = random.Random(seed), f"Crue{seed}"
+    def exchange(self, *meanwhile):
+        """Bring the link back for one exchange, during which the laptop runs these operations."""
+        self.link.during_copy = [partial(self.operate, self.laptop, name) for name in meanwhile]
+        self.link.fault = ""
+        page = self.press("synchronize")
+        assert not self.state["error"], self.state["error"]
+        self.link.fault, self.only_on_site = "down", []
+        self.totals["exchanges"] += 1
+        return page
+
+    def back_up(self):
+        self.wait_for_sms(self.site)  # a restored queue is sent again, on any site
+        self.site.call("back_up")
+
+    def lose_server(self):
+        """Restore the backup. What the laptop never received is lost with the server."""
+        self.wait_for_sms(self.site)
+        self.site.server.kill()
+        self.site.call("restore")
+        self.site.start()
+        servers.wait_until_healthy(self.site.server)
+        received = self.laptop.call("keep_present", self.only_on_site)
+        self.facts = [fact for fact in self.facts if fact not in self.only_on_site or fact in received]
+        self.totals["restores"] += 1
+
+    def run_outage(self, seed, *, steps=14, kill_rate=0.0, restore_rate=0.3):
+        """Work on both sides of a link that comes and goes, hand back through faults, and return the violations."""
+        rng, crisis, violations = random.Random(seed), f"Crue{seed}", []
+        restore_at = rng.randrange(steps) if rng.random() < restore_rate else None
+        back_up_at = None if restore_at is None else rng.choice([-1, rng.randint(0, restore_at)])
+        if back_up_at == -1:
+            self.back_up()
         self.open_crisis(crisis)
-        self.press("synchronize")
-        self.link.fault = "502"
+        self.exchange()
         self.press("take_over")
         assert self.state["mode"] == "active"
-        minutes, files = rng.choice([0, 0, -90, 90, -60 * 24 * 400]), []
-        for _step in range(steps):
+        minutes, files, link_rate = rng.choice([0, 0, -90, 90, -60 * 24 * 400]), [], rng.choice([0, 0.15, 0.3])
+        for step in range(steps):
+            if step == back_up_at:
+                self.back_up()
+            if step == restore_at:
+                self.lose_server()
             side = rng.choice([self.site, self.laptop, self.laptop])
             self.operate(side, rng.choice(OPERATIONS), minutes if side is self.laptop else 0, crisis)
+            if rng.random() < link_rate / 2:
+                self.link.fault = rng.choice(FAULTS)
+                self.press("synchronize")
+                self.link.fault = "down"
+                self.totals["cuts"] += 1
+            if rng.random() < link_rate:
+                if rng.random() < kill_rate:
+                    self.link.fault = ""
+                    self.kill_during("synchronize", rng)
+                self.exchange(*rng.choices(OPERATIONS, k=rng.randrange(3)))
+                violations += [["laptop", *each] for each in self.laptop.call("list_violations", self.facts, self.room)]
             if rng.random() < 0.03:  # a hand-back by file that comes too early
                 self.press("hand_back")
                 files.append(self.download())
@@ -223,7 +273,7 @@ class Town:
                 self.press("resume")
                 self.totals["resumed"] += 1
         self.hand_back(rng, files, rng.random() < kill_rate)
-        violations = self.list_violations()
+        violations += self.list_violations()
         self.totals["conflicts"] += len(self.site.call("settle_conflicts", seed))
         self.facts = []
         violations += self.list_violations()
@@ -234,26 +284,26 @@ class Town:
         self.link.fault = rng.choice([*FAULTS, "", ""])
         self.totals["cuts"] += bool(self.link.fault)
         if is_killed:
-            self.kill_during_hand_back(rng)
+            self.kill_during("hand_back", rng)
         self.press("hand_back")
         if self.state["mode"] == "returning" and rng.random() < 0.5:
             files += [self.download()]
         for file in rng.choices(files, k=2 * len(files)):
-            assert "Conflicts to settle" in self.upload(file)
+            assert re.search("Conflicts to settle|was restored from a backup|does not follow", self.upload(file))
             self.totals["files"] += 1
         self.link.fault = ""
         page = self.press("synchronize") if self.state["mode"] != "standby" else ""
         assert self.state["mode"] == "standby", (self.state["error"], page)
 
-    def kill_during_hand_back(self, rng):
-        def hand_back():
+    def kill_during(self, action, rng):
+        def press():
             with contextlib.suppress(urllib3.exceptions.HTTPError):
-                self.press("hand_back")
+                self.press(action)
 
-        victim, request = rng.choice([self.site, self.laptop]), threading.Thread(target=hand_back)
+        victim, request = rng.choice([self.site, self.laptop]), threading.Thread(target=press)
         self.wait_for_sms(victim)  # an SMS in flight when its worker dies is sent again, on any site
         request.start()
-        time.sleep(rng.random() * 0.4)
+        time.sleep(rng.random() * 1.5)
         victim.restart()
         request.join()
         self.totals["kills"] += 1

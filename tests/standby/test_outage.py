@@ -43,13 +43,14 @@ def test_a_night_on_the_laptop_reaches_the_site_once_whatever_goes_wrong(town):
     late = town.laptop.request("/room/1/log/", {"text": "Famille Tardive"}, **{"Outbox-Key": str(uuid.uuid4())})
     assert late.status == 410 and "Famille Tardive" in late.json()["error"]
     assert "that were refused: 1" in town.laptop.read("/box/")
-    town.link.fault = "502"
+    town.link.fault = "down"
     town.press("take_over")
     assert town.laptop.call("select", "accounts.User", "password", {"name": "Mayor"}) == ["!"]
     check_sign_in_and_refusals(town)
     work_on_both_sides(town)
     check_full_disk_on_the_laptop(town)
     check_refused_files(town)
+    town.link.fault = "502"
     assert "revoked" in town.press("synchronize")
     town.pair()
     file = town.download()
@@ -64,7 +65,8 @@ def test_a_night_on_the_laptop_reaches_the_site_once_whatever_goes_wrong(town):
     assert [len(gateway.sent) for gateway in town.gateways] == [2, 2]
     check_merged_rows(town)
     settle_the_task(town)
-    assert town.run_outage(seed=0, steps=8) == []
+    check_lost_server(town)
+    check_exchanges(town)
 
 
 def check_sign_in_and_refusals(town):
@@ -151,8 +153,89 @@ def settle_the_task(town):
     assert steps[1:] == ["done", "dropped", "dropped"]
 
 
+def check_lost_server(town):
+    site, laptop = town.site, town.laptop
+    contact = {"purpose": "directory", "consent_at": "2026-01-01T00:00Z", "keep_until": "2999-01-01"}
+    erased = [site.call("create", "lifecycle.Contact", contact | {"name": name}) for name in ("Avant", "Après")]
+    masked = town.operate(site, "write_line")[0][0]
+    town.back_up()
+    assert site.call("delete", "lifecycle.Contact", {"pk": erased[0]})
+    assert site.call("blank", "watch.LogEntry", {"text": masked})
+    member = site.call("create", "accounts.User", {"email": "renfort@example.org", "name": "Renfort"})
+    town.open_crisis("Tempête")
+    town.exchange()
+    town.press("take_over")
+    for name in ("write_line", "take_call", "create_task", "send_alert", "check_in"):
+        [(household, *_), *_] = town.operate(laptop, name)
+    shelter = ("select", "watch.Household", "shelter__name", {"name": household})
+    town.press("hand_back")
+    outdated = town.download()
+    town.press("resume")
+    town.lose_server()
+    assert site.call("delete", "lifecycle.Contact", {"pk": erased[1]})
+    town.operate(site, "open_shelter")
+    assert "was restored from a backup. Nothing was changed" in town.upload(outdated)
+    expected = laptop.call(*shelter)
+    town.link.fault = ""
+    assert "has received the laptop’s data. Conflicts to settle: 0." in town.press("hand_back"), town.state["error"]
+    assert "does not follow" in town.upload(outdated)
+    assert town.list_violations() == []
+    assert site.call(*shelter) == expected
+    assert site.call("select", "accounts.User", "name", {"pk": member}) == ["Renfort"]
+    assert site.call("select", "accounts.User", "password", {"name": "Mayor"}) == ["a hash that stays at home"]
+    assert site.call("select", "lifecycle.Contact", "name", {"pk__in": erased}) == []
+    assert site.call("select", "watch.LogEntry", "pk", {"text": masked}) == []
+    assert site.call("select", "standby.RestorePoint", "pk", {}) == []
+    assert len(list(Path(laptop.environment["BOUCLE_DATA"]).glob("kept/*.tar.gz"))) >= 2
+
+
+def check_exchanges(town):
+    site, laptop = town.site, town.laptop
+    town.link.fault = "down"
+    town.press("take_over")
+    town.operate(laptop, "shelter_the_same_family")
+    site.call("set_next_id", "watch.Shelter", max(laptop.call("select", "watch.Shelter", "pk", {})))
+    for name in ("open_shelter", "report_as_resident", "ask_for_help", "send_alert"):
+        town.operate(site, name)
+    for name in ("close_road", "send_alert"):
+        town.operate(laptop, name)
+    assert "Linked to the site" in town.exchange("sign_report", "check_in")
+    assert laptop.call("list_violations", town.facts, town.room) == []
+    town.wait_for_sms(laptop)
+    town.exchange()
+    assert town.list_violations() == []
+    assert "is working on the standby laptop" in site.read(f"/room/{town.room}/")
+    sizes = []
+    while len(sizes) < 4 and min(sizes, default=10_000) >= 10_000:  # the workers may still be writing
+        town.link.transferred = 0
+        town.exchange()
+        sizes.append(town.link.transferred)
+    assert min(sizes) < 10_000
+
+
+@pytest.mark.exhaustive
+def test_a_laptop_on_standby_keeps_its_copy_until_somebody_chooses(town):
+    town.back_up()
+    for action, count in (("refill", 1), ("accept_restore", 0)):
+        town.open_crisis(action)
+        town.exchange()
+        town.lose_server()
+        town.link.fault = ""
+        assert "Send what is missing" in town.press("synchronize")
+        assert "lost in a restore" in town.site.read("/standby/")
+        assert "Send what is missing" not in town.press(action)
+        assert (town.state["mode"], town.state["error"]) == ("standby", "")
+        assert len(town.site.call("select", "situations.Situation", "pk", {"name": action})) == count
+    town.link.fault = "down"
+    town.press("take_over")
+    town.site.call("update", "standby.Laptop", {}, {"served_at": None})  # as after a host's disk snapshot
+    town.link.fault = ""
+    assert "cannot be compared" in town.press("hand_back")
+    assert "In use" in town.press("resume")
+
+
 @pytest.mark.exhaustive
 def test_random_outages_lose_nothing_and_send_nothing_twice(town):
     for seed in range(1, 26):
         assert town.run_outage(seed, kill_rate=0.25) == [], seed
-    assert town.totals["kills"] and town.totals["conflicts"] and town.totals["alert SMS"]
+    assert all(town.totals[name] for name in ("kills", "restores", "conflicts", "alert SMS"))

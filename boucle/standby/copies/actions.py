@@ -1,4 +1,4 @@
-"""Create and update the SQLite file that holds the laptop's copy of the site's database."""
+"""Create and update the SQLite files that hold the laptop's copies of the site's database."""
 
 import sqlite3
 from collections.abc import Iterable
@@ -74,6 +74,33 @@ def _replace_part(copy: sqlite3.Connection, name: str, rows: list[list[Any]]) ->
     copy.executemany(
         statement, rows if size == tables.PART_SIZE else [list(map(tables.decode_bytes, row)) for row in rows]
     )
+
+
+def overwrite_rows(*, database: sqlite3.Connection, differences: list[list[Any]]) -> None:
+    """Give each row of `[model label, old, new]` its new value, even in append-only tables. Use it in a transaction."""
+    triggers = database.execute(APPEND_ONLY_SQL).fetchall()
+    for name, _sql in triggers:
+        database.execute(f'DROP TRIGGER "{name}"')
+    rows = [(apps.get_model(label)._meta, old, new) for label, old, new in differences]
+    for options, old, new in rows:  # all deletions come first, because rows may swap unique values
+        key = (new or old)[options.pk.attname]
+        database.execute(f'DELETE FROM "{options.db_table}" WHERE "{options.pk.column}" = ?', [key])
+    for options, _old, new in rows:
+        if new:
+            values = {f'"{each.column}"': tables.decode_bytes(new[each.attname]) for each in options.concrete_fields}
+            statement = (
+                f'INSERT INTO "{options.db_table}" ({", ".join(values)}) VALUES ({", ".join("?" * len(values))})'
+            )
+            database.execute(statement, list(values.values()))
+    for _name, sql in triggers:
+        database.execute(sql)
+
+
+def overwrite_file_rows(*, path: Path, differences: list[list[Any]]) -> None:
+    with closing(sqlite3.connect(path, isolation_level=None)) as database:
+        database.execute("BEGIN IMMEDIATE")
+        overwrite_rows(database=database, differences=differences)
+        database.execute("COMMIT")
 
 
 def build_database(*, path: Path, target: Path) -> None:

@@ -1,7 +1,7 @@
 """Stream a consistent snapshot of the site's database to the standby laptop, skipping the rows that the laptop has."""
 
 import hashlib
-from collections.abc import Iterator, Mapping
+from collections.abc import Generator, Iterable, Iterator, Mapping
 from contextlib import closing
 from itertools import groupby
 from typing import Any
@@ -10,7 +10,6 @@ from django.conf import settings
 from django.db import connection, models
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
 from boucle.foundation.running.models import StoredSetting
 from boucle.foundation.running.queries import stored_settings
 from boucle.foundation.territories.basemap import tilefile
@@ -19,34 +18,43 @@ from boucle.standby.copies import tables
 PUBLIC_SETTINGS = ("NAME", "PUBLISHER", "CONTACT", "OFFICER", "AUDIT")
 PARTS_PER_QUERY = 16
 
+Part = tuple[str, bytes]  # the name of a range of one table's rows, and those rows as JSON
 
-def iter_copy(known: Mapping[str, str]) -> Iterator[bytes]:
-    """Yield a JSON line for each changed part, then a final summary line.
 
-    A part is a range of one table's rows. `known` maps the name of each part that the laptop has to its digest.
+def iter_copy(parts: Iterable[Part], known: Mapping[str, str], summary: Any) -> Generator[bytes, None, dict[str, str]]:
+    """Yield a JSON line for each changed part, then a summary line. Return the digests of all the parts.
+
+    `known` maps the name of each part that the laptop has to its digest.
     """
-    summary, present = _describe_site(), set()
+    digests = {}
+    for name, content in parts:
+        digests[name] = digest = hashlib.sha256(content).hexdigest()[:20]
+        if known.get(name) != digest:
+            yield b'{"part":"%s","digest":"%s","rows":%s}\n' % (name.encode(), digest.encode(), content)
+    yield tables.serialize({"site": summary, "removed": sorted(set(known) - set(digests))}) + b"\n"
+    return digests
+
+
+def iter_snapshot() -> Iterator[Part]:
     # Use a separate connection, because a transaction on the default one would take SQLite's write lock.
     with closing(connection.copy()) as reader, reader.cursor() as cursor:
         reader.inc_thread_sharing()  # the web server may resume this generator in another thread
         cursor.execute("BEGIN" if reader.vendor == "sqlite" else "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY")
-        for model in tables.list_copied_models():
-            for number, rows in _iter_parts(cursor, model):
-                name, content = f"{model._meta.label}:{number}", tables.serialize(rows)
-                digest = hashlib.sha256(content).hexdigest()[:20]
-                present.add(name)
-                if known.get(name) != digest:
-                    yield b'{"part":"%s","digest":"%s","rows":%s}\n' % (name.encode(), digest.encode(), content)
-    yield tables.serialize({"site": summary, "removed": sorted(set(known) - present)}) + b"\n"
+        yield from iter_parts(cursor, tables.list_copied_models())
 
 
-def _describe_site() -> dict[str, Any]:
+def iter_parts(cursor: Any, copied: Iterable[tables.Model]) -> Iterator[Part]:
+    for model in copied:
+        for number, rows in _iter_ranges(cursor, model):
+            yield f"{model._meta.label}:{number}", tables.serialize(rows)
+
+
+def describe_site() -> dict[str, Any]:
     basemap, logo = tilefile.get_path(), StoredSetting.objects.filter(name=stored_settings.LOGO)
     public_settings = {
         name: settings.BOUCLE[key] for name, key in stored_settings.KEYS.items() if key in PUBLIC_SETTINGS
     }
     return {
-        "copied_at": clock.now().isoformat(),
         "secret_key": settings.SECRET_KEY,  # private links and digests must be the same on both sides
         "time_zone": settings.TIME_ZONE,
         "settings": [*([name, value, None] for name, value in public_settings.items()), *logo.values_list()],
@@ -54,7 +62,7 @@ def _describe_site() -> dict[str, Any]:
     }
 
 
-def _iter_parts(cursor: Any, model: tables.Model) -> Iterator[tuple[int, list[Any]]]:
+def _iter_ranges(cursor: Any, model: tables.Model) -> Iterator[tuple[int, list[Any]]]:
     fields, key, size = model._meta.concrete_fields, model._meta.pk, tables.get_part_size(model)
     select = f'SELECT {", ".join(map(_build_column, fields))} FROM "{model._meta.db_table}"'
     if size is None:

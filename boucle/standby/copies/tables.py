@@ -15,10 +15,11 @@ from django.db.migrations.loader import MigrationLoader
 Model = type[models.Model]
 
 # Credentials and queues never leave the site.
-UNCOPIED_APPS = {"account", "auth", "contenttypes", "live", "mfa", "running", "sessions", "socialaccount", "standby"}
+UNCOPIED_APPS = {"account", "auth", "contenttypes", "live", "mfa", "running", "sessions", "socialaccount"}
 UNCOPIED_MODELS = {
     *("accounts.User_groups", "accounts.User_user_permissions"),
     *("lifecycle.Delivery", "outgoing.MailboxMail", "sms.GatewayState"),
+    *("standby.Laptop", "standby.RestorePoint", "standby.RestorePart"),
 }
 PART_SIZE, PART_SIZE_WITH_PHOTOS = 256, 8  # ids per part
 
@@ -51,6 +52,10 @@ def get_version() -> str:
     """Return the release number and a digest of the schema, such as "0.3.0 (1f2e3d4c)"."""
     digest = hashlib.sha256(" ".join(list_migrations()).encode()).hexdigest()[:8]
     return f"{metadata.version('boucle')} ({digest})"
+
+
+def hash_digests(digests: dict[str, str]) -> str:
+    return hashlib.sha256(orjson.dumps(digests, option=orjson.OPT_SORT_KEYS)).hexdigest()
 
 
 def serialize(value: Any) -> bytes:

@@ -58,7 +58,7 @@ class Change:
         ]
 
 
-def iter_differences(database: Path, base: Path) -> Iterator[list[Any]]:
+def iter_differences(database: Path, base: Path, compared: list[tables.Model]) -> Iterator[list[Any]]:
     """Compare two SQLite files, and yield `[model label, row in base, row in database]` for each row that differs.
 
     A missing row is None. Values are as SQLite stores them.
@@ -66,10 +66,21 @@ def iter_differences(database: Path, base: Path) -> Iterator[list[Any]]:
     with closing(sqlite3.connect(database, isolation_level=None)) as live:
         live.execute("ATTACH ? AS base", [str(base)])
         live.execute("BEGIN")
-        for model in policies.list_handed_back_models():
+        for model in compared:
             old, new = _select_unmatched(live, model, "base", "main"), _select_unmatched(live, model, "main", "base")
             for pk in sorted({*old, *new}):
                 yield [model._meta.label, old.get(pk), new.get(pk)]
+
+
+def is_in_progress(difference: list[Any]) -> bool:
+    label, _old, new = difference
+    return bool(new) and policies.get_policy(apps.get_model(label)).is_in_progress(new)
+
+
+def find_last_new_ids(differences: list[list[Any]]) -> dict[tables.Model, int]:
+    """Return the highest automatic id among each table's new rows. The differences are in order of id."""
+    last = {apps.get_model(label): new for label, old, new in differences if old is None}
+    return {model: row[model._meta.pk.attname] for model, row in last.items() if model._meta.auto_field}
 
 
 def _select_unmatched(live: sqlite3.Connection, model: tables.Model, schema: str, other_schema: str) -> dict[Any, Row]:

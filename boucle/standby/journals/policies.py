@@ -5,7 +5,10 @@ A table that is not in `POLICIES` gets the default `Policy`.
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
+from functools import cache
 from typing import Any
+
+from django.apps import apps
 
 from boucle.during.exchange.enums import Outcome
 from boucle.during.watch.enums import Instruction
@@ -16,6 +19,9 @@ Combine = Callable[[Any, Any], Any]  # (the site's value, the laptop's value)
 
 # These tables are not handed back: the laptop changes only their indexes, counters and sign-in times.
 LOCAL_APPS, LOCAL_MODELS = {"search", "territories"}, {"accounts.User"}
+# Of those, the tables that the laptop still receives while in use, and sends to a restored site.
+REFERENCE_MODELS = ("territories.Territory", "territories.Within", "accounts.User")
+OWN_COLUMNS = {"territories.Territory": "revision", "accounts.User": "last_login"}  # each side keeps its value
 CALL_SEVERITY: dict[str, int] = {Outcome.VISIT: 1, Outcome.EMERGENCY: 2}
 
 
@@ -60,7 +66,9 @@ class Policy:
     is_duplicate_same: bool = False  # if True, two rows with the same unique key are treated as one
     # A foreign key, such as "room", within which `number` has no gaps. The laptop's rows are numbered after the site's.
     numbered_within: str = ""
-    forced: Mapping[str, Any] = field(default_factory=dict)  # set on every row that is written
+    forced: Mapping[str, Any] = field(default_factory=dict)  # set on every row that comes from the other side
+    # True of a row that its side's worker has yet to process. An exchange leaves it for later, or both workers would.
+    is_in_progress: Callable[[Mapping[str, Any]], bool] = lambda row: False
     is_deletion_final: bool = False  # personal data: a deletion on either side wins over a change
     published_in: str = ""  # once the site has filled this column, the laptop's draft cannot replace or delete the row
     # Called with (site row, laptop row). If it returns True, the laptop's more serious version wins without conflict.
@@ -72,9 +80,19 @@ BOOKKEEPING, SAME, PERSONAL = (
     Policy(is_duplicate_same=True),
     Policy(is_deletion_final=True),
 )
-OUTBOX = Policy(is_bookkeeping=True, forced={"next_at": None})  # the site never sends what the laptop queued
+OUTBOX = Policy(is_bookkeeping=True, forced={"next_at": None})  # neither side sends what the other queued
 
 POLICIES = {
+    "accounts.User": Policy({"last_login": _greatest}, is_duplicate_same=True, is_deletion_final=True),
+    "accounts.Scope": Policy(is_duplicate_same=True, is_deletion_final=True),
+    "territories.Territory": Policy({"revision": _greatest}, is_duplicate_same=True),
+    "territories.Within": SAME,
+    "standby.Receipt": BOOKKEEPING,
+    "standby.Conflict": BOOKKEEPING,
+    "watch.Source": BOOKKEEPING,
+    "watch.ExternalAlert": BOOKKEEPING,
+    "watch.GaugeReading": BOOKKEEPING,
+    "watch.ServiceQuota": BOOKKEEPING,
     "situations.Situation": Policy({"revised_at": _greatest, "reminded_for": _greatest}),
     "lifecycle.Contribution": Policy(
         _site_wins("held_by_id held_until asked_territory_id asked_theme_id asked_at due_at climbs")
@@ -92,7 +110,7 @@ POLICIES = {
     "tasks.Entrusted": SAME,
     "offline.Receipt": BOOKKEEPING,
     "sms.OutgoingSms": OUTBOX,
-    "sms.IncomingSms": BOOKKEEPING,
+    "sms.IncomingSms": Policy(is_bookkeeping=True, is_in_progress=lambda row: row["next_at"] is not None),
     "sms.OptOut": SAME,
     "outgoing.OutgoingEmail": OUTBOX,
     "plans.Played": SAME,
@@ -140,7 +158,10 @@ POLICIES = {
     "watch.DoorTeam": Policy({"streets": _union, "link_key": keep_site}),
     "watch.AlertSubscriber": PERSONAL,
     "watch.Unsubscription": BOOKKEEPING,
-    "watch.AlertDispatch": Policy({"last_subscriber_id": keep_site, "finished_at": _least, "is_stopped": _greatest}),
+    "watch.AlertDispatch": Policy(
+        {"last_subscriber_id": keep_site, "finished_at": _least, "is_stopped": _greatest},
+        is_in_progress=lambda row: row["finished_at"] is None,
+    ),
     "watch.AlertPush": OUTBOX,
     "watch.AlertCall": Policy(_site_wins("unanswered called_at called_by_id") | {"is_reached": _greatest}),
 }
@@ -150,6 +171,11 @@ def get_policy(model: tables.Model) -> Policy:
     return BOOKKEEPING if model._meta.auto_created else POLICIES.get(model._meta.label, Policy())
 
 
+def list_shared_models() -> list[tables.Model]:
+    return [*map(apps.get_model, REFERENCE_MODELS), *list_handed_back_models()]
+
+
+@cache
 def list_handed_back_models() -> list[tables.Model]:
     """Return the models whose changes are handed back to the site, parents before children."""
     returned = [

@@ -19,9 +19,11 @@ CRISIS_TASKS = {
     *("new emergencies", "unattended items", "danger model", "forgotten checks", "withdrawn reports", "open spans"),
     *("ungrouped reports", "new needs"),
 }
+# While the two sides exchange, only the site runs these, or each would ask a volunteer or play an inject.
+SITE_FIRST_TASKS = {"neighbours", "new needs", "injects", "ungrouped reports", "withdrawn reports"}
 SYNC_TASK = "standby copy"
-REFRESH_SECONDS, RETRY_SECONDS = 300, 30
-last_attempt = {"at": -float(REFRESH_SECONDS)}
+REFRESH_SECONDS, CALL_SECONDS = 300, 20
+last_attempt = dict.fromkeys(("call", "refresh"), -float(REFRESH_SECONDS))
 
 
 def configure_process() -> None:
@@ -39,7 +41,8 @@ def configure_process() -> None:
 
 def _run_if_active(task: registry.PeriodicTask) -> object:
     with state.hold_mode() as current:
-        return current.mode == state.Mode.ACTIVE and task.run()
+        is_left_to_site = task.name in SITE_FIRST_TASKS and current.is_linked
+        return current.mode == state.Mode.ACTIVE and not is_left_to_site and task.run()
 
 
 def _compute_pause(task: registry.PeriodicTask) -> float:
@@ -51,7 +54,13 @@ def _synchronize_if_due() -> None:
     is_settled = current.mode == state.Mode.STANDBY and current.copy and not current.error
     if current.mode == state.Mode.ACTIVE:
         modes.save_origin(current)
-    elif current.key and time.monotonic() - last_attempt["at"] >= (REFRESH_SECONDS if is_settled else RETRY_SECONDS):
+    if not current.key or time.monotonic() - last_attempt["call"] < CALL_SECONDS:
+        return
+    try:
         with suppress(StandbyError):  # the laptop's screen shows it
-            sync.synchronize()
-        last_attempt["at"] = time.monotonic()
+            is_due = not is_settled or time.monotonic() - last_attempt["refresh"] >= REFRESH_SECONDS
+            if is_due or sync.ping().get("is_behind"):
+                last_attempt["refresh"] = time.monotonic()
+                sync.synchronize()
+    finally:
+        last_attempt["call"] = time.monotonic()

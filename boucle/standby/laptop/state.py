@@ -13,6 +13,9 @@ from typing import Any
 from django.conf import settings
 from django.utils import timezone
 
+from boucle.foundation.core import clock
+from boucle.standby.pairing.queries import MAX_SILENCE
+
 DEFAULT_PORT = 8100
 STATE_FILE, COPY_FILE, BASE_FILE = "laptop.json", "copy.sqlite3", "base.sqlite3"
 
@@ -34,7 +37,14 @@ class State:
     copy_version: str = ""
     basemap: str = ""
     takeover: str = ""  # a UUID, new each time the laptop goes from standby to active
-    base: dict[str, Any] = field(default_factory=dict)  # `copy` and `key`, as they were at the takeover
+    base: dict[str, Any] = field(default_factory=dict)  # `copy` and `key`, as of the takeover or the last exchange
+    base_file: str = BASE_FILE  # the rows with which the next journal is compared
+    series: str = ""  # a UUID for the journals that start from the same copy; empty for a takeover's first series
+    point: str = ""  # the site's restore point, if the series starts from it
+    # Periods of the site's history, as timestamps, that a restore undid and that the laptop does not hold.
+    abandoned: list[list[float]] = field(default_factory=list)
+    is_site_behind: bool = False  # the site was restored, and lacks data that the laptop has
+    exchanged_at: float = 0  # a timestamp, by the laptop's clock
     number: int = 0  # of the current journal
     acknowledged: int = 0  # number of the last journal that the site has received
     outcome: str = ""  # of the last hand-back
@@ -42,13 +52,26 @@ class State:
     host: str = ""  # where the server listens
     port: int = DEFAULT_PORT
 
+    @property
+    def series_id(self) -> str:
+        return self.series or self.takeover
+
+    @property
+    def since(self) -> str:
+        """Return when the site served the copy on which the laptop's data rests."""
+        return str((self.copy if self.mode == Mode.STANDBY else self.base).get("served_at", ""))
+
+    @property
+    def is_linked(self) -> bool:
+        return not self.error and 0 <= clock.now().timestamp() - self.exchanged_at < MAX_SILENCE.total_seconds()
+
 
 def get_path(name: str) -> Path:
     return Path(settings.DATA) / name
 
 
 def get_journal_path(current: State, number: int) -> Path:
-    return get_path(f"journal-{current.takeover}-{number}.json.gz")
+    return get_path(f"journal-{current.series_id}-{number}.json.gz")
 
 
 def is_laptop() -> bool:

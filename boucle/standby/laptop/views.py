@@ -78,7 +78,11 @@ def _run_action(request: HttpRequest, action: str, form: PairingForm) -> HttpRes
         case "take_over":
             modes.take_over()
             _connect_gateway(request)
-        case "hand_back":
+        case "accept_restore":
+            sync.accept_restore()
+        case "hand_back" | "refill":
+            if action == "refill":
+                modes.take_over()
             modes.start_hand_back()
             modes.write_journal()
             sync.synchronize()
@@ -103,7 +107,9 @@ def _build_laptop_context(request: HttpRequest, current: state.State) -> dict[st
     site = current.copy if current.mode == state.Mode.STANDBY else current.base
     copied_at = datetime.fromisoformat(site["copied_at"]) if site else None
     context = {
-        "laptop": {name: getattr(current, name) for name in ("mode", "site", "outcome", "error")},
+        "laptop": {
+            name: getattr(current, name) for name in ("mode", "site", "outcome", "error", "is_linked", "is_site_behind")
+        },
         "copied_at": copied_at,
         "now": clock.now(),
         "is_stale": copied_at and clock.now() - copied_at > MAX_COPY_AGE,

@@ -1,4 +1,4 @@
-"""Template tag that shows the standby laptop's state on the site's status page."""
+"""Template tags that show the standby laptop's state on the site."""
 
 from typing import Any
 
@@ -12,3 +12,8 @@ register = template.Library()
 @register.inclusion_tag("standby/status.html")
 def standby_status() -> dict[str, Any]:
     return queries.describe_status()
+
+
+@register.simple_tag
+def standby_presence() -> dict[str, Any]:
+    return queries.describe_presence()

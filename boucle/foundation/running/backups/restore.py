@@ -9,13 +9,14 @@ from typing import Any
 
 from django.conf import settings
 from django.contrib.contenttypes.models import ContentType
-from django.db import connection
+from django.db import connection, transaction
 from django.db.models import F
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, progress
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.running import events
 from boucle.foundation.running.backups import archive, postgresql, retention, sqlite, staging, tables
 from boucle.foundation.running.backups.archive import BackupError
 from boucle.foundation.running.models import Heartbeat, StoredSetting
@@ -40,7 +41,9 @@ class RestoreResult:
     safety_backup: Path | None  # the backup of the data that was replaced
 
 
-def restore_backup(*, source: Path, on_progress: progress.Callback = progress.ignore) -> RestoreResult:
+def restore_backup(
+    *, source: Path, has_laptop: bool = False, on_progress: progress.Callback = progress.ignore
+) -> RestoreResult:
     """Verify, migrate and restore a backup. If this raises BackupError, nothing has changed."""
     with archive.temporary_folder(Path(settings.DATA)) as folder:
         on_progress(_("1/5 Verifying the backup…"))
@@ -50,14 +53,19 @@ def restore_backup(*, source: Path, on_progress: progress.Callback = progress.ig
         on_progress(_("3/5 Backing up the current data…"))
         safety_backup = retention.create_pre_restore_backup()
         on_progress(_("4/5 Replacing the data…"))
+        made_at = datetime.fromisoformat(manifest["made_at"])
         if connection.vendor == "sqlite":
+            with staging.use_sqlite_file(folder / archive.DATABASE_FILE):
+                events.restoring.send(sender=None, made_at=made_at, has_laptop=has_laptop)
             sqlite.replace_database(folder / archive.DATABASE_FILE)
         else:
-            postgresql.replace_database(folder, manifest, on_progress)
+            with transaction.atomic():
+                postgresql.replace_database(folder, manifest, on_progress)
+                events.restoring.send(sender=None, made_at=made_at, has_laptop=has_laptop)
         key = restore_secret_key(folder / archive.KEY_FILE)
         _restore_settings(folder / archive.SETTINGS_FILE)
         _restore_basemap(folder / archive.BASEMAP_FILE)
-    _reset_after_restore(datetime.fromisoformat(manifest["made_at"]))
+    _reset_after_restore(made_at)
     on_progress(_("5/5 Checking the histories…"))
     contributions = Contribution.objects.all()
     broken = [reference for reference, _ in lifecycle_queries.iter_broken_histories(contributions)]

@@ -24,6 +24,7 @@ LISTEN_ORIGIN = "listen_origin"  # the URL on which `boucle serve` listens; the 
 TIME_ZONE = "BOUCLE_TIME_ZONE"  # stored from the open territories, not by a form
 LOGO = "logo"
 MAINTENANCE = "maintenance"  # its value says who turned it on
+LAPTOP = "laptop"  # set once a standby laptop has called, so that other sites' pages never look for one
 
 # Environment variable → the Django settings that it sets.
 ATTRIBUTES = {
@@ -39,6 +40,7 @@ ATTRIBUTES = {
 # Environment variable → its key in `settings.BOUCLE`.
 KEYS = {
     LOGO: "LOGO",
+    LAPTOP: "HAS_LAPTOP",
     MAINTENANCE: "IN_MAINTENANCE",
     "BOUCLE_DATA_PROTECTION_OFFICER": "OFFICER",
     **{

@@ -23,7 +23,8 @@ from boucle.standby.copies import tables
 from boucle.standby.journals import changes, envelope, queries
 from boucle.standby.journals.actions import repair, rows
 from boucle.standby.journals.changes import Change, Key
-from boucle.standby.models import Conflict, Laptop, Receipt, StandbyError
+from boucle.standby.models import Conflict, Laptop, Receipt, RestorePoint, StandbyError
+from boucle.standby.restores import queries as restores_queries
 
 
 def receive_file(*, file: bytes | IO[bytes]) -> tuple[int, int]:
@@ -31,7 +32,7 @@ def receive_file(*, file: bytes | IO[bytes]) -> tuple[int, int]:
 
     Return (changes received, conflicts left to settle).
     """
-    lines, count, takeover = envelope.unseal(io.BytesIO(file) if isinstance(file, bytes) else file), 0, ""
+    lines, count = envelope.unseal(io.BytesIO(file) if isinstance(file, bytes) else file), 0
     with _atomic_with_disk_errors():
         laptops = list(Laptop.objects.select_for_update())  # so that two hand-backs run one after the other
         # A journal identifies its site by the secret key and by the laptop's key. One match is enough, because the
@@ -41,9 +42,8 @@ def receive_file(*, file: bytes | IO[bytes]) -> tuple[int, int]:
             journal = orjson.loads(line)
             if site_hashes.isdisjoint(journal["site"]):
                 raise StandbyError(_("The laptop’s data comes from another site. Nothing was changed."))
-            takeover = journal["takeover"]
             count += _receive_journal(journal, hashlib.sha256(line).hexdigest())
-    return count, Conflict.objects.filter(receipt__takeover=takeover, settled_at=None).count()
+    return count, Conflict.objects.filter(settled_at=None).count()
 
 
 def format_outcome(count: int, conflicts: int) -> str:
@@ -73,14 +73,14 @@ def _receive_journal(journal: dict[str, Any], digest: str) -> int:
     if number != len(receipts) + 1:
         raise StandbyError(_("This file does not follow those that the site has received. Nothing was changed."))
     parsed = _parse_changes(journal)
+    _check_starting_point(journal)
     merge = rows.Merge(receipts[number - 1].mapping if receipts else {})
-    last_ids = {change.model: change.pk for change in parsed if change.old is None and change.model._meta.auto_field}
-    refused = merge.apply_all(parsed)
-    for model, last in last_ids.items():
+    for model, last in changes.find_last_new_ids(journal["changes"]).items():
         rows.advance_sequence(model, at_least=last)
+    refused = merge.apply_all(parsed)
     with translation.override(settings.LANGUAGE_CODE):
         repair.repair_derived_data(merge)
-        _log_hand_back(merge)
+        log_merge(merge, is_refill=bool(journal.get("point")), is_exchange=journal.get("is_exchange", False))
     receipt = Receipt.objects.create(
         takeover=journal["takeover"],
         number=number,
@@ -88,9 +88,25 @@ def _receive_journal(journal: dict[str, Any], digest: str) -> int:
         received_at=clock.now(),
         changes=len(parsed),
         mapping=merge.mapping,
+        covers_until=journal["since"] if journal.get("point") else None,
     )
     _save_conflicts(receipt, merge, refused)
     return len(parsed)
+
+
+def _check_starting_point(journal: dict[str, Any]) -> None:
+    """Refuse a journal that rests on rows which the site has lost. A restored site first needs its refill."""
+    if point := journal.get("point"):
+        if not RestorePoint.objects.filter(uid=point).exists():
+            raise StandbyError(restores_queries.format_restored_error())
+        RestorePoint.objects.all().delete()
+        Laptop.objects.update(served_at=journal["since"], is_ahead=False)
+    elif RestorePoint.objects.exists() or restores_queries.is_site_behind(journal.get("since", "")):
+        raise StandbyError(restores_queries.format_restored_error())
+    elif since := journal.get("since"):
+        refill = Receipt.objects.filter(covers_until__gte=since).order_by("received_at").last()
+        if refill and str(refill.takeover) != journal["takeover"]:  # the refill has already brought these changes
+            raise StandbyError(_("This file does not follow those that the site has received. Nothing was changed."))
 
 
 def _parse_changes(journal: dict[str, Any]) -> list[Change]:
@@ -144,11 +160,17 @@ def _extend_earlier_conflict(receipt: Receipt, group: list[Change]) -> bool:
     return False
 
 
-def _log_hand_back(merge: rows.Merge) -> None:
+def log_merge(merge: rows.Merge, *, is_exchange: bool, is_refill: bool = False) -> None:
     """Note in each crisis log which lines came from the laptop, and how lines and reports were renumbered."""
     for room_id, numbers in merge.renumbered.items():
         (old_first, first), (old_last, last) = min(numbers), max(numbers)
-        text = _("Lines %(first)d to %(last)d were entered on the standby laptop.") % {"first": first, "last": last}
+        if is_refill:
+            text = _("Lines %(first)d to %(last)d were recovered from the standby laptop after a restore.")
+        elif is_exchange and (old_first, old_last) == (first, last):
+            continue  # a note at each exchange would drown the log
+        else:
+            text = _("Lines %(first)d to %(last)d were entered on the standby laptop.")
+        text %= {"first": first, "last": last}
         if (old_first, old_last) != (first, last):
             text += " " + _("There they were numbered %(first)d to %(last)d.") % {"first": old_first, "last": old_last}
         entries.create_entry(room=Room.objects.get(pk=room_id), draft=entries.EntryDraft(text, is_follow_up=True))

@@ -13,6 +13,7 @@ from boucle.during.watch.alerts.actions import outdated
 from boucle.during.watch.classification.classifier import Classification
 from boucle.during.watch.enums import MessageCategory, Topic, Urgency
 from boucle.during.watch.models import (
+    AlertDispatch,
     Household,
     LogEntry,
     Message,
@@ -37,10 +38,12 @@ from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.actions import record
 from boucle.foundation.lifecycle.enums import Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Delivery, Revision, Transition
+from boucle.foundation.live import actions as live_actions
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.standby.journals.actions.rows import Merge
 
+CONTRIBUTION_SOURCES = {Contribution: "id", Transition: "contribution_id", Revision: "contribution_id"}
 INDEX_JOB = "index"  # the only job to run again: the laptop has already sent the notifications
 
 
@@ -50,8 +53,7 @@ def repair_derived_data(merge: Merge) -> None:
         room.last_line = room.entries.aggregate(last=Max("number"))["last"] or 0
         room.last_report = room.reports.aggregate(last=Max("number"))["last"] or 0
         room.save(update_fields=["last_line", "last_report"])
-    sources = {Contribution: "id", Transition: "contribution_id", Revision: "contribution_id"}
-    for contribution in _load_affected(merge, Contribution, sources):
+    for contribution in _load_affected(merge, Contribution, CONTRIBUTION_SOURCES):
         _repair_contribution(contribution)
     for signal in _load_affected(merge, Signal, {Signal: "id", Message: "signal_id"}):
         if (before := merge.contested.get(("watch.Signal", signal.pk))) is not None:
@@ -63,11 +65,26 @@ def repair_derived_data(merge: Merge) -> None:
         _archive_duplicate_shelter(site_shelter, duplicate)
     _flag_similar_households(merge)
     _repair_parties(merge)
+    for room in _load_affected(merge, Room, {PublicAlert: "room_id"}):
+        outdated.review_diverging_versions(room)
+    propagate(merge)
+
+
+def propagate(merge: Merge) -> None:
+    """Bring what each side keeps to itself in line with the rows: queues, the search index, open and cached pages."""
     for alert in _load_affected(merge, PublicAlert, {PublicAlert: "id"}):
         if alert.sent_at:
             dispatch.cancel_replaced(alert)
-    for room in _load_affected(merge, Room, {PublicAlert: "room_id"}):
-        outdated.review_diverging_versions(room)
+    for sending in _load_affected(merge, AlertDispatch, {AlertDispatch: "alert_id"}):
+        if sending.is_stopped:
+            dispatch.cancel_messages(sending.pk)
+    for contribution in _load_affected(merge, Contribution, CONTRIBUTION_SOURCES):
+        if last := lifecycle_queries.get_last_transition(contribution):
+            Delivery.objects.get_or_create(transition=last, job=INDEX_JOB, defaults={"next_at": clock.now()})
+    for room in _load_affected(merge, Room, {LogEntry: "room_id"}):
+        live_actions.broadcast(room.channel, what="redaction")  # open pages read the log again
+    for signal in {each.room_id: each for each in _load_affected(merge, Signal, {Message: "signal_id"})}.values():
+        live_actions.broadcast(signal.room.channel, what="signal", id=signal.pk, count=1)
     Territory.objects.filter(Q(is_open=True) | Q(revision__gt=0)).update(
         revision=F("revision") + 1
     )  # invalidates the cached pages
@@ -102,8 +119,6 @@ def _repair_contribution(contribution: Contribution) -> None:
             note=_("State kept after the standby laptop’s hand-back"),
         )
         last.save(force_insert=True)
-    if last is not None:
-        Delivery.objects.get_or_create(transition=last, job=INDEX_JOB, defaults={"next_at": clock.now()})
 
 
 def _repair_signal(signal: Signal, known_messages: int) -> None:

@@ -3,6 +3,7 @@
 The three versions of a row are the original (before the laptop took over), the laptop's and the site's.
 """
 
+import math
 from collections import defaultdict
 from collections.abc import Iterable
 from contextlib import suppress
@@ -37,7 +38,8 @@ class Merge:
     if its row was not written. Pass the mapping on to the Merge of the laptop's next journal.
     """
 
-    def __init__(self, mapping: dict[str, Any], *, chosen: Key | None = None) -> None:
+    def __init__(self, mapping: dict[str, Any], *, chosen: Key | None = None, is_on_laptop: bool = False) -> None:
+        self.is_on_laptop = is_on_laptop  # the laptop puts its latest changes back on top of the site's rows
         self.mapping = dict(mapping)
         self.chosen = chosen  # a row for which a coordinator chose the laptop's version
         self.applied: list[Change] = []
@@ -55,8 +57,7 @@ class Merge:
         Failures are retried, since a later change may unblock them.
         """
         journal = self._protect_publications(list(journal))
-        # Reports come after the log, because they cite its new numbers.
-        pending = sorted(journal, key=lambda change: (change.new is None, change.model is SituationReport))
+        pending = _sort_for_writing(journal)
         self.waiting = {change.key for change in pending if change.old is None}
         for accepts_duplicates in (False, True):
             count = len(pending) + 1
@@ -153,14 +154,17 @@ class Merge:
             if change.new and not (change.policy.is_deletion_final or change.policy.is_bookkeeping):
                 raise NotAppliedError
         elif change.old is None and change.model._meta.auto_field:
-            raise NotAppliedError  # the site has used this id meanwhile
+            self._insert(change, is_id_taken=True)
         elif change.new is None:
             self._delete(change, current)
         else:
             self._update(change, current)
 
-    def _insert(self, change: Change) -> None:
-        instance = change.model(**{**change.row, **change.policy.forced})
+    def _get_forced(self, change: Change) -> Row:
+        return {} if self.is_on_laptop else dict(change.policy.forced)
+
+    def _insert(self, change: Change, *, is_id_taken: bool = False) -> None:
+        instance = change.model(**{**change.row, **self._get_forced(change)})
         if change.model is Situation and changes.find_duplicate(change):
             instance.slug = f"{instance.slug[:40]}-{instance.pk}"  # both sides started a crisis of that name
         if isinstance(instance, Shelter) and self._map_duplicate_shelter(instance):
@@ -172,7 +176,12 @@ class Merge:
             instance.previous_hash = last.hash if last else ""
             entry = lifecycle_queries.build_chain_entry(instance, str(instance.contribution.uid))
             instance.hash = lifecycle_engine.compute_hash(entry, instance.previous_hash)
+        if is_id_taken:
+            instance.pk = None
         change.model._base_manager.bulk_create([instance])
+        if is_id_taken:
+            self.mapping[_format_key(change.key)] = instance.pk
+            change = Change(change.model, None, {**change.row, change.model._meta.pk.attname: instance.pk})
         self.present.add(change.key)
         self._record_applied(change, getattr(instance, "number", None))
 
@@ -200,6 +209,7 @@ class Merge:
     def _update(self, change: Change, current: Row) -> None:
         policy, old, new = change.policy, change.old or {}, change.row
         laptop_columns, site_columns = _list_changed(old, new, new), _list_changed(old, current, new)
+        site_columns -= {name for name, value in self._get_forced(change).items() if current[name] == value}
         if site_columns:
             self.contested[change.key] = old
         if site_columns and policy.is_bookkeeping:
@@ -219,7 +229,7 @@ class Merge:
         if policy.numbered_within and "number" in values:  # a draft that the laptop has signed
             values["number"] = _get_next_number(_lock_last_of_series(change))
         if values:
-            change.model._base_manager.filter(pk=change.pk).update(**{**values, **policy.forced})
+            change.model._base_manager.filter(pk=change.pk).update(**{**values, **self._get_forced(change)})
         self._record_applied(change, values.get("number", current.get("number")))
 
     def _combine_despite_conflict(self, change: Change) -> None:
@@ -249,6 +259,17 @@ class Merge:
         if duplicate is not None:
             self.mapping[_format_key(change.key)] = duplicate.pk
         return duplicate is not None
+
+
+def _sort_for_writing(journal: list[Change]) -> list[Change]:
+    """Deletions come last, and reports follow the log, whose new numbers they cite. A series keeps its order."""
+    ranks = {model: rank for rank, model in enumerate(dict.fromkeys(change.model for change in journal))}
+
+    def get_position(change: Change) -> tuple[bool, bool, int, float]:
+        number = (change.row["number"] or math.inf) if change.policy.numbered_within else 0
+        return change.new is None, change.model is SituationReport, ranks[change.model], number
+
+    return sorted(journal, key=get_position)
 
 
 def _format_key(key: Key) -> str:

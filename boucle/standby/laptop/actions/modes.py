@@ -4,14 +4,15 @@ The modes are standby (copying the site), active (running the crisis) and return
 site). Each switch can safely be run again after a power cut.
 """
 
-import gzip
 import sqlite3
 from collections.abc import Iterator
 from contextlib import contextmanager
+from datetime import datetime
 from pathlib import Path
+from typing import Any
 
 from django.conf import settings
-from django.db import DatabaseError, connection, transaction
+from django.db import DatabaseError, transaction
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.models import AlertDispatch, AlertPush
@@ -32,15 +33,14 @@ from boucle.foundation.sms.enums import ErrorType, Status
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.standby.copies import actions as copies_actions
 from boucle.standby.copies import tables
-from boucle.standby.journals import changes, envelope, policies
+from boucle.standby.journals import envelope, policies
 from boucle.standby.journals.actions import rows
 from boucle.standby.laptop import network, state
-from boucle.standby.laptop.actions import late_items
+from boucle.standby.laptop.actions import backups, exchange, late_items
 from boucle.standby.laptop.state import Mode, State
 from boucle.standby.models import StandbyError
 
 # The laptop's ids start this far above the site's, so its new rows can keep their ids when they are merged.
-# This assumes that the site adds fewer rows than this to any table during the takeover.
 ID_GAP = 1_000_000
 
 
@@ -78,6 +78,7 @@ def take_over() -> None:
         sqlite.replace_database(state.get_path(state.BASE_FILE))
         save_origin(current)
         started = {"takeover": str(ids.uuid7()), "base": {**current.copy, "key": current.key}, "number": 1}
+        started |= {"base_file": state.BASE_FILE, "series": "", "point": "", "exchanged_at": 0}
         late_items.delete_markers()
         state.change(mode=Mode.ACTIVE, acknowledged=0, outcome="", error="", **started)
 
@@ -117,6 +118,7 @@ def _reserve_ids() -> None:
 def start_hand_back() -> None:
     with state.lock("mode"):
         if state.load().mode == Mode.ACTIVE:
+            exchange.finish_steps()
             state.change(mode=Mode.RETURNING)
 
 
@@ -127,29 +129,22 @@ def write_journal() -> State:
         current = state.load()
         if current.mode != Mode.RETURNING:
             raise StandbyError(_("This laptop has nothing to hand back."))
-        if not (path := state.get_journal_path(current, current.number)).exists():
+        if not state.get_journal_path(current, current.number).exists():
             with state.lock("writers"):
                 state.adopt_site_settings(current)
                 while lifecycle_jobs.process_outbox() or dispatch.queue_next_chunks():
                     pass
                 _fail_unsent_messages()
-                state.write_atomically(path, _build_journal(current))
+                exchange.write_journal(current, is_exchange=False)
         return current
 
 
-def _build_journal(current: State) -> bytes:
-    differences = changes.iter_differences(Path(connection.settings_dict["NAME"]), state.get_path(state.BASE_FILE))
-    journal = {"takeover": current.takeover, "number": current.number, "migrations": tables.list_migrations()}
-    journal["site"] = [ids.hash_secret(current.base[name]) for name in ("secret_key", "key")]
-    return gzip.compress(tables.serialize({**journal, "changes": list(differences)}) + b"\n", compresslevel=3)
-
-
-def build_hand_back_file(current: State) -> bytes:
+def build_hand_back_file(current: State, numbers: range | None = None) -> bytes:
     """Return the signed file to merge on the site.
 
-    It has every journal since the takeover, so the latest file is enough.
+    By default it has every journal since the last complete exchange, so the latest file is enough.
     """
-    paths = [state.get_journal_path(current, number) for number in range(1, current.number + 1)]
+    paths = [state.get_journal_path(current, number) for number in numbers or range(1, current.number + 1)]
     return envelope.seal(b"".join(path.read_bytes() for path in paths), laptop=current.laptop, key=current.key)
 
 
@@ -159,21 +154,26 @@ def resume() -> None:
 
     Later changes go into a new journal, because the site may already have merged the current one.
     """
-    with state.lock("mode"), archive.temporary_folder(Path(settings.DATA)) as folder:
-        current = state.load()
-        if current.mode != Mode.RETURNING:
-            return
-        is_written = state.get_journal_path(current, current.number).exists()
-        if is_written:
-            with transaction.atomic():
-                _reserve_ids()
-            sqlite.dump_database(folder, [])
-            state.replace_durably(folder / archive.DATABASE_FILE, state.get_path(state.BASE_FILE))
-        late_items.delete_markers()
-        state.change(mode=Mode.ACTIVE, number=current.number + is_written, outcome="", error="")
+    with state.lock("mode"):
+        if state.load().mode == Mode.RETURNING:
+            exchange.finish_steps()
+            late_items.delete_markers()
+            state.change(mode=Mode.ACTIVE, outcome="", error="")
 
 
-def return_to_standby(*, returned: State) -> None:
+def start_refill(*, base: Path, point: dict[str, Any]) -> None:
+    """Start a new series from the site's restore point, so that the next journal has all that the site lost."""
+    backups.back_up_database()
+    with state.lock("mode"):
+        current = exchange.finish_steps() if state.load().mode == Mode.ACTIVE else state.load()
+        series = str(ids.uuid7())
+        state.replace_durably(base, state.get_path(name := f"base-{series}.sqlite3"))
+        abandoned = [*current.abandoned, [datetime.fromisoformat(current.since).timestamp(), point["restored_at"]]]
+        state.change(base_file=name, series=series, number=1, acknowledged=0, point=point["uid"], abandoned=abandoned)
+        state.get_path(current.base_file).unlink()
+
+
+def return_to_standby(*, returned: State, message: str) -> None:
     """Switch to standby after the site has received the journals, and delete the files no longer needed.
 
     `returned` is the laptop's state when the journals were sent. Do nothing if the laptop has become active again after
@@ -182,10 +182,12 @@ def return_to_standby(*, returned: State) -> None:
     with state.lock("mode"):
         current = state.load()
         if (current.mode, current.takeover, current.number) == (Mode.RETURNING, returned.takeover, returned.number):
-            state.change(mode=Mode.STANDBY)
-            state.get_path(state.BASE_FILE).unlink()
+            exchange.check_receipts(current, current.number)
+            backups.back_up_database()  # now, so that the next takeover need not wait for it
+            state.change(mode=Mode.STANDBY, outcome=message, is_site_behind=False)
+            state.get_path(current.base_file).unlink()
             for path in Path(settings.DATA).glob("journal-*"):
-                if current.takeover not in path.name:
+                if current.series_id not in path.name:
                     path.unlink()
 
 
@@ -200,5 +202,6 @@ def upgrade_database() -> None:
             _("This laptop holds data entered with another version of Boucle. Reinstall it, hand back, then upgrade.")
         )
     if current.mode == Mode.RETURNING:
+        backups.back_up_database()
         state.change(mode=Mode.STANDBY, copy={})  # discard the copy, which is older than the takeover
     schema.migrate()

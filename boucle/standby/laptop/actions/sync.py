@@ -1,6 +1,5 @@
 """The standby laptop's requests to the site: pairing, refreshing its copy of the database, and sending its changes."""
 
-from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -8,23 +7,21 @@ from urllib.parse import urlsplit
 
 import orjson
 from django.conf import settings
-from django.urls import reverse
-from django.utils import translation
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import http_client, http_errors
+from boucle.foundation.core import http_client, http_errors, ids
 from boucle.foundation.running.backups import archive
 from boucle.foundation.territories.basemap import tilefile
 from boucle.standby.copies import actions as copies_actions
 from boucle.standby.copies import tables
 from boucle.standby.journals.actions import receive
-from boucle.standby.laptop import state
-from boucle.standby.laptop.actions import modes
+from boucle.standby.laptop import client, state
+from boucle.standby.laptop.actions import backups, exchange, modes
 from boucle.standby.laptop.state import Mode, State
 from boucle.standby.models import StandbyError
 
-PROBE_SECONDS, TRANSFER_SECONDS = 8.0, 3600.0
-MAX_BYTES = 10**12
+EXCHANGE_SECONDS, SLOW_LINK = 180, 5_000  # a link that dies must not hold up the next exchange; bytes a second
+MAX_ROUNDS = 3
 
 
 def pair(*, site: str, code: str) -> None:
@@ -36,121 +33,161 @@ def pair(*, site: str, code: str) -> None:
     if not parts.netloc:
         raise StandbyError(http_errors.format_error("address"))
     origin = f"{parts.scheme}://{parts.netloc}"
-    payload = _post(State(site=origin), "pair", code.encode() or b" ", timeout=PROBE_SECONDS)
+    payload = client.post(State(site=origin), "pair", code.encode() or b" ", timeout=client.PROBE_SECONDS)
+    copy = state.load().copy
+    if copy and origin != state.load().site and payload.get("site") != ids.hash_secret(copy["secret_key"]):
+        with modes.report_disk_errors():
+            _give_up_copy()  # it is another site's
     state.change(site=origin, laptop=payload["laptop"], key=payload["key"], error="")
 
 
-def synchronize() -> None:
-    """Send the laptop's changes if it is in returning mode, then refresh its copy of the site.
+def ping() -> Any:
+    return client.post(state.load(), "ping", b" ", timeout=client.PROBE_SECONDS)
 
-    Do nothing if the laptop is active or unpaired. A StandbyError is saved for the laptop's screen, then raised.
+
+def synchronize() -> None:
+    """Send the laptop's changes, if it has taken over, and fetch the site's.
+
+    A StandbyError is saved for the laptop's screen, then raised.
     """
-    if (current := state.load()).mode == Mode.ACTIVE or not current.key:
+    if not state.load().key:
         return
     try:
-        site = _post(current, "ping", b" ", timeout=PROBE_SECONDS)  # fail fast, before a long transfer
+        ping()  # fail fast, rather than wait behind a transfer whose link has died
         with state.lock("sync"), modes.report_disk_errors():
-            _hand_back_and_refresh(site["version"])
+            if not any(_run_round() for _round in range(MAX_ROUNDS)):
+                raise StandbyError(_("Both sides are changing the same things. The laptop tries again shortly."))
     except StandbyError as error:
         with suppress(OSError):  # saving the error fails if the disk is full
             state.change(error=str(error))
         raise
 
 
-def _hand_back_and_refresh(site_version: str) -> None:
+def accept_restore() -> None:
+    """On standby, follow a site that was restored on purpose. The newer copy is backed up first."""
+    with state.lock("sync"), modes.report_disk_errors():
+        if state.load().mode == Mode.STANDBY and (site := ping()).get("is_behind"):
+            _give_up_copy()
+            state.change(abandoned=[[site["point"]["made_at"] if site["point"] else 0, site["now"]]])
+    synchronize()
+
+
+def _give_up_copy() -> None:
+    backups.back_up_copy()
+    state.change(copy=state.load().copy | {"served_at": ""})
+
+
+def _run_round() -> bool:
+    """Return False if another round is needed."""
     current = state.load()
+    site = client.post(current, "ping", b" ", timeout=client.PROBE_SECONDS)
+    if site.get("is_behind", False) != current.is_site_behind:
+        state.change(is_site_behind=not current.is_site_behind)
+    if site.get("is_behind"):
+        _prepare_refill(current, site)
+    if current.mode == Mode.ACTIVE:
+        return _exchange(site)
+    message = ""
     if current.mode == Mode.RETURNING:
         current = modes.write_journal()
-        payload = _post(current, "journal", modes.build_hand_back_file(current))
-        state.change(
-            acknowledged=current.number, outcome=receive.format_outcome(payload["changes"], payload["conflicts"])
-        )
-    if site_version != tables.get_version():
-        message = _("The site runs Boucle %(site)s and this laptop runs %(laptop)s. Install the same version on both.")
-        raise StandbyError(message % {"site": site_version, "laptop": tables.get_version()})
-    if current.mode != Mode.ACTIVE:
-        _refresh_copy(current)
-        modes.return_to_standby(returned=current)
+        payload = client.post(current, "journal", modes.build_hand_back_file(current))
+        state.change(acknowledged=current.number)
+        message = receive.format_outcome(payload["changes"], payload["conflicts"])
+    _check_version(site)
+    copy = _refresh_copy(current, site)
+    modes.return_to_standby(returned=current, message=message)
+    if state.load().mode == Mode.STANDBY:
+        _confirm_copy(copy)
         _refresh_basemap(state.load())
+        backups.purge_backups()
+    return True
 
 
-def _refresh_copy(current: State) -> None:
+def _check_version(site: dict[str, Any]) -> None:
+    if site["version"] != tables.get_version():
+        message = _("The site runs Boucle %(site)s and this laptop runs %(laptop)s. Install the same version on both.")
+        raise StandbyError(message % {"site": site["version"], "laptop": tables.get_version()})
+
+
+def _prepare_refill(current: State, site: dict[str, Any]) -> None:
+    if current.mode == Mode.STANDBY:  # somebody must choose, because the restore may be meant to undo a mistake
+        raise StandbyError(_("The site was restored from a backup. This laptop holds newer data, and keeps it."))
+    _check_version(site)
+    point = site["point"]
+    if not point or any(start < point["made_at"] < end for start, end in current.abandoned):
+        raise StandbyError(
+            _(
+                "The site has lost data, and cannot be compared with this laptop, which keeps everything. Carry on "
+                "here. Ask the administrator to restore a backup from before the outage with: boucle restore FILE "
+                "--yes --laptop"
+            )
+        )
+    if point["uid"] == current.point:
+        return
+    with archive.temporary_folder(Path(settings.DATA)) as folder:
+        base = folder / state.BASE_FILE
+        copies_actions.create_empty_copy(path=base)
+        if _apply_download(base, client.download(current, "restore_point", b"{}", folder))["uid"] != point["uid"]:
+            raise StandbyError(_("The download was interrupted. The previous copy is kept."))
+        modes.start_refill(base=base, point=point)
+
+
+def _exchange(site: dict[str, Any]) -> bool:
+    """Send and receive while the team works. No lock that the team needs is held during a transfer."""
+    _check_version(site)
+    with state.lock("mode"):
+        if (current := state.load()).mode != Mode.ACTIVE:
+            return False
+        state.adopt_site_settings(current)
+        exchange.write_journal(finished := exchange.finish_steps(), is_exchange=True)
+        received = site["received"] if finished.series == current.series and not site["is_behind"] else 0
+        current = exchange.finish_steps()
+    if numbers := range(received + 1, current.number):
+        file = modes.build_hand_back_file(current, numbers)
+        client.post(current, "journal", file, timeout=EXCHANGE_SECONDS + len(file) / SLOW_LINK)
+    copy = _refresh_copy(current, site)
+    with state.lock("mode"):
+        latest = state.load()
+        if (latest.mode, latest.number) != (Mode.ACTIVE, current.number) or not exchange.take_in_copy(latest, copy):
+            return False
+    _confirm_copy(copy)
+    return True
+
+
+def _refresh_copy(current: State, site: dict[str, Any]) -> dict[str, Any]:
     path, version = state.get_path(state.COPY_FILE), tables.get_version()
     with archive.temporary_folder(Path(settings.DATA)) as folder:
         target = path if path.exists() and current.copy_version == version else folder / state.COPY_FILE
         if target != path:
             copies_actions.create_empty_copy(path=target)
-        known = orjson.dumps(copies_actions.load_digests(path=target))
-        with _download(current, "copy", known, folder).open("rb") as lines:
-            try:
-                site = copies_actions.update_copy(path=target, lines=lines)
-            except orjson.JSONDecodeError:
-                raise StandbyError(_("The download was interrupted. The previous copy is kept.")) from None
-        with state.lock("mode"):
+        digests = copies_actions.load_digests(path=target)
+        known = orjson.dumps(site["digests"] if site["digests"] == tables.hash_digests(digests) else digests)
+        timeout = EXCHANGE_SECONDS if current.mode == Mode.ACTIVE and digests else client.TRANSFER_SECONDS
+        download = client.download(current, "copy", known, folder, timeout=timeout)
+        with state.lock("mode"):  # a takeover must find the copy and its time in agreement
+            copy = _apply_download(target, download)
             if target != path:
                 for suffix in ("-wal", "-shm"):
                     path.with_name(path.name + suffix).unlink(missing_ok=True)
                 state.replace_durably(target, path)
-            state.change(copy=site, copy_version=version, error="")
-        _post(current, "confirm_copy", site["copied_at"].encode(), timeout=PROBE_SECONDS)
+            state.change(copy=current.copy | copy, copy_version=version, error="")
+    return copy
+
+
+def _apply_download(target: Path, download: Path) -> dict[str, Any]:
+    with download.open("rb") as lines:
+        try:
+            return copies_actions.update_copy(path=target, lines=lines)
+        except orjson.JSONDecodeError:
+            raise StandbyError(_("The download was interrupted. The previous copy is kept.")) from None
+
+
+def _confirm_copy(copy: dict[str, Any]) -> None:
+    client.post(state.load(), "confirm_copy", copy["copied_at"].encode(), timeout=client.PROBE_SECONDS)
 
 
 def _refresh_basemap(current: State) -> None:
     if (version := current.copy["basemap"]) and version != current.basemap:
         with archive.temporary_folder(Path(settings.DATA)) as folder:
-            state.replace_durably(_download(current, "basemap", b" ", folder), tilefile.get_path())
+            state.replace_durably(client.download(current, "basemap", b" ", folder), tilefile.get_path())
         state.change(basemap=version)
-
-
-def _download(current: State, endpoint: str, body: bytes, folder: Path) -> Path:
-    with (folder / endpoint).open("wb") as file:
-        _post(current, endpoint, body, on_chunk=file.write)
-    return folder / endpoint
-
-
-def _post(
-    current: State,
-    endpoint: str,
-    body: bytes,
-    *,
-    timeout: float = TRANSFER_SECONDS,
-    on_chunk: Callable[[bytes], object] | None = None,
-) -> Any:
-    headers = {
-        "Authorization": f"Bearer {current.laptop}:{current.key}",
-        "Accept-Language": translation.get_language() or settings.LANGUAGE_CODE,
-        "Content-Type": "application/octet-stream",
-    }
-    is_encrypted = current.site.startswith("https://")
-    try:
-        response = http_client.fetch(
-            current.site + reverse("standby:api", args=[endpoint]),
-            user_agent="Boucle standby laptop",
-            method="POST",
-            headers=headers,
-            body=body,
-            allows=lambda ip, port: is_encrypted or not http_client.is_public_ip(ip, port),
-            timeout=timeout,
-            max_bytes=MAX_BYTES,
-            on_chunk=on_chunk,
-        )
-    except http_client.FetchError as error:
-        if getattr(error.__cause__, "errno", None) in archive.DISK_FULL_ERRNOS:
-            raise error.__cause__ or error from None
-        if error.reason == "inner":
-            raise StandbyError(_("The site’s address must start with https://.")) from error
-        raise StandbyError(_format_unreachable(error.reason)) from error
-    return None if on_chunk and response.status == 200 else _parse_response(response)
-
-
-def _parse_response(response: http_client.Response) -> Any:
-    with suppress(ValueError, KeyError, TypeError):  # a proxy's or a captive portal's page
-        payload = orjson.loads(response.content)
-        if response.status == 200:
-            return payload
-        raise StandbyError(payload["error"])
-    raise StandbyError(_format_unreachable("broken" if response.status == 200 else str(response.status)))
-
-
-def _format_unreachable(code: str) -> str:
-    return f"{_('The site cannot be reached.')} {http_errors.format_error(code)}"

@@ -52,10 +52,11 @@ def cancel_replaced(alert: PublicAlert) -> None:
 @transaction.atomic
 def _cancel_unsent(alert_id: int) -> None:
     """Cancel an alert's unsent messages, so that an order to evacuate never arrives after "it is over"."""
-    if not AlertDispatch.objects.filter(alert=alert_id, is_stopped=False).update(
-        finished_at=clock.now(), is_stopped=True
-    ):
-        return
+    if AlertDispatch.objects.filter(alert=alert_id, is_stopped=False).update(finished_at=clock.now(), is_stopped=True):
+        cancel_messages(alert_id)
+
+
+def cancel_messages(alert_id: int) -> None:
     enqueue.cancel_batch(batch=queries.get_batch(alert_id))
     queries.select_emails(alert_id).filter(next_at__isnull=False, taken_by="").update(next_at=None, once={}, trouble="")
     AlertPush.objects.filter(alert=alert_id, next_at__isnull=False).update(next_at=None, status=Status.FAILED)

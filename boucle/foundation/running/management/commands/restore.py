@@ -41,6 +41,7 @@ class Command(BaseCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("file", type=Path, nargs="?", help="omit it to list the stored backups")
         parser.add_argument("--yes", action="store_true", help="confirm that the current data will be replaced")
+        parser.add_argument("--laptop", action="store_true", help="the standby laptop was paired after this backup")
 
     def handle(self, *args: Any, **options: Any) -> None:
         if options["file"] is None:
@@ -49,7 +50,9 @@ class Command(BaseCommand):
             raise CommandError(_("This replaces all the site’s data. To go ahead, run it again with --yes."))
         try:
             restored = restore.restore_backup(
-                source=options["file"].resolve(), on_progress=progress.print_to(self.stdout)
+                source=options["file"].resolve(),
+                has_laptop=options["laptop"],
+                on_progress=progress.print_to(self.stdout),
             )
         except BackupError as error:
             raise CommandError(str(error)) from error

@@ -1,0 +1,7 @@
+"""Signals for the packages above."""
+
+from django.dispatch import Signal
+
+# The default connection holds a backup's rows, and nobody else can write to them yet. Arguments: `made_at`, and
+# `has_laptop`, which is True if the administrator says that a standby laptop was paired after the backup.
+restoring = Signal()
