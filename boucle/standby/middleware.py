@@ -23,7 +23,8 @@ from django.utils.text import compress_string
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core.page_cache import cache_control
-from boucle.standby.laptop import rules, state
+from boucle.foundation.core.params import get_seen
+from boucle.standby.laptop import arrivals, rules, state
 from boucle.standby.laptop.actions import late_items
 
 GetResponse = Callable[[HttpRequest], HttpResponseBase]
@@ -79,6 +80,8 @@ def _build_refusal(request: HttpRequest, view: str, current: state.State) -> Htt
         reason, status = "sign_in", 403 if is_submission else 200
     elif is_submission and not rules.can_submit(request.path_info):
         reason, status = "refused", 403
+    elif is_submission and not _reconcile_with_arrivals(request):
+        reason, status = "renumbered", 409
     else:
         return None
     context = {"reason": reason, "site": current.site, "is_submission": is_submission}
@@ -87,6 +90,22 @@ def _build_refusal(request: HttpRequest, view: str, current: state.State) -> Htt
     return render(
         request, "standby/unavailable.html", context | {"is_own_screen": rules.is_own_screen(request)}, status=status
     )
+
+
+def _reconcile_with_arrivals(request: Any) -> bool:
+    """Keep unread the messages that the form's page did not show. Return False if its log line has a new number."""
+    match = resolve(request.path_info)
+    line, signal = match.kwargs.get("line"), match.kwargs.get("signal")
+    if match.namespace != "watch" or not (line or signal) or not (loaded := request.POST.get(arrivals.FIELD)):
+        return True
+    if line:
+        first = arrivals.find_first(arrivals.LINES, match.kwargs["number"], after=loaded)
+        return first is None or line < first
+    first = arrivals.find_first(arrivals.MESSAGES, match.kwargs["signal"], after=loaded)
+    if first and first <= (get_seen(request, "last_message") or 0):
+        request.POST = request.POST.copy()
+        request.POST["last_message"] = str(first - 1)
+    return True
 
 
 def _list_submitted_values(request: HttpRequest) -> list[str]:
@@ -115,7 +134,7 @@ def _add_banner_and_disable_forms(request: HttpRequest, response: Any, current: 
     }
     is_gzipped = response.get("Content-Encoding") == "gzip"
     page = (gzip.decompress(response.content) if is_gzipped else response.content).decode()
-    page = POST_FORM.sub(lambda form: _disable_if_refused(request, form), page)
+    page = POST_FORM.sub(lambda form: _stamp_or_disable(request, form, current), page)
     page = page.replace("</head>", f'<link rel="stylesheet" href="{static("standby/standby.css")}"></head>', 1)
     page = BODY.sub(lambda skip: skip[0] + render_to_string("standby/banner.html", context), page, count=1)
     response.content = compress_string(page.encode(), max_random_bytes=100) if is_gzipped else page
@@ -123,10 +142,11 @@ def _add_banner_and_disable_forms(request: HttpRequest, response: Any, current: 
     return response
 
 
-def _disable_if_refused(request: HttpRequest, form: re.Match[str]) -> str:
+def _stamp_or_disable(request: HttpRequest, form: re.Match[str], current: state.State) -> str:
     action = ACTION.search(form[1])
     if rules.can_submit(urlsplit(urljoin(request.path_info, html.unescape(action[1]) if action else "")).path):
-        return form[0]
+        stamp = f'<input type="hidden" name="{arrivals.FIELD}" value="{html.escape(current.since)}">'
+        return f"{form[1]}{form[2]}{stamp}</form>"
     reason = html.escape(_("Not available on the standby laptop. Do this on the usual site once it is back."))
     notice = f'<p class="notice is-warning">{reason}</p>'
     return f'{form[1]}{notice}<fieldset disabled class="unavailable">{form[2]}</fieldset></form>'

@@ -227,10 +227,13 @@ class Town:
     def lose_server(self):
         """Restore the backup. What the laptop never received is lost with the server."""
         self.wait_for_sms(self.site)
-        self.site.server.kill()
-        self.site.call("restore")
-        self.site.start()
-        servers.wait_until_healthy(self.site.server)
+        if "DATABASE_URL" in self.site.environment:  # PostgreSQL's restore could deadlock with the worker
+            self.site.server.kill()
+            self.site.call("restore")
+            self.site.start()
+            servers.wait_until_healthy(self.site.server)
+        else:
+            self.site.call("restore")
         received = self.laptop.call("keep_present", self.only_on_site)
         self.facts = [fact for fact in self.facts if fact not in self.only_on_site or fact in received]
         self.totals["restores"] += 1

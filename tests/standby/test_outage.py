@@ -199,7 +199,16 @@ def check_exchanges(town):
         town.operate(site, name)
     for name in ("close_road", "send_alert"):
         town.operate(laptop, name)
+    town.operate(laptop, "take_call")
+    call = {"text": town.operate(site, "take_call")[0][2]["text"]}
+    [signal] = site.call("select", "watch.Message", "signal", call)
+    line = max(laptop.call("select", "watch.LogEntry", "number", {"room": town.room}))
+    town.press("sign_in", member=str(town.mayor))
+    path = f"/room/{town.room}/signals/{signal}/"
+    form = dict(re.findall(r'name="(exchange_key|last_message)" value="([^"]+)"', laptop.read(path)))
     assert "Linked to the site" in town.exchange("sign_report", "check_in")
+    assert "has a new number" in laptop.read(f"/room/{town.room}/log/{line}/", form | {"reason": "Erreur"})
+    assert "your page did not show" in laptop.read(f"{path}do/", form | {"do": "end", "outcome": "Cave vidée"})
     assert laptop.call("list_violations", town.facts, town.room) == []
     town.wait_for_sms(laptop)
     town.exchange()

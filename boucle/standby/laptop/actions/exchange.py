@@ -24,7 +24,7 @@ from boucle.standby.copies import actions as copies_actions
 from boucle.standby.copies import tables
 from boucle.standby.journals import changes, policies
 from boucle.standby.journals.actions import receive, repair, rows
-from boucle.standby.laptop import state
+from boucle.standby.laptop import arrivals, state
 from boucle.standby.laptop.state import State
 from boucle.standby.models import Receipt, StandbyError
 
@@ -99,6 +99,7 @@ def take_in_copy(current: State, site: dict[str, Any]) -> bool:
     try:
         with transaction.atomic(), translation.override(settings.LANGUAGE_CODE):
             _rebase(incoming, _compare_with_base(current), mapping)
+            arrivals.record(site["served_at"], incoming)
             connection.connection.execute(f"PRAGMA user_version = {step['mark']}")
     except rows.NotAppliedError:
         return False
