@@ -91,6 +91,8 @@ def _receive_journal(journal: dict[str, Any], digest: str) -> int:
         covers_until=journal["since"] if journal.get("point") else None,
     )
     _save_conflicts(receipt, merge, refused)
+    if not journal.get("is_exchange"):  # the team is back, even if the laptop stays offline
+        Laptop.objects.update(is_in_use=False, heard_at=None)
     return len(parsed)
 
 
