@@ -1,6 +1,6 @@
 """The columns that an importer declares, their common headers, and their matching with a file's headers."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -14,6 +14,27 @@ PLACE = "lieu|place|adresse|address|localisation|location|endroit|rue|quartier|c
 LATITUDE = "lat|latitude|y"
 LONGITUDE = "lon|lng|long|longitude|x"
 LINK = "lien|url|link|permalien|permalink|adresse web"
+NAME = "nom|name"
+FIRST_NAME = "prenom|prenoms|first name|firstname|prenom du contact"
+FULL_NAME = "nom et prenom|nom prenom|prenom nom|prenom et nom"
+ADDRESS = "adresse|address|rue"
+PHONE = "telephone|tel|phone"  # these do not say whose number it is
+LANDLINE = "telephone fixe|tel fixe|fixe"
+PRIVATE_PHONE = "telephone prive|portable|mobile|telephone du contact|telephone contact|tel portable|gsm"
+PHONE_WORDS = f"{PHONE}|telephones|portable|mobile|gsm"  # anywhere in a header
+ANY_PHONE = rf"{PHONE_WORDS}|tel\d|telephonique|port|fixe|telefoon|telefon"  # a pattern, for lists of people
+EMAIL = (
+    "courriel|email|e mail|mail|mel|adresse courriel|adresse email|adresse e mail|adresse mail|adresse mel"
+    "|adresse electronique"
+)
+EMAIL_HEADERS = (  # with those that belong to a person
+    *EMAIL.split("|"),
+    *(
+        f"{word} {use}"
+        for use in ("pro", "professionnel", "perso", "personnel")
+        for word in ("mail", "email", "courriel", "mel")
+    ),
+)
 
 
 @dataclass(frozen=True)
@@ -39,10 +60,10 @@ def match_headers(columns: Sequence[Column], headers: Sequence[str], rows: Seque
     return mapping
 
 
-def find_rivals(column: Column, mapping: Mapping[str, str], rows: Sequence[files.Row]) -> list[str]:
-    """Return the headers that compete for a column. An empty column, or a copy of another, does not compete."""
+def drop_copies(headers: Sequence[str], rows: Sequence[files.Row]) -> list[str]:
+    """Return the headers whose column is neither empty nor a copy of an earlier one."""
     by_content: dict[tuple[str, ...], str] = {}
-    for header in column.find_headers([each for each, name in mapping.items() if name in ("", column.name)]):
+    for header in headers:
         if any(content := tuple(row.cells.get(header, "") for row in rows)):
             by_content.setdefault(content, header)
-    return list(by_content.values()) if len(by_content) > 1 else []
+    return list(by_content.values())

@@ -1,9 +1,11 @@
-"""The base class of a list's importer. `docs/reference/components.md` has an example."""
+"""The base classes of a list's importer. `docs/reference/components.md` has an example."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Container, Hashable, Mapping, Sequence
+from dataclasses import replace
 from typing import Any, BinaryIO, ClassVar, Generic
 
+from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -13,18 +15,77 @@ from boucle.commons.imports.report import Display, Outcome, Record, Report, Row
 from boucle.foundation import files
 from boucle.foundation.core.errors import NotAllowedError
 
+MAX_RIVAL_COLUMNS = 60  # looking for rivals takes one guess per column
 
-class Importer(ABC, Generic[Record]):
-    """One import of one file. A subclass declares `columns`, turns a row into a record, and saves."""
+
+class ListReader(ABC):
+    """Reads a file, and says which choices its preview offers."""
+
+    reads_every_sheet: ClassVar[bool] = False  # unless the user chooses one
+    # Whether hidden and struck rows are imported by default: a filter left on must not bury a call for help.
+    keeps_withdrawn: ClassVar[bool] = False
+
+    @abstractmethod
+    def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet: ...
+
+    @abstractmethod
+    def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]: ...
+
+    @abstractmethod
+    def list_targets(self, header: str) -> Mapping[str, Any]:
+        """Return the name and label of all that a file's column may become."""
+
+    def build_fields(self, mapping: Mapping[str, str]) -> dict[str, forms.Field]:
+        """Return the form fields that come with the preview."""
+        return {}
+
+    def find_rivals(self, sheet: sheets.Sheet, guessed: Mapping[str, str]) -> dict[str, list[str]]:
+        """Map a column's name to its header, then to the unused ones that would be guessed in its absence."""
+        if all(guessed.values()) or len(guessed) > MAX_RIVAL_COLUMNS:
+            return {}
+        rivals = {}
+        for header, name in guessed.items():
+            if name:
+                table = replace(sheet.table, columns=[each for each in guessed if each != header])
+                second = self.guess_mapping(replace(sheet, table=table))
+                rivals[name] = [header, *(each for each in second if second[each] == name and not guessed[each])]
+        return rivals
+
+
+class FileImporter(ListReader):
+    """One import of one file, judged as a whole because its rows depend on each other. See also `Importer`."""
+
+    file_field: ClassVar[str] = "file"
+    text_field: ClassVar[str] = ""  # the upload form's field for a pasted list
+    upload_only: ClassVar[Sequence[str]] = ()  # its other fields that the preview does not repeat
+    needs_go: ClassVar[bool] = False  # whether saving takes a posted `go`, rather than the absence of `preview`
+    slot: ClassVar[str] = ""  # a template included at every step
+
+    options: Mapping[str, Any]  # the cleaned data of the upload form and of `build_fields`
+    mapping: Mapping[str, str]  # header → column name
+
+    @abstractmethod
+    def run(self, sheet: sheets.Sheet, *, is_dry_run: bool) -> Report[Any]:
+        """Give each row its outcome, and save. Raise NotAllowedError or ValidationError to refuse the file."""
+
+    def find_obstacle(self) -> str:
+        """Return why the options allow a preview but no saving, or ""."""
+        return ""
+
+    def shorten(self, file: Any) -> Any:
+        """Return the file that the preview posts again."""
+        return file
+
+    def summarize(self, count: int) -> str:
+        return ngettext("%(count)s row imported.", "%(count)s rows imported.", count) % {"count": count}
+
+
+class Importer(FileImporter, Generic[Record]):
+    """Judges rows one by one. A subclass declares `columns`, turns a row into a record, and saves."""
 
     columns: ClassVar[Sequence[Column]]
     max_rows: ClassVar[int] = 5000
     has_headings: ClassVar[bool] = False  # whether a row of one cell may be a section's title
-    # Whether hidden and struck rows are imported by default: a filter left on must not bury a call for help.
-    keeps_withdrawn: ClassVar[bool] = False
-
-    options: Mapping[str, Any]  # the upload form's cleaned data
-    mapping: Mapping[str, str]  # header → column name
     report: Report[Record]
 
     @abstractmethod
@@ -52,14 +113,26 @@ class Importer(ABC, Generic[Record]):
     def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]:
         return match_headers(self.columns, sheet.table.columns, sheet.rows)
 
-    def summarize(self, count: int) -> str:
-        return ngettext("%(count)s row imported.", "%(count)s rows imported.", count) % {"count": count}
-
     def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
         known = {header for column in self.columns for header in column.headers.split("|")}
         return sheets.read_sheet(
             file, name=name, sheet=worksheet, known=known, max_rows=self.max_rows, has_headings=self.has_headings
         )
+
+    def list_targets(self, header: str) -> Mapping[str, Any]:
+        return {"": _("left out")} | {column.name: column.label for column in self.columns}
+
+    def find_rivals(self, sheet: sheets.Sheet, guessed: Mapping[str, str]) -> dict[str, list[str]]:
+        return {
+            column.name: column.find_headers([each for each, name in guessed.items() if name in ("", column.name)])
+            for column in self.columns
+        }
+
+    def run(self, sheet: sheets.Sheet, *, is_dry_run: bool) -> Report[Record]:
+        report = self.review(sheet, self.mapping, self.options)
+        if not is_dry_run:
+            report.saved_ids = list(self.commit())
+        return report
 
     def review(self, sheet: sheets.Sheet, mapping: Mapping[str, str], options: Mapping[str, Any]) -> Report[Record]:
         """Decide what would become of each row. Nothing is saved before `commit`."""
@@ -68,8 +141,7 @@ class Importer(ABC, Generic[Record]):
                 raise NotAllowedError(_("Choose the column that holds “%(name)s”.") % {"name": column.label})
         self.options, self.mapping = options, mapping
         self.report = report = Report([self._build_row(row) for row in sheet.rows], list(sheet.notes))
-        if unused := [header for header, name in mapping.items() if not name]:
-            report.notes.append(_("Columns not imported: %(names)s.") % {"names": ", ".join(unused)})
+        report.unused_columns = [header for header, name in mapping.items() if not name]
         if rows := report.select(Outcome.NEW):
             self.prepare(rows)
         for row in report.select(Outcome.NEW):

@@ -12,6 +12,7 @@ Record = TypeVar("Record")
 
 class Outcome(TextChoices):
     NEW = "new", pgettext_lazy("imported row", "New")
+    UPDATED = "updated", pgettext_lazy("imported row", "Updated")
     KNOWN = "known", pgettext_lazy("imported row", "Already there")
     LEFT_OUT = "left_out", pgettext_lazy("imported row", "Left out")
 
@@ -24,6 +25,7 @@ class Display:
     details: Sequence[str] = ()
     lat: float | None = None
     lon: float | None = None
+    url: str = ""
 
     @property
     def detail(self) -> str:
@@ -39,10 +41,15 @@ class Row(Generic[Record]):
     display: Display
     outcome: Outcome = Outcome.NEW
     doubts: list[str] = field(default_factory=list)
+    source: str = ""  # shown instead of the line, if several worksheets or files are read
     record: Record = field(init=False, repr=False, compare=False)  # set once the row is parsed
 
     def __getitem__(self, name: str) -> str:
         return self.values.get(name, "")
+
+    @property
+    def sentence(self) -> str:
+        return " ".join(self.doubts)
 
     def leave_out(self, reason: str) -> None:
         self.outcome = Outcome.LEFT_OUT
@@ -55,6 +62,16 @@ class Report(Generic[Record]):
 
     rows: list[Row[Record]] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
+    unused_columns: list[str] = field(default_factory=list)
+    saved_ids: list[int] = field(default_factory=list)  # what an undo would remove
+    changes_others: bool = False  # stored records change or go, besides those of the updated rows
+
+    def add(self, line: int, display: Display, outcome: Outcome, *doubts: str, source: str = "") -> None:
+        self.rows.append(Row(line, {}, display, outcome, list(filter(None, doubts)), source))
+
+    @property
+    def saved_count(self) -> int:
+        return len(self.select(Outcome.NEW, Outcome.UPDATED))
 
     def select(self, *outcomes: Outcome) -> list[Row[Record]]:
         return [row for row in self.rows if row.outcome in outcomes]

@@ -59,7 +59,7 @@ def carry_upload(file: Any) -> dict[str, str]:
 def get_uploads(request: HttpRequest, field: str = "file") -> Any:
     """Return `request.FILES`, or an equivalent whose `field` is the file of `carry_upload`."""
     try:
-        content = base64.b64decode(request.POST.get("file_content", ""))
+        content = base64.b64decode(request.POST.get("file_content") or request.POST.get("content", ""))
     except ValueError:
         content = b""
     name = re.sub(r"[^\w .()-]", "_", request.POST.get("file_name", ""))[-100:].strip(". ") or "list"

@@ -6,6 +6,7 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.core import signing
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import render
 from django.utils.cache import add_never_cache_headers
@@ -13,13 +14,11 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.imports import sheets
 from boucle.commons.imports.forms import ChoicesForm, UploadForm
-from boucle.commons.imports.importer import Importer
+from boucle.commons.imports.importer import FileImporter
 from boucle.commons.imports.report import Outcome, Report
 from boucle.commons.maps.queries import static_map
-from boucle.foundation import files
 from boucle.foundation.core import form_pages
 from boucle.foundation.core.errors import NotAllowedError
-from boucle.foundation.files import queries as files_queries
 from boucle.foundation.territories.models import Territory
 
 MAX_PLAIN_ROWS = 50  # rows with a doubt are all shown
@@ -29,69 +28,64 @@ UNDO_SECONDS = 24 * 60 * 60
 
 def import_page(
     request: HttpRequest,
-    importer: Importer[Any],
+    importer: FileImporter,
     *,
     back_url: str,
     form: Callable[..., forms.Form] = UploadForm,
     undo: Callable[[list[int]], object] | None = None,
     map_territory: Territory | None = None,
     template: str = "imports/page.html",
+    upload_page: Callable[[Any], HttpResponse] | None = None,
     context: Mapping[str, Any],
 ) -> HttpResponse:
     """Serve every step of an import at one URL. `context` gives the `title` and the `lede`.
 
-    `form` has a field `file`; its other fields become `importer.options`. `undo` takes the ids that `save` returned.
+    `form` has the file's field; the others become `importer.options`. `undo` takes the report's `saved_ids`.
+    `upload_page` renders the first step, if its form is part of another page.
     A file posted without `preview` is saved at once, unless there is a question about its columns.
     """
-    salt = f"imports:{request.path}:{request.user.pk}"
     if undo and "undo" in request.POST:
-        _undo(request, undo, salt)
+        run_undo(request, undo)
         return HttpResponseRedirect(back_url)
-    bound = form(data=request.POST, files=sheets.get_uploads(request)) if request.method == "POST" else form()
+    uploads = sheets.get_uploads(request, importer.file_field)
+    bound = form(data=request.POST, files=uploads) if request.method == "POST" else form()
     page = {**context, "form": bound, "back_url": back_url, "importer": importer}
-    bound.is_valid()
-    if bound.is_bound and "file" in bound.cleaned_data:
+    if file := _get_file(bound, importer):
         try:
-            _process_upload(request, importer, bound, page)
-        except NotAllowedError as error:
-            bound.add_error(None if "choices" in page else "file", str(error))
+            _process_upload(request, importer, file, page)
+        except (NotAllowedError, forms.ValidationError) as error:
+            message = " ".join(error.messages) if isinstance(error, forms.ValidationError) else str(error)
+            bound.add_error(importer.file_field if uploads and "choices" not in page else None, message)
+        page |= _describe_form(bound, importer, importer.shorten(file))
+    if upload_page and "choices" not in page:
+        return upload_page(bound)
     if "report" in page:
         page |= describe_report(page["report"], map_territory)
-    if undo and page.get("saved_ids"):
-        page["undo_token"] = signing.dumps(page["saved_ids"], salt=salt, compress=True)
+    if undo and "summary" in page and page["report"].saved_ids:
+        page["undo_token"] = sign_undo(request, page["report"].saved_ids)
     response = render(request, template, page, status=form_pages.STATUS_INVALID if bound.errors else 200)
     if bound.is_bound:
         add_never_cache_headers(response)
     return response
 
 
-def ask_worksheet(request: HttpRequest, file: Any) -> HttpResponse | None:
-    """For an import with its own preview, ask which worksheet to read. The answer is the same post, with `sheet`."""
-    if not file or "sheet" in request.POST or file.size > sheets.MAX_CARRIED_BYTES:
+def _get_file(form: forms.Form, importer: FileImporter) -> Any:
+    if not form.is_bound or importer.file_field in form.errors:
         return None
-    try:
-        table = files.read_table(file, max_rows=0)
-    except files.UnreadableFileError:
-        return None  # the import reports it
-    finally:
-        file.seek(0)
-    if len(table.worksheets) < 2:
-        return None
-    form, names = forms.Form(), [(name, name) for name in table.worksheets]
-    form.fields["sheet"] = forms.ChoiceField(
-        label=_("Worksheet"), choices=names, initial=table.worksheet, widget=forms.RadioSelect
-    )
-    context = {"form": form, "title": file.name, "submit_label": _("See the preview"), "cancel_url": request.path}
-    response = render(
-        request, "imports/worksheet.html", {**context, "carried": {**request.POST.dict(), **sheets.carry_upload(file)}}
-    )
-    add_never_cache_headers(response)
-    return response
+    text = form.cleaned_data.get(importer.text_field, "")
+    return form.cleaned_data[importer.file_field] or (text.strip() and SimpleUploadedFile("list.csv", text.encode()))
 
 
-def _process_upload(request: HttpRequest, importer: Importer[Any], form: forms.Form, page: dict[str, Any]) -> None:
+def _describe_form(form: forms.Form, importer: FileImporter, file: Any) -> dict[str, Any]:
+    """Return what the preview posts again: the file, unless it is too large, and the upload form's other fields."""
+    carried = sheets.carry_upload(file) if file.size <= sheets.MAX_CARRIED_BYTES else {}
+    dropped = (*importer.upload_only, importer.text_field, importer.file_field if carried else "")
+    return {"carried": carried, "repeated": [each for each in form.visible_fields() if each.name not in dropped]}
+
+
+def _process_upload(request: HttpRequest, importer: FileImporter, file: Any, page: dict[str, Any]) -> None:
     """Go as far as the request allows. Each step adds to `page`, so that an error loses neither file nor choices."""
-    file, worksheet = form.cleaned_data["file"], request.POST.get("sheet", "")
+    form, worksheet = page["form"], request.POST.get("sheet", "")
     try:
         sheet = importer.read(file, file.name, worksheet)
     except NotAllowedError as error:
@@ -99,25 +93,29 @@ def _process_upload(request: HttpRequest, importer: Importer[Any], form: forms.F
             raise
         sheet = importer.read(file, file.name)
         form.add_error(None, f"{worksheet} — {error}")
-    page["choices"] = choices = ChoicesForm(request.POST, importer, sheet)
-    samples = files_queries.collect_samples([row.cells for row in sheet.rows[:MAX_PLAIN_ROWS]], sheet.table.columns)
-    page["columns"] = choices.list_columns(samples)
-    page["carried"] = sheets.carry_upload(file) if file.size <= sheets.MAX_CARRIED_BYTES else {}
+    page["choices"] = choices = ChoicesForm(request.POST, request.FILES, importer, sheet)
+    page["columns"] = choices.list_sampled_columns()
     if not choices.is_valid():
-        raise NotAllowedError(_("Choose what each column becomes."))
+        errors = [str(error) for each in choices.list_options() for error in each.errors]
+        raise NotAllowedError(" ".join(errors) or _("Choose what each column becomes."))
     if form.errors:
         return
-    page["report"] = report = importer.review(sheet, choices.get_mapping(), form.cleaned_data | choices.cleaned_data)
-    if "preview" not in request.POST and not choices.needs_review:
-        page["saved_ids"] = list(importer.commit())
-        page["summary"] = importer.summarize(len(report.select(Outcome.NEW)))
+    importer.mapping, importer.options = choices.get_mapping(), form.cleaned_data | choices.cleaned_data
+    is_confirmed = "go" in request.POST or not (importer.needs_go or "preview" in request.POST)
+    if is_confirmed and (obstacle := importer.find_obstacle()):
+        form.add_error(None, obstacle)
+    is_dry_run = not is_confirmed or choices.needs_review or bool(form.errors)
+    page["report"] = report = importer.run(sheet, is_dry_run=is_dry_run)
+    if not is_dry_run:
+        page["summary"] = importer.summarize(report.saved_count)
 
 
 def describe_report(report: Report[Any], territory: Territory | None) -> dict[str, Any]:
-    plain = [row for row in report.select(Outcome.NEW) + report.select(Outcome.KNOWN) if not row.doubts]
+    kept = [row for each in (Outcome.UPDATED, Outcome.NEW, Outcome.KNOWN) for row in report.select(each)]
+    plain = [row for row in kept if not row.doubts]
     places = [
         (row.line, row.display.title, row.display.lat, row.display.lon)
-        for row in report.select(Outcome.NEW, Outcome.KNOWN)
+        for row in kept
         if row.display.lat is not None and row.display.lon is not None
     ]
     return {
@@ -130,12 +128,21 @@ def describe_report(report: Report[Any], territory: Territory | None) -> dict[st
     }
 
 
-def _undo(request: HttpRequest, undo: Callable[[list[int]], object], salt: str) -> None:
+def _get_salt(request: HttpRequest) -> str:
+    return f"imports:{request.path}:{request.user.pk}"
+
+
+def sign_undo(request: HttpRequest, ids: object) -> str:
+    return signing.dumps(ids, salt=_get_salt(request), compress=True)
+
+
+def run_undo(request: HttpRequest, undo: Callable[[Any], object]) -> None:
     try:
-        undo(signing.loads(request.POST["undo"], salt=salt, max_age=UNDO_SECONDS))
+        undo(signing.loads(request.POST["undo"], salt=_get_salt(request), max_age=UNDO_SECONDS))
     except signing.BadSignature:
         messages.error(request, _("This import can no longer be undone."))
     except NotAllowedError as error:
         messages.error(request, str(error))
     else:
-        messages.success(request, _("The import is undone."))
+        partly = _("What this import added is removed. Its other changes are kept.")
+        messages.success(request, partly if "partly" in request.POST else _("The import is undone."))

@@ -54,7 +54,7 @@ def test_the_preview_saves_nothing_and_accounts_for_every_row_doubts_first(clien
     assert "pas de date valide" in undated and "répète la ligne 3" in repeated and len(plain) == 2
     assert list_titles(scenario) == []
     submit(page)
-    assert submit(page).context["report"].counts == {"new": 0, "known": 3, "left_out": 1}
+    assert submit(page).context["report"].counts == {"new": 0, "updated": 0, "known": 3, "left_out": 1}
     assert list_titles(scenario) == ["Alerte", "Repli"]
 
 

@@ -1,0 +1,28 @@
+"""Drive the page that all imports share."""
+
+from tests.html_forms import read_form
+
+
+def confirm(client, preview, **changes):
+    return client.post(preview.request["PATH_INFO"], read_form(preview, "layout") | {"go": "1"} | changes)
+
+
+def undo(client, report):
+    return client.post(report.request["PATH_INFO"], read_form(report, "undo"), follow=True)
+
+
+def count(page):
+    return {outcome: number for outcome, number in page.context["report"].counts.items() if number}
+
+
+def import_as_guessed(importer, file):
+    importer.mapping = importer.guess_mapping(sheet := importer.read(file, "a.csv"))
+    return importer.run(sheet, is_dry_run=False)
+
+
+def list_warnings(report):
+    return [doubt for row in report.rows for doubt in row.doubts] + report.notes
+
+
+def list_skipped(report):
+    return [row.sentence for row in report.select("left_out")]
