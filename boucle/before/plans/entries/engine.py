@@ -4,11 +4,12 @@ import re
 from collections.abc import Mapping, Sequence
 from itertools import takewhile
 
-from boucle.foundation.files.engine.headers import EMAIL_HEADERS, is_private_header, normalize_header
+from boucle.commons.imports import columns as vocabulary
+from boucle.foundation.files.engine.headers import is_private_header, normalize_header
 
-NAME_HEADERS = "nom|name|intitule|libelle|designation|denomination"
+NAME_HEADERS = f"{vocabulary.NAME}|intitule|libelle|designation|denomination"
 SITE_HEADERS = "etablissement|nom de l'etablissement|structure|raison sociale|site|nom du site|batiment|enseigne"
-ADDRESS_HEADERS = "adresse|address|rue|lieu|emplacement"
+ADDRESS_HEADERS = f"{vocabulary.ADDRESS}|lieu|emplacement"
 POINT_HEADERS = "coordonnees|point|gps|coordinates|geo point"
 PEOPLE_HEADERS = (
     "personnes|people|effectif|capacite|nombre de personnes|effectifs|capacite d'accueil"
@@ -18,8 +19,8 @@ PEOPLE_WORDS = frozenset("effectif eleves residents enfants personnes occupants 
 COUNT_WORDS = frozenset("nb nbr nbre nombre de ou et".split())
 SHIFT_WORDS = frozenset({"jour", "nuit", "max", "maximum", "total"})
 TYPE_HEADERS = "type|variete|categorie|nature|kind|famille"
-PHONE_HEADERS = "telephone|tel|phone|numero"  # generic headers, which do not say whose number it is
-PHONE_WORDS = frozenset("tel telephone portable gsm mobile".split())
+PHONE_HEADERS = f"{vocabulary.PHONE}|numero"  # generic headers, which do not say whose number it is
+PHONE_WORDS = frozenset(vocabulary.PHONE_WORDS.split("|"))
 OTHER_PHONE_WORDS = frozenset("suppleant suppleante remplacant conjoint fax".split())
 DEPUTY_WORDS = frozenset("suppleant suppleante suppleants remplacant remplacante adjoint adjointe deputy".split())
 DEPUTY_FIELDS = {"deputy_name": "deputy_phone", "second_deputy_name": "second_deputy_phone"}
@@ -31,13 +32,13 @@ SYSTEM_WORDS = frozenset("coord coordonnee coordonnees gps wgs wgs84 84 lambert 
 ADDRESS_FIELDS = ("address", "place")
 HOUSE_NUMBER_HEADERS, TOWN_HEADERS = ("n", "no", "numero"), ("cp", "code postal", "commune", "ville", "localite")
 CONTACT_HEADERS = {
-    "contact_first_name": "prenom|first name|prenom du contact",
-    "contact_name": "nom du contact|contact|personne|nom et prenom|titulaire|responsable|nom prenom"
+    "contact_first_name": vocabulary.FIRST_NAME,
+    "contact_name": f"nom du contact|contact|personne|{vocabulary.FULL_NAME}|titulaire|responsable"
     "|nom du responsable|referent|nom du referent|gardien|detenteur des cles|personne a contacter"
     "|directeur|directrice|directeur/trice|chef d'etablissement|gerant|exploitant",
-    "contact_phone": "portable|mobile|telephone prive|tel portable|telephone portable|tel mobile|telephone du contact"
-    "|gsm|portable perso|portable personnel|tel perso",
-    "contact_email": "|".join(EMAIL_HEADERS),
+    "contact_phone": f"{vocabulary.PRIVATE_PHONE}|telephone portable|tel mobile"
+    "|portable perso|portable personnel|tel perso",
+    "contact_email": "|".join(vocabulary.EMAIL_HEADERS),
 }
 
 # Accepted headers by content type and field, separated by "|". The first one found in the file is used.
@@ -56,7 +57,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "organisation": "organisation|organisme|service|structure|entite|organization",
         "discipline": "discipline",
         "rank": "ordre|rang|ordre d'alerte|ordre d'appel|priorite|rank|numero d'ordre|n°",
-        "public_phone": "telephone du service|standard|telephone fixe|fixe|tel fixe|tel mairie|tel bureau|fixe bureau"
+        "public_phone": f"telephone du service|standard|{vocabulary.LANDLINE}|tel mairie|tel bureau|fixe bureau"
         f"|telephone bureau|tel pro|telephone professionnel|{PHONE_HEADERS}",
         "stands_in_for": "suppleant de|remplace|adjoint de|deputy of|stands in for",
         "deputy_name": "suppleant|suppleante|suppleant(e)|suppleants|nom du suppleant|remplacant|deputy"
@@ -69,7 +70,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "on_call": "periodes d'astreinte|dates d'astreinte|periodes de garde|on call|on_call"
         "|periode d'astreinte|jours d'astreinte|astreinte|astreintes|garde|permanence",
         **CONTACT_HEADERS,
-        "contact_name": f"{CONTACT_HEADERS['contact_name']}|nom|name",
+        "contact_name": f"{CONTACT_HEADERS['contact_name']}|{vocabulary.NAME}",
     },
     "means": {
         "name": f"materiel|moyen|equipement|{NAME_HEADERS}|vehicule|vehicules|engin|enseigne",

@@ -27,7 +27,7 @@ HEADERS: dict[str, str] = {
     "theme": "theme|themes|thematique|thematiques|taxonomie|categorie|categories|category|categoriesfull|rubrique"
     "|domaine|type|secteur|taxonomy|services|typologie|famille|domaine d activite",
     "keywords": "etiquettes|tags|mots cles|motscles|keywords|labels|mot cle",
-    "address": "adresse|address|rue|voie|addr housenumber|addr street|adresse complete|lieu|street|adresse postale"
+    "address": f"{columns.ADDRESS}|voie|addr housenumber|addr street|adresse complete|lieu|street|adresse postale"
     "|complement adresse|numero et voie|street address|streetaddress|endroit|ou|location",
     "postal_code": "code postal|cp|postal code|postcode|zip|zip code|postalcode|addr postcode|codepostal",
     "commune": "commune|ville|city|town|nom commune|localite|municipality|addr city|code insee|insee|code commune"
@@ -45,15 +45,13 @@ HEADERS: dict[str, str] = {
     "organisation": "organisation|organisme|porteur|association|structure|operator|organization|organisateur"
     "|nom du porteur|porteur de projet|nom de la structure|nom structure|nom de l association|nom association"
     "|structure parente|porte par",
-    "public_phone": "telephone|tel|phone|telephone public|numero de telephone|telephone fixe|tel fixe|fixe|num tel"
-    "|contact phone",
-    "public_email": "courriel|courriels|email|e mail|mail|adresse mail|adresse e mail|adresse email|mel"
-    "|adresse electronique|courriel public|contact email",
+    "public_phone": f"{columns.PHONE}|telephone public|numero de telephone|{columns.LANDLINE}|num tel|contact phone",
+    "public_email": f"{columns.EMAIL}|courriels|courriel public|contact email",
     "public_url": "site|site web|site internet|url|website|web|lien|page web|page|facebook|adresse du site"
     "|site ou page facebook|contact website",
     "contact_name": "contact|nom du contact|personne contact|referent|responsable|interlocuteur",
     "contact_email": "courriel prive|email prive|email du contact|mail contact|courriel contact|email contact",
-    "contact_phone": "telephone prive|portable|mobile|telephone du contact|telephone contact|tel portable|gsm",
+    "contact_phone": columns.PRIVATE_PHONE,
     "source": "source|provenance|origine des donnees|producteur",
     "variety": "variety",
     "side": "side|sens",
@@ -121,10 +119,10 @@ PERSON_WORDS = files.ROLE_WORDS | frozenset(
     "adherent benevole personne prive privee perso personnel personnelle personnels personnelles personal"
     " private tenu tenue".split()
 )
-PHONE_WORDS = frozenset("gsm mobile num numero phone portable tel telephone".split())
+PHONE_WORDS = frozenset(f"{columns.PHONE_WORDS}|num|numero".split("|"))
 EMAIL_WORDS = frozenset("courriel e email mail mel".split())
 NAME_WORDS = frozenset("civilite name nom prenom prenoms".split())
-FIRST_NAME_HEADERS = frozenset({"prenom", "prenoms", "first name", "firstname", "prenom du contact"})
+FIRST_NAME_HEADERS = frozenset(columns.FIRST_NAME.split("|"))
 
 # These columns identify a file that Boucle exported. EXPORT_MAPPING gives each column's target.
 EXPORT_SIGNATURE = frozenset({"reference", "kind", "state", "published_at", "review_on"})

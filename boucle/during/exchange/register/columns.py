@@ -5,6 +5,7 @@ from collections.abc import Callable, Container, Mapping, Sequence
 
 from django.utils.translation import gettext_lazy
 
+from boucle.commons.imports.columns import ANY_PHONE, PHONE_WORDS
 from boucle.foundation import files
 from boucle.foundation.core import text
 
@@ -23,7 +24,7 @@ COLUMN_ROLES = {
     r"|contact (name|phone|nom|prenom)|\b(aides?|soins?|repas|visites?) a domicile"
     r"|emergency|\bkin\b|mail|courriel|naissance|dossier|secu|acces|digicode|mobilite|service|organisme"
     r"|electronique|\bmel\b|^ancien(ne)?s? |\bancien(ne)?$|curat(eur|rice)|pharmaci|\bkine|docteur|employeur",
-    "phone": r"\b(tel\d?|telephones?|telephonique|phone|portable|port|mobile|gsm|fixe|telefoon|telefon)\b",
+    "phone": rf"\b({ANY_PHONE})\b",
     "number": r"^(n|no|num|numero|nr)( de| dans la)?( maison| rue| voie| voirie)?$|^(huis|haus)(nummer|nr)$",
     "flat": r"^(n |no |numero )?(de |d )?(bte|boite|bus|app?t|appart|appartement|etage|bat|batiment|esc|escalier|porte"
     r"|chambre|complement( d adresse)?)$",
@@ -40,7 +41,7 @@ NAME_ROLES = frozenset({"full_name", "first_name", "last_name"})
 DETAIL_ROLES = frozenset({"phone", "number", "flat", "street", "town"})
 CONSENT = re.compile(r"\b(accord|consent|souhait|voulez|desirez|accept|autoris|recevoir|opt in|rgpd)")
 EMAIL_COLUMN = re.compile(r"mail|courriel|^mel|electronique")
-CALL_COLUMN = re.compile(r"\b(appel\w*|vocale?|tel|telephon\w+|fixe|portable|mobile|gsm)\b")
+CALL_COLUMN = re.compile(rf"\b(appel\w*|vocale?|telephon\w+|fixe|{PHONE_WORDS})\b")
 SMS_COLUMN = re.compile(r"\b(sms|textos?)\b")
 ADDRESS_LINE = re.compile(r"\b(\d|suite|ligne|complement|rue|voie|lieu dit|hameau|street)\b|adresse\d")
 NOT_A_NAME = re.compile(r"civilite|titre|sexe|quartier|secteur|zone|tournee|langue|sante|etat|situation|statut|alerte")

@@ -5,6 +5,7 @@ import io
 import re
 
 from boucle.before.plans.entries import engine as entries_engine
+from boucle.commons.imports.columns import PHONE_WORDS
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.files.engine.documents.blocks import Table
 from boucle.foundation.files.engine.headers import normalize_header
@@ -18,7 +19,7 @@ TOPICS = {
     "stakes": re.compile(r"enjeu|sensible|vulnerable|\berp\b|etablissement|effectif|points? a risque|stakes"),
 }
 REGISTER_TITLE = re.compile(r"personnes (vulnerables|fragiles|isolees|agees|a risques?)")
-PHONE_HEADER = re.compile(r"\b(tel|telephones?|portable|gsm|phone)\b")
+PHONE_HEADER = re.compile(rf"\b({PHONE_WORDS})\b")
 PHONE_CELL = re.compile(r"\+?[\d ./-]{2,20}")
 NAME_HEADER = re.compile(r"\b(nom|prenom)s?\b")
 
