@@ -8,7 +8,7 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.before.plans.entries import engine, importer, publication
-from boucle.before.plans.entries.import_report import ImportReport
+from boucle.before.plans.entries.row_importer import EntryReport
 from boucle.before.plans.entries.row_parser import ParsedRow, RowParser
 from boucle.before.plans.enums import Content, Ownership
 from boucle.before.plans.models import EntryChange, Means, Person, Refuge, Section, Stake
@@ -34,17 +34,19 @@ MEANS = (
 )
 
 
-def run_import(section: Section, text: str, *, is_dry_run: bool = False, **options: dict[str, str]) -> ImportReport:
+def run_import(
+    section: Section, text: str | bytes, *, is_dry_run: bool = False, **options: dict[str, str]
+) -> EntryReport:
     return importer.import_entries(
         section=section,
         user=plans.manager(section.plan),
-        file=io.BytesIO(text.encode()),
+        file=io.BytesIO(text.encode() if isinstance(text, str) else text),
         is_dry_run=is_dry_run,
         **options,  # type: ignore[arg-type]  # columns
     )
 
 
-def outcomes(report: ImportReport) -> list[str]:
+def outcomes(report: EntryReport) -> list[str]:
     return [row.outcome.value for row in report.rows]
 
 
@@ -60,21 +62,21 @@ def test_columns_are_guessed_from_their_names() -> None:
 def test_a_corrected_list_changes_phones_and_quantities(db: None) -> None:
     people, head = plan_entries.section(Content.DIRECTORY), "Fonction;Nom;Portable;Courriel\nMédecin;Claire Noël;"
     run_import(people, f"{head}06 39 98 00 01;claire@example.org")
-    assert outcomes(run_import(people, f"{head}06 39 98 00 99;", is_dry_run=True)) == ["revised"]
+    assert outcomes(run_import(people, f"{head}06 39 98 00 99;", is_dry_run=True)) == ["updated"]
     assert people.persons.get().contact.phone.endswith("01")
     run_import(people, f"{head}06 39 98 00 99;")
     contact = people.persons.get().contact
     assert (contact.phone[-2:], contact.email) == ("99", "claire@example.org")
     means = plan_entries.section(Content.MEANS)
     reports = [run_import(means, f"Nom;Quantité\nLits de camp;{count}") for count in (10, 4, 4)]
-    assert [outcomes(each) for each in reports] == [["taken"], ["revised"], ["known"]]
+    assert [outcomes(each) for each in reports] == [["new"], ["updated"], ["known"]]
     assert Means.objects.get(section=means).quantity == 4
 
 
 def test_a_directory_is_imported_with_its_order_and_its_people(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     report = run_import(section, DIRECTORY)
-    assert outcomes(report) == ["taken", "taken", "aside", "aside", "known"]
+    assert outcomes(report) == ["new", "new", "left_out", "left_out", "known"]
     assert list(Person.objects.values_list("function", "rank")) == [("Bourgmestre", 1), ("Échevine", 2)]
     assert sorted(Contact.objects.values_list("name", flat=True)) == ["Anne Inventée", "Bob Inventé"]
     assert [row.sentence != "" for row in report.rows] == [False, False, True, True, True]
@@ -90,23 +92,23 @@ def test_an_unambiguous_address_is_geocoded_and_no_other_is_rejected(db: None) -
         ("3", "", "Place de la République", *place, 45.735, 4.915),
     ])  # fmt: skip
     lines = "Nom;Adresse\nGymnase;3 r de la republique\nSalle;3 république\nÉcole;12 rue de nulle part\n"
-    assert outcomes(run_import(section, lines)) == ["taken"] * 3
+    assert outcomes(run_import(section, lines)) == ["new"] * 3
     assert dict(Refuge.objects.values_list("name", "lat")) == {"Gymnase": 45.7334, "Salle": None, "École": None}
 
 
 def test_a_reimport_creates_no_duplicates_and_a_dry_run_writes_nothing(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
-    assert outcomes(run_import(section, DIRECTORY, is_dry_run=True)).count("taken") == 2
+    assert outcomes(run_import(section, DIRECTORY, is_dry_run=True)).count("new") == 2
     assert Person.objects.count() == 0
     run_import(section, DIRECTORY)
-    assert outcomes(run_import(section, DIRECTORY)).count("taken") == 0
+    assert outcomes(run_import(section, DIRECTORY)).count("new") == 0
     assert (Person.objects.count(), Contact.objects.count()) == (2, 2)
 
 
 def test_means_are_imported_as_private_and_an_unknown_kind_is_guessed_by_name(db: None) -> None:
     section = plan_entries.section(Content.MEANS)
     report = run_import(section, MEANS)
-    assert outcomes(report) == ["taken"] * 3
+    assert outcomes(report) == ["new"] * 3
     assert list(Means.objects.values_list("name", "ownership", "minutes", "is_open")) == [
         ("Groupe de 15 kVA", "own", 40, False),
         ("Tonne à eau", "private", 90, False),
@@ -151,11 +153,11 @@ def test_the_page_previews_lets_columns_be_chosen_then_imports(db: None) -> None
     file = SimpleUploadedFile("annuaire.csv", DIRECTORY.encode("cp1252"))
     tried = client.post(address, {"file": file})
     assert (tried.status_code, Person.objects.count()) == (200, 0)
-    text = tried.context["text"]
+    text = DIRECTORY
     chosen = {f"column_{place}": target for place, target in enumerate(["", "function", "", "", "", "", ""])}
     again = client.post(address, {"text": text, "try": "1", **chosen})
-    assert again.context["taken"] == 3  # without names two lines say "Bourgmestre"
-    assert client.post(address, {"text": text, "go": "1", **chosen}).status_code == 302
+    assert again.context["report"].saved_count == 3  # without names two lines say "Bourgmestre"
+    assert client.post(address, {"text": text, "go": "1", **chosen}).status_code == 200
     assert Contact.objects.count() == 0
     assert sorted(Person.objects.values_list("function", flat=True)) == ["Bourgmestre", "Standard", "Échevine"]
     empty = client.post(address, {"pasted": " "})
@@ -183,8 +185,8 @@ def test_means_without_numbers_or_kinds_are_all_imported(db: None) -> None:
         "Tracteur avec benne;1;Ferme des Saules;GAEC des Saules;06 12 34 56 20\n"
         "Lits de camp;20;Salle des fêtes;commune;\n"
     )
-    assert outcomes(run_import(section, entered)) == ["taken"] * 2
-    assert outcomes(run_import(section, untyped)) == ["taken"] * 4
+    assert outcomes(run_import(section, entered)) == ["new"] * 2
+    assert outcomes(run_import(section, untyped)) == ["new"] * 4
     assert list(Means.objects.order_by("position").values_list("variety", "quantity", "ownership")) == [
         ("energy", 2, "own"),
         ("water", None, "own"),
@@ -218,7 +220,7 @@ def test_stakes_are_recognised_by_their_everyday_names(db: None) -> None:
 def test_a_doubtful_phone_number_is_noted_and_costs_no_row(db: None) -> None:
     text = "Fonction;Tél fixe;Portable\nMaire;04 65;voir sa fille\nGarde;0465710001/0465710002/0465710003;\n"
     report = run_import(plan_entries.section(Content.DIRECTORY), text)
-    assert outcomes(report) == ["taken"] * 2 and all("Vérifiez le numéro" in row.sentence for row in report.rows)
+    assert outcomes(report) == ["new"] * 2 and all("Vérifiez le numéro" in row.sentence for row in report.rows)
     assert {person.public_phone for person in Person.objects.all()} == {"04 65", "0465710001, 0465710002"}
     assert Contact.objects.get().phone == "voir sa fille"
 
@@ -240,7 +242,7 @@ def test_a_town_hall_directory_is_imported_with_names_numbers_and_deputies(db: N
         "1er adjoint, sécurité;MARTIN;Paul;;06 12 34 56 02;;Maire\n"
         "Chef du centre de secours;;;18;;;\n"
     )
-    assert outcomes(run_import(section, text)) == ["taken"] * 3
+    assert outcomes(run_import(section, text)) == ["new"] * 3
     people = Person.objects.order_by("position").select_related("contact", "stands_in_for")
     assert [(str(one), one.public_phone, str(one.stands_in_for or "")) for one in people] == [
         ("Maire", "04 74 35 00 01", ""),
@@ -260,9 +262,9 @@ def test_a_workbook_is_imported_and_the_default_kind_can_be_chosen(db: None) -> 
     address = reverse("plans:entries_import", args=[section.contribution.reference])
     rows = [["Matériel", "Quantité"], ["Groupe électrogène", 2], ["Bidule", None]]
     tried = client.post(address, {"file": SimpleUploadedFile("moyens.xlsx", write_xlsx({"Moyens": rows}))})
-    assert (tried.context["taken"], tried.context["report"].variety) == (2, "other")
-    sent = {"text": tried.context["text"], "go": "1", "column_0": "name", "column_1": "quantity", "variety": "people"}
-    assert client.post(address, sent).status_code == 302
+    assert (tried.context["report"].saved_count, tried.context["report"].variety) == (2, "other")
+    sent = {**tried.context["carried"], "go": "1", "column_0": "name", "column_1": "quantity", "variety": "people"}
+    assert client.post(address, sent).status_code == 200
     assert list(Means.objects.order_by("position").values_list("name", "variety", "quantity")) == [
         ("Groupe électrogène", "energy", 2),
         ("Bidule", "people", None),
@@ -276,7 +278,7 @@ def test_a_workbook_with_several_worksheets_asks_which_to_read(client: Client, d
     book = write_xlsx({name: [["Matériel", "Quantité"], [name, 1]] for name in ("Pompe", "Tente")})
     asked = client.post(address, {"file": SimpleUploadedFile("moyens.xlsx", book)})
     preview = client.post(address, {**asked.context["carried"], "sheet": "Tente"})
-    assert [row.title for row in preview.context["report"].rows] == ["Tente"]
+    assert [row.display.title for row in preview.context["report"].rows] == ["Tente"]
 
 
 def test_an_invalid_workbook_is_rejected_on_the_page(db: None) -> None:

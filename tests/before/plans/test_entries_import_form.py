@@ -6,6 +6,7 @@ from django.urls import reverse
 from boucle.before.plans.entries import engine
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Means, Refuge, Stake
+from tests import import_pages
 from tests.before.plans.test_entries_import import run_import
 from tests.factories import plan_entries, plans
 from tests.html_forms import read_form
@@ -22,8 +23,8 @@ def preview(client, content, text):
 def test_every_guessed_column_survives_the_form(client, db, content):
     headers = [each.split("|")[0] for each in engine.HEADERS[content].values()]
     address, page = preview(client, Content(content), ";".join(headers) + "\n" + ";".join(["Dojo"] * len(headers)))
-    guessed, again = page.context["report"], client.post(address, read_form(page, "text"))
-    assert set(guessed.columns.values()) == set(engine.HEADERS[content])
+    guessed, again = page.context["report"], client.post(address, read_form(page, "layout"))
+    assert set(page.context["importer"].mapping.values()) == set(engine.HEADERS[content])
     assert again.context["report"] == guessed
     assert all(f'">{field}</option>' not in page.text for field in engine.HEADERS[content] if field != "discipline")
 
@@ -31,7 +32,7 @@ def test_every_guessed_column_survives_the_form(client, db, content):
 def test_positions_and_ticks_are_kept_and_a_cancelled_tick_is_reported(client, db):
     text = "Nom;Capacité assise;Accès PMR;Latitude;Longitude\nDojo;100;true;45.7331;4.9112"
     address, page = preview(client, Content.REFUGES, text)
-    sent = read_form(page, "text", tick="public")
+    sent = read_form(page, "layout", tick="public")
     assert "Cases décochées" in client.post(address, sent | {"column_1": ""}).text
     client.post(address, sent | {"go": "1"})
     saved = Refuge.objects.values_list("seats", "access", "lat", "lon", "is_open").get()
@@ -50,3 +51,14 @@ def test_headcounts_directors_and_unnamed_phone_columns_are_read(db):
     run_import(plan_entries.section(Content.STAKES), text)
     stake = Stake.objects.get()
     assert (stake.people, stake.contact.name, stake.contact.phone) == (95, "Mme Pichon", "04 65 71 20 01")
+
+
+def test_rival_columns_are_asked_about_and_an_undo_removes_only_the_new_rows(client, db):
+    address, page = preview(client, Content.REFUGES, "Nom;Lits;Couchages;GPS\nDojo;4;40;45.7331, 4.9112")
+    assert "Lits, Couchages" in page.context["choices"].questions[0] and len(page.context["map"].pins) == 1
+    import_pages.confirm(client, page, column_1="", column_2="beds")
+    assert Refuge.objects.get().beds == 40
+    report = import_pages.confirm(client, client.post(address, {"pasted": "Nom;Lits\nDojo;50\nHalle;9"}))
+    assert import_pages.count(report) == {"new": 1, "updated": 1}
+    assert "autres modifications sont conservées" in import_pages.undo(client, report).text
+    assert list(Refuge.objects.values_list("name", "beds")) == [("Dojo", 50)]

@@ -28,7 +28,7 @@ def test_refusals_homes_and_unread_words_cannot_be_ticked(db):
     )
     report = import_ticking_all(section, header + rows)
     assert list_public(Refuge) == ["Gymnase"] and "à garder pour nous" in report.rows[3].sentence
-    assert outcomes(run_import(section, f"{header}Gymnase;;non;")) == ["revised"] and not list_public(Refuge)
+    assert outcomes(run_import(section, f"{header}Gymnase;;non;")) == ["updated"] and not list_public(Refuge)
 
 
 def test_an_import_never_publishes_a_need(db):
@@ -48,7 +48,7 @@ def test_the_preview_publishes_only_the_ticked_values(client, db):
     file = SimpleUploadedFile("a.xlsx", mark_xlsx(write_xlsx({"A": lines}), hidden=[], struck=5, commented=2))
     page = client.post(address, {"file": file})
     assert "Indiquez la colonne" in page.text and 'name="column_0"' in page.text
-    sent = {"text": page.context["text"], "column_0": "name", "column_1": "address"}
+    sent = {**page.context["carried"], "column_0": "name", "column_1": "address"}
     without_beds = client.post(address, sent).context["report"].offers
     page = client.post(address, sent | {"column_2": "beds"})
     dojo, _stade, _halle = page.context["report"].offers

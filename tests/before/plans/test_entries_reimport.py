@@ -49,7 +49,7 @@ def test_a_shop_sign_is_a_name_and_pupils_are_a_headcount():
 def test_a_corrected_amount_or_condition_is_applied(db):
     section, header = plan_entries.section(Content.MEANS), "Désignation;Quantité;Unité;État\n"
     run_import(section, f"{header}Sable;2,5;tonnes;\nTractopelle;1;;en panne\nPompe;1;;en panne")
-    for expected in (["revised", "revised", "known"], ["known"] * 3):
+    for expected in (["updated", "updated", "known"], ["known"] * 3):
         assert outcomes(run_import(section, f"{header}Sable;4;tonnes;\nTractopelle;1;;bon\nPompe;1;;")) == expected
     stored = dict(Means.objects.values_list("name", "variety"))
     assert stored == {"Sable · 4 tonnes": "other", "Tractopelle": "machine", "Pompe · en panne": "water"}
@@ -85,7 +85,7 @@ def test_a_changed_deputy_is_updated_and_an_unchanged_one_is_not(db):
     assert again.notes == [] and "suppléant" not in again.rows[0].sentence
     assert "00 02 → Luc Noir 06 39 98 00 03" in run_import(section, text.replace("00 02", "00 03")).rows[0].sentence
     text = "Fonction;Nom;Portable;Suppléant 1;Suppléant 2\nMaire;Ida Roux;;Eva Gris;DGS\nDGS;Tom Brun;0639980004;aucun;"
-    assert outcomes(run_import(section, text)) == ["revised", "taken"]
+    assert outcomes(run_import(section, text)) == ["updated", "new"]
     deputies = section.persons.exclude(stands_in_for=None).order_by("position")
     assert [(each.contact.name, each.contact.phone) for each in deputies] == [
         ("Eva Gris", ""),
@@ -113,7 +113,7 @@ def test_a_corrected_directory_keeps_the_files_ranks_and_names_who_moves_down(db
     assert (
         "(Luc Noir) 2 → 5" in note
         and "absentes de ce fichier" in note
-        and outcomes(report) == ["known", "taken", "revised"]
+        and outcomes(report) == ["known", "new", "updated"]
     )
     run_import(section, f"{header}5;Eau;Léa Vert")
     assert list(section.persons.values_list("rank", flat=True)) == [1, 2, 4, 5, 6, 7]
@@ -141,8 +141,7 @@ def test_a_corrected_mobile_reaches_the_same_person_as_a_deputy(db):
 
 def test_a_workbook_keeps_its_line_numbers_once_converted():
     workbook = write_xlsx({"Liste": [["Annuaire"], [], ["Fonction", "Nom"], ["Maire", "Ida\nRoux"], ["DGS", "Luc"]]})
-    text = csv_text.read_as_csv(io.BytesIO(workbook), with_origin=True)
-    rows, columns, _notes = importer.parse_file(io.BytesIO(text.encode()), Content.DIRECTORY)
+    rows, columns, _notes = importer.parse_file(io.BytesIO(workbook), Content.DIRECTORY)
     assert ([row.line for row in rows], columns) == ([4, 5], ["Fonction", "Nom"])
     rows, _columns, _notes = importer.parse_file(
         io.BytesIO(csv_text.read_as_csv(io.BytesIO(workbook)).encode()), Content.DIRECTORY
@@ -152,8 +151,7 @@ def test_a_workbook_keeps_its_line_numbers_once_converted():
 
 def test_a_merged_quantity_counts_once_and_a_repeated_row_quotes_its_own(db):
     lines = [["Matériel", "Quantité", "Lieu"], ["Tables", 40, "Cave"], ["Bancs", "", "Cave"], ["Tables", 7, "Cave"]]
-    text = csv_text.read_as_csv(io.BytesIO(write_xlsx({"Moyens": lines}, ["B2:B3"])), with_origin=True)
-    report = run_import(plan_entries.section(Content.MEANS), text)
+    report = run_import(plan_entries.section(Content.MEANS), write_xlsx({"Moyens": lines}, ["B2:B3"]))
     assert dict(Means.objects.values_list("name", "quantity")) == {"Tables": 40, "Bancs": None}
     assert "fusionnée" in report.rows[1].sentence and "Quantité : 7" in report.rows[2].sentence
 

@@ -1,5 +1,6 @@
 """Risks per commune from the national list of a country, by page and by command."""
 
+import base64
 import io
 import json
 from pathlib import Path
@@ -13,12 +14,12 @@ from django.urls import reverse
 from boucle.before.plans.entries import risk_import
 from boucle.before.plans.enums import Content, Hazard
 from boucle.before.plans.models import EntryChange, Plan, Risk, Section
-from boucle.commons.opendata.enums import Outcome
+from boucle.commons.imports.report import Outcome
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.engine.places import Place
 from boucle.foundation.territories.models import Territory
-from tests import scenes
+from tests import import_pages, scenes
 from tests.factories import accounts, plan_entries, plans
 
 SHARED = Path(__file__).resolve().parents[4] / "shared" / "data" / "referentiels"
@@ -61,7 +62,7 @@ def list_stored_risks() -> list[tuple[str, str, str]]:
 
 def test_each_row_is_imported_already_present_or_skipped(section: Section) -> None:
     result = run_import(section)
-    aside, taken, there = "aside", "taken", "known"
+    aside, taken, there = "left_out", "new", "known"
     assert result == [(2, taken), (3, taken), (4, aside), (5, aside), (6, aside), (7, aside), (8, there)]
     assert list_stored_risks() == [("01001", "11", "flood"), ("01001", "112", "flood")]
     assert Risk.objects.get(code="112").label == "Par une crue à débordement lent de cours d’eau"
@@ -70,7 +71,7 @@ def test_each_row_is_imported_already_present_or_skipped(section: Section) -> No
 
 def test_each_skipped_row_has_a_reason(section: Section) -> None:
     report = risk_import.import_risks(section=section, user=None, file=io.BytesIO(FILE.encode()), is_dry_run=True)
-    assert [row.sentence.replace("\xa0", " ") for row in report.rows if row.outcome == Outcome.SKIPPED] == [
+    assert [row.sentence.replace("\xa0", " ") for row in report.rows if row.outcome == Outcome.LEFT_OUT] == [
         "Cette commune est hors des territoires du plan.",
         "« 999 » n’est pas un code de la liste des risques.",
         "Commune « 99999 » inconnue.",
@@ -82,13 +83,13 @@ def test_a_dry_run_writes_nothing_and_a_reimport_creates_no_duplicates(section: 
     run_import(section, is_dry_run=True)
     assert list_stored_risks() == []
     run_import(section)
-    assert [outcome for _line, outcome in run_import(section)].count("taken") == 0
+    assert [outcome for _line, outcome in run_import(section)].count("new") == 0
     assert (Risk.objects.count(), EntryChange.objects.count()) == (2, 2)
 
 
 @pytest.mark.parametrize(("encoding", "delimiter"), [("cp1252", ";"), ("utf-16", "\t"), ("utf-8-sig", ",")])
 def test_any_usual_encoding_and_delimiter_is_read(section: Section, encoding: str, delimiter: str) -> None:
-    assert run_import(section, FILE.replace(",", delimiter), encoding=encoding)[0] == (2, "taken")
+    assert run_import(section, FILE.replace(",", delimiter), encoding=encoding)[0] == (2, "new")
 
 
 def test_codes_that_a_spreadsheet_shortened_are_found_again(section: Section) -> None:
@@ -197,9 +198,9 @@ def test_the_page_previews_then_imports(section: Section) -> None:
     assert "GASPAR" in client.get(address).content.decode()
     tried = client.post(address, {"file": SimpleUploadedFile("risques.csv", FILE.encode("cp1252"))})
     assert Risk.objects.count() == 0
-    text = tried.context["text"]
+    text = base64.b64decode(tried.context["carried"]["file_content"]).decode()
     assert ("Ambérieu" in text, "99999" in text, "L'Abergement" in text) == (False, False, True)
-    assert client.post(address, {"text": text, "go": "1"}).status_code == 302
+    assert import_pages.count(import_pages.confirm(client, tried))["new"] == 2
     assert Risk.objects.count() == 2
     refused = client.post(address, {"pasted": "nom,age\nAnne,40\n"})
     assert (refused.status_code, "Anne,40" in refused.content.decode()) == (422, True)

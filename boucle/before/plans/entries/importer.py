@@ -1,7 +1,7 @@
 """Import entries from a file, or preview the import, and report the outcome of each row."""
 
-from collections.abc import Container, Mapping
-from typing import BinaryIO
+from collections.abc import Container, Mapping, Sequence
+from typing import Any, BinaryIO
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -9,32 +9,35 @@ from django.utils.translation import gettext as _
 from boucle.before.plans import rules
 from boucle.before.plans.entries import directory_import, engine, types
 from boucle.before.plans.entries.actions import contacts, editing, locking, ordering
-from boucle.before.plans.entries.import_report import ImportReport
-from boucle.before.plans.entries.row_importer import RowImporter
+from boucle.before.plans.entries.row_importer import EntryReport, RowImporter
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.models import Person, Section
 from boucle.commons.imports import sheets
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.files import queries as files_queries
-from boucle.foundation.files.engine import csv_text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_ROWS = 2000
 
 
+def import_entries(*, section: Section, file: BinaryIO, **options: Any) -> EntryReport:
+    """Read a file and import it, with the options of `import_sheet`."""
+    return import_sheet(section=section, sheet=read_sheet(file, section.content), **options)
+
+
 @transaction.atomic
-def import_entries(
+def import_sheet(
     *,
     section: Section,
     user: User,
-    file: BinaryIO,
+    sheet: sheets.Sheet,
     columns: Mapping[str, str] | None = None,
     variety: str = "",
     public: Container[str] = (),
     is_dry_run: bool,
-) -> ImportReport:
+) -> EntryReport:
     """Import the rows of a file as entries of the section. With `is_dry_run`, save nothing.
 
     `columns` maps the file's columns to fields, and `variety` is the type of the rows that have none. Both are guessed
@@ -43,15 +46,10 @@ def import_entries(
     """
     locking.check_can_edit(section, user)
     type_ = types.BY_CONTENT[section.content]
-    rows, header, notes = parse_file(file, section.content)
-    samples = files_queries.collect_samples([row.cells for row in rows], header)
-    mapping = dict(columns or engine.add_phone_columns(engine.guess_column_mapping(header, section.content), samples))
-    report = ImportReport(is_dry_run, mapping, samples, notes=notes)
+    rows, mapping = sheet.rows, columns or guess_mapping(sheet, section.content)
     if problem := _format_missing_column(type_, mapping):
-        if not is_dry_run:
-            raise NotAllowedError(problem)
-        report.notes.append(problem)
-        return report
+        raise NotAllowedError(problem)
+    report = EntryReport(notes=list(sheet.notes), unused_columns=[each for each in mapping if not mapping[each]])
     row_importer = RowImporter(section, type_, mapping, rows, variety, public)
     row_importer.is_staff = bool(row_importer.existing) and rules.is_staff(section.plan, user)
     report.variety, report.offers = row_importer.parser.variety, row_importer.offers
@@ -61,19 +59,22 @@ def import_entries(
     report.notes += row_importer.list_successor_notes(drafts) + row_importer.list_missing_entry_notes()
     if type_.model is Person and "rank" not in mapping.values() and not section.persons.exclude(rank=None).exists():
         report.is_ranked_by_row = directory_import.rank_in_file_order(drafts, row_importer.principals)
-    _save_rows(row_importer, drafts, user, report)
+    report.changes_others = bool(row_importer.moved)
+    _save_rows(row_importer, drafts, user, report, is_dry_run=is_dry_run)
     quoted = (getattr(each.entry, "contact", None) for each in row_importer.corrections if each.quotes_contact)
     lifecycle_actions.log_contact_access(contacts=filter(None, quoted), reader=user)
     return report
 
 
 @transaction.atomic
-def _save_rows(row_importer: RowImporter, drafts: list[editing.EntryDraft], user: User, report: ImportReport) -> None:
+def _save_rows(
+    row_importer: RowImporter, drafts: list[editing.EntryDraft], user: User, report: EntryReport, *, is_dry_run: bool
+) -> None:
     section = row_importer.section
-    for each in () if report.is_dry_run else row_importer.corrections:
+    for each in () if is_dry_run else row_importer.corrections:
         editing.update_entry(entry=each.entry, user=user, fields=each.fields, contact=each.contact)
     # A preview also links deputies, to report those who cannot be linked.
-    if not report.is_dry_run or any(row_importer.principals):
+    if not is_dry_run or any(row_importer.principals):
         created = editing.add_entries(section=section, user=user, model=row_importer.type.model, drafts=drafts)
         if principals := {
             each.pk: label for each, label in zip(created, row_importer.principals, strict=True) if label
@@ -85,12 +86,14 @@ def _save_rows(row_importer: RowImporter, drafts: list[editing.EntryDraft], user
             for cell in cells
         ]
         if deputies:
-            editing.add_entries(section=section, user=user, model=Person, drafts=deputies)
+            added = editing.add_entries(section=section, user=user, model=Person, drafts=deputies)
+            report.saved_ids += [each.pk for each in added]
+        report.saved_ids += [each.pk for each in created]
         # Saving an entry renumbers the call order, so the file's ranks are set last.
         ranks = {each.pk: draft.fields.get("rank") for each, draft in zip(created, drafts, strict=True)}
         if report.saved_count:
             ordering.set_ranks({pk: rank for pk, rank in (ranks | row_importer.ranks).items() if rank})
-        transaction.set_rollback(report.is_dry_run)
+        transaction.set_rollback(is_dry_run)
 
 
 def _link_deputies(section: Section, principals: Mapping[int, str]) -> list[str]:
@@ -101,9 +104,23 @@ def _link_deputies(section: Section, principals: Mapping[int, str]) -> list[str]
 
 def parse_file(file: BinaryIO, content: str) -> tuple[list[files.Row], list[str], list[str]]:
     """Return the file's (rows, column names, notes for the user). Raises if it is unreadable, empty or too long."""
-    sheet = sheets.read_sheet(file, known=engine.list_headers(content), max_rows=MAX_ROWS)
-    rows = [csv_text.restore_origin(row, sheet.table.columns) for row in sheet.rows]
-    return rows, [each for each in sheet.table.columns if each != csv_text.ORIGIN_COLUMN], sheet.notes
+    sheet = read_sheet(file, content)
+    return sheet.rows, sheet.table.columns, sheet.notes
+
+
+def read_sheet(file: BinaryIO, content: str, worksheet: str = "") -> sheets.Sheet:
+    return sheets.read_sheet(file, known=engine.list_headers(content), max_rows=MAX_ROWS, sheet=worksheet)
+
+
+def guess_mapping(sheet: sheets.Sheet, content: str) -> dict[str, str]:
+    samples = files_queries.collect_samples([row.cells for row in sheet.rows], sheet.table.columns)
+    return engine.add_phone_columns(engine.guess_column_mapping(sheet.table.columns, content), samples)
+
+
+@transaction.atomic
+def remove_entries(ids: Sequence[int], *, section: Section, user: User) -> None:
+    for entry in types.BY_CONTENT[section.content].model._default_manager.filter(section=section, pk__in=ids):
+        editing.remove_entry(entry=entry, user=user)
 
 
 def _format_missing_column(type_: EntryType, mapping: Mapping[str, str]) -> str:

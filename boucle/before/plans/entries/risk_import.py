@@ -11,11 +11,10 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import queries
 from boucle.before.plans.entries.actions import editing, locking
-from boucle.before.plans.entries.import_report import ImportedRow, ImportReport
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Plan, Risk, Section
-from boucle.commons.opendata.actions import rows as opendata_rows
-from boucle.commons.opendata.enums import Outcome
+from boucle.commons.imports import sheets
+from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.files.engine.headers import normalize_header
@@ -108,9 +107,10 @@ def get_risk_section(plan: Plan) -> Section:
 
 
 @transaction.atomic
-def import_risks(*, section: Section, user: User | None, file: BinaryIO, is_dry_run: bool) -> ImportReport:
+def import_risks(*, section: Section, user: User | None, file: BinaryIO, is_dry_run: bool) -> Report[bool]:
     """Import the rows of the plan's communes; `user` is None from the command line.
 
+    A reported row's `record` is true if its commune is outside the plan.
     Raises if the country has no register or the file is not that register.
     """
     locking.check_can_edit(section, user)
@@ -124,16 +124,17 @@ def import_risks(*, section: Section, user: User | None, file: BinaryIO, is_dry_
         raise NotAllowedError(_("No national list of risks is available for this country: enter them one by one."))
     rows = parse_gaspar_file(file)
     risk_importer = RiskImporter(section, rows)
-    report = ImportReport(is_dry_run)
+    report = Report[bool]()
     drafts = [risk_importer.build_draft(row) for row in rows if risk_importer.accept_row(row, report)]
     if not is_dry_run:
-        editing.add_entries(section=section, user=user, model=Risk, drafts=drafts)
+        created = editing.add_entries(section=section, user=user, model=Risk, drafts=drafts)
+        report.saved_ids = [each.pk for each in created]
     return report
 
 
-def drop_other_communes(text: str, report: ImportReport) -> str:
+def drop_other_communes(text: str, report: Report[bool]) -> str:
     """Remove the lines of other communes from a national file. The file is then small enough to send back in a form."""
-    other_lines = {row.line for row in report.rows if row.is_outside_plan}
+    other_lines = {row.line for row in report.rows if row.record}
     lines = text.splitlines(keepends=True)
     return "".join(line for number, line in enumerate(lines, start=1) if number not in other_lines)
 
@@ -149,27 +150,21 @@ class RiskImporter:
         risks = Risk.objects.filter(section=section).exclude(code="").values_list("territory__code", "code")
         self.seen = set(risks)
 
-    def accept_row(self, row: RiskRow, report: ImportReport) -> bool:
+    def accept_row(self, row: RiskRow, report: Report[bool]) -> bool:
         """Add the row's outcome to the report, and return whether the row is to be imported."""
-        imported_row = self.classify_row(row)
-        report.rows.append(imported_row)
-        return imported_row.outcome == Outcome.IMPORTED
-
-    def classify_row(self, row: RiskRow) -> ImportedRow:
         title = ", ".join(part for part in (row.commune_name or row.commune, row.label or row.code) if part)[:160]
-        reason = self.get_rejection_reason(row)
-        if reason:
-            return ImportedRow(
-                row.line, title, Outcome.SKIPPED, reason, row.problem == "" and row.commune not in self.communes
-            )
-        if (row.commune, row.code) in self.seen:
-            return ImportedRow(row.line, title, Outcome.KNOWN)
-        self.seen.add((row.commune, row.code))
-        return ImportedRow(row.line, title, Outcome.IMPORTED)
+        if reason := self.get_rejection_reason(row):
+            outcome = Outcome.LEFT_OUT
+        else:
+            outcome = Outcome.KNOWN if (row.commune, row.code) in self.seen else Outcome.NEW
+            self.seen.add((row.commune, row.code))
+        report.add(row.line, Display(title), outcome, reason)
+        report.rows[-1].record = not row.problem and row.commune not in self.communes
+        return outcome == Outcome.NEW
 
     def get_rejection_reason(self, row: RiskRow) -> str:
         if row.problem in ("quote", "cells", "table", "empty"):
-            return opendata_rows.format_parse_error(row.problem)
+            return sheets.describe_problem(files.Row(row.line, {}, row.problem))
         if row.problem == "commune":
             return _("No commune is named.")
         if row.commune not in self.known_codes:

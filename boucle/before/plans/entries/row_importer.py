@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Container, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
@@ -12,7 +13,6 @@ from django.utils.translation import override
 
 from boucle.before.plans.entries import corrections, directory_import, namesakes, publication
 from boucle.before.plans.entries.actions import editing
-from boucle.before.plans.entries.import_report import ImportedRow, ImportReport
 from boucle.before.plans.entries.row_parser import (
     PHONE_FIELDS,
     REMARK_SEPARATOR,
@@ -23,14 +23,22 @@ from boucle.before.plans.entries.row_parser import (
 )
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.models import Entry, Means, Person, Section
-from boucle.commons.opendata.actions import rows as opendata_rows
-from boucle.commons.opendata.enums import Outcome
+from boucle.commons.imports import sheets
+from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.foundation import files
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.actions import ContactDetails
 
 MAX_MISSING = 20
 CHOICE_LANGUAGES = ("fr", "en")  # files may label choices in either language
+
+
+@dataclass
+class EntryReport(Report[None]):
+    variety: str = ""  # the default type, for rows that state none
+    is_ranked_by_row: bool = False  # the call order was taken from the order of the rows
+    has_altered_cell: bool = False  # a cell was changed or left out
+    offers: list[publication.Offer] = field(default_factory=list)
 
 
 class RowImporter:
@@ -93,23 +101,24 @@ class RowImporter:
         first, *others = values
         return _fold_values([first.partition(REMARK_SEPARATOR)[0] if self.type.model is Means else first, *others])
 
-    def build_draft(self, row: files.Row, report: ImportReport) -> editing.EntryDraft | None:
+    def build_draft(self, row: files.Row, report: EntryReport) -> editing.EntryDraft | None:
         """Report the row's outcome. Return its new entry, or None if it is rejected or matches an existing one."""
         if row.problem:
-            sentence = opendata_rows.format_parse_error(row.problem)
-            report.rows.append(ImportedRow(row.line, "", Outcome.SKIPPED, sentence))
+            report.add(
+                row.line, Display(" · ".join(row.cells.values())), Outcome.LEFT_OUT, sheets.describe_problem(row)
+            )
             return None
         parsed = self.parser.parse(row)
         if (suffix := self.suffixes.get(row.line)) and parsed.data.get("name"):
             parsed.data["name"] = namesakes.add_suffix(parsed.data["name"], suffix)
             parsed.notes.append(_("“%(words)s” is added to the name.") % {"words": suffix})
         form = self.build_form(parsed.data, parsed.notes)
-        title = parsed.data.get(self.type.key[0], "")[:120]
+        display = self.describe(form)
         if form.errors:
             sentence = _format_form_errors(form)
             if self.build_key(parsed.data.get(name, "") for name in self.type.key) in self.existing:
                 sentence += " " + _("The earlier entry stays in the plan.")
-            report.rows.append(ImportedRow(row.line, title, Outcome.SKIPPED, sentence))
+            report.add(row.line, display, Outcome.LEFT_OUT, sentence)
             return None
         key = self.build_key(form.cleaned_data[name] for name in self.type.key)
         first = self.first_lines.setdefault(key, row.line)
@@ -118,20 +127,28 @@ class RowImporter:
             sentence = " ".join(
                 filter(None, [sentence, self.format_ignored_counts(row), _format_ignored_remark(parsed.remark)])
             )
-            report.rows.append(ImportedRow(row.line, title, Outcome.KNOWN, sentence, has_altered_cell=True))
+            report.add(row.line, display, Outcome.KNOWN, sentence)
             return None
         if key in self.existing:
             outcome, sentence = self.queue_correction(self.existing[key], form, row, parsed)
-            report.rows.append(ImportedRow(row.line, title, outcome, sentence))
+            report.add(row.line, display, outcome, sentence)
             return None
-        is_altered = len(parsed.notes) > parsed.has_inferred_type
+        report.has_altered_cell |= len(parsed.notes) > parsed.has_inferred_type
         is_open = self.type.is_public_by_default and self.offer_publication(form, row, parsed)
-        report.rows.append(
-            ImportedRow(row.line, title, Outcome.IMPORTED, " ".join(parsed.notes), has_altered_cell=is_altered)
-        )
+        report.add(row.line, display, Outcome.NEW, *parsed.notes)
         self.principals.append(parsed.deputy_of)
         self.deputy_cells.append(list(filter(None, parsed.deputies)))
         return editing.EntryDraft({**form.get_entry_values(), "is_open": is_open}, form.get_contact_details())
+
+    def describe(self, form: Any) -> Display:
+        title, details = self.type.key[0], []
+        for name, label in self.type.labels.items():
+            if name != title and (value := form.data.get(name)):
+                choices = dict(form.fields[name].choices) if name in self.parser.choices else {}
+                details.append(f"{label} : {choices.get(value, value)}")
+        details += [form.data.get(f"contact_{part}", "") for part in corrections.CONTACT_PARTS]
+        lat, lon = (not form.errors and form.cleaned_data.get("point")) or (None, None)
+        return Display(form.data.get(title, "")[:120] or "–", details, lat, lon)
 
     def format_ignored_counts(self, row: files.Row) -> str:
         counts = [
@@ -169,7 +186,7 @@ class RowImporter:
             if self.offers and self.offers[-1].line == row.line:
                 parsed.notes.append(_("This public entry becomes private, unless you tick it below."))
         self.corrections.append(correction)
-        return Outcome.REVISED, " ".join([correction.note, *parsed.notes]).strip()
+        return Outcome.UPDATED, " ".join([correction.note, *parsed.notes]).strip()
 
     def queue_deputies(self, person: Person, parsed: ParsedRow) -> bool:
         """Queue the new or changed deputies that a row gives for an existing person. Return whether there are any."""

@@ -19,7 +19,7 @@ from boucle.before.plans.importing.exported import ExportedChapter
 from boucle.before.plans.importing.preview import Preview
 from boucle.before.plans.models import Attachment, Card, Plan, Section
 from boucle.before.plans.sections import actions as sections_actions
-from boucle.commons.opendata.enums import Outcome
+from boucle.commons.imports.report import Outcome
 from boucle.foundation.accounts.models import User
 from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.files.engine.documents import blocks
@@ -192,7 +192,7 @@ class _PlanBuilder:
             )
         except NotAllowedError:
             return False
-        self.result.entries += report.count(Outcome.IMPORTED)
+        self.result.entries += report.counts[Outcome.NEW]
         has_unmapped_cell = any(not columns.get(column) for row in rows for column in row.cells)
-        has_remark = report.notes or any(row.has_altered_cell for row in report.rows)
-        return report.count(Outcome.IMPORTED) == len(table.rows) - 1 and not has_unmapped_cell and not has_remark
+        has_remark = report.notes or report.has_altered_cell
+        return report.counts[Outcome.NEW] == len(table.rows) - 1 and not has_unmapped_cell and not has_remark

@@ -1,36 +1,39 @@
 """Import a section's entries from an uploaded or pasted list."""
 
 import io
-from contextlib import suppress
-from dataclasses import dataclass, field
-from functools import cached_property
-from typing import Any
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import Any, BinaryIO
 
 from django import forms
-from django.contrib import messages
-from django.http import Http404, HttpResponse, HttpResponseBase, QueryDict
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.http import Http404, HttpResponseBase, QueryDict
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.before.plans.entries import engine, importer, risk_import
-from boucle.before.plans.entries.import_report import ImportReport
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.entries.views import detail
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Section
-from boucle.commons.imports.views import ask_worksheet
-from boucle.commons.opendata.views.wizard import MAX_ROWS_SHOWN, ImportWizard
+from boucle.commons.imports import sheets
+from boucle.commons.imports.importer import FileImporter
+from boucle.commons.imports.report import Display, Outcome, Report
+from boucle.commons.imports.views import import_page
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.fields import LineField, ListField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.files.engine import csv_text
-from boucle.foundation.files.forms import ColumnMappingForm, SpreadsheetField
+from boucle.foundation.files.forms import SpreadsheetField
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_LIST_BYTES = 1_000_000  # small, because each step of the import posts the list again
 MAX_NATIONAL_FILE_BYTES = 20_000_000
+HEAD_LENGTH = 20_000  # enough to hold the header
 CONTACT_LABELS = {
     "contact_name": gettext_lazy("Name of the person"),
     "contact_first_name": gettext_lazy("First name of the person"),
@@ -72,22 +75,15 @@ class UploadForm(forms.Form):
         label=gettext_lazy("or paste the list"), required=False, strip=False, widget=forms.Textarea(attrs={"rows": 7})
     )
 
+    def __init__(self, data: QueryDict | None = None, files: Any = None) -> None:
+        # `text` is the released name of a list that is posted again.
+        super().__init__({"pasted": data["text"]} if data and "text" in data else data, files)
+
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
         if not self.errors and not (data.get("pasted", "").strip() or data.get("file")):
             self.add_error("file", _("Choose a file, or paste a list."))
         return data
-
-    def read_text(self, notes: list[files.Note], sheet: str) -> str:
-        file = self.cleaned_data["file"]
-        if not file:
-            return str(self.cleaned_data["pasted"])
-        try:
-            return csv_text.read_as_csv(
-                file.file, notes, sheet=sheet, with_origin=not isinstance(self, NationalUploadForm)
-            )
-        except files.UnreadableFileError as error:
-            raise NotAllowedError(_(error.message) % error.values) from error
 
 
 class NationalUploadForm(UploadForm):
@@ -95,116 +91,97 @@ class NationalUploadForm(UploadForm):
 
 
 @dataclass
-class EntryImport(ImportWizard[str]):
-    """The steps of importing a list of entries.
-
-    The list holds private phone numbers, so the server does not store it between steps. Each step's form posts the list
-    again as CSV text.
-    """
-
+class EntryImporter(FileImporter):
     section: Section
     user: User
     type: EntryType
-    # Available only at the first preview, before the workbook becomes CSV.
-    workbook_notes: list[files.Note] = field(default_factory=list)
-    upload_template = "import"
-    preview_template = "import_preview"
-
-    @property
-    def is_national(self) -> bool:
-        return self.section.content == Content.RISKS
+    choices: dict[str, Any]  # from `ChoicesForm`
+    text_field, needs_go, keeps_withdrawn = "pasted", True, True
+    slot = "plans/entries/import_choices.html"
 
     @property
     def varieties(self) -> list[tuple[str, Any]]:
         fields: dict[str, Any] = {each.name: each for each in self.type.model._meta.get_fields()}
         return list(fields["variety"].flatchoices) if "variety" in self.type.labels else []
 
-    @cached_property
-    def choices(self) -> dict[str, Any]:
-        return ChoicesForm.parse(self.request)
+    def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
+        return importer.read_sheet(file, self.section.content, worksheet)
 
-    @property
-    def targets(self) -> dict[str, Any]:
+    def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]:
+        return importer.guess_mapping(sheet, self.section.content)
+
+    def list_targets(self, header: str) -> Mapping[str, Any]:
         extra = EXTRA_LABELS.get(self.section.content, {})
         return {"": _("left out"), **self.type.labels, **(CONTACT_LABELS if self.type.has_contact else {}), **extra}
 
-    def build_upload_form(self, data: QueryDict | None, uploads: Any) -> UploadForm:
-        return (NationalUploadForm if self.is_national else UploadForm)(data, uploads)
-
-    def accept_upload(self, form: UploadForm) -> HttpResponse:
-        if question := ask_worksheet(self.request, form.cleaned_data["file"]):
-            return question
-        return self.handle_review(form.read_text(self.workbook_notes, self.request.POST.get("sheet", "")), QueryDict())
-
-    def build_mapping_form(self, upload: str, data: QueryDict | None) -> ColumnMappingForm:
-        header: list[str] = []
-        if data and not self.is_national:
-            with suppress(NotAllowedError):  # the import raises the same error again and shows it
-                header = importer.parse_file(io.BytesIO(upload.encode()), self.type.content)[1]
-        return ColumnMappingForm(data, mapping=dict.fromkeys(header, ""), targets=self.targets)
-
-    def build_preview_context(self, upload: str, form: ColumnMappingForm) -> dict[str, Any]:
-        report = self.run_import(upload, form, is_dry_run=True)
-        report.notes[:0] = [_(note.message) % note.values for note in self.workbook_notes]
-        report.notes += self.list_cancelled_ticks(report)
-        rows = [row for row in report.rows if row.sentence and not row.is_outside_plan]
-        form = ColumnMappingForm(mapping=report.columns, targets=self.targets)
-        return {
-            "report": report,
-            "taken": report.saved_count,
-            "rows": [(row.line, row.title, row.outcome.label, row.sentence) for row in rows[:MAX_ROWS_SHOWN]],
-            "row_count": len(rows),
-            "elsewhere": sum(row.is_outside_plan for row in report.rows),
-            "form": form,
-            "ticked": self.choices["public"],
-            "varieties": self.varieties,
-            "columns": form.list_columns(report.samples),
-            "text": risk_import.drop_other_communes(upload, report) if self.is_national else upload,
-        }
-
-    def save(self, upload: str, form: ColumnMappingForm) -> HttpResponse:
-        report = self.run_import(upload, form, is_dry_run=False)
-        count = report.saved_count
-        message = ngettext("%(count)s row imported.", "%(count)s rows imported.", count)
-        messages.success(self.request, message % {"count": count})
-        for warning in self.list_cancelled_ticks(report):
-            messages.warning(self.request, warning)
-        return detail.redirect_to_entries(self.section)
-
-    def list_cancelled_ticks(self, report: ImportReport) -> list[str]:
-        """Return a warning if any row ticked for publication has changed since the preview. Such rows stay private."""
-        count = len(set(self.choices["public"]) - {offer.token for offer in report.offers})
-        warning = _(
-            "Ticks cancelled because the rows changed since the preview: %(count)s. These rows are not published."
-        )
-        return [warning % {"count": count}] if count else []
-
-    def run_import(self, text: str, form: ColumnMappingForm, *, is_dry_run: bool) -> ImportReport:
-        section, user, file = self.section, self.user, io.BytesIO(text.encode())
-        if self.is_national:
-            return risk_import.import_risks(section=section, user=user, file=file, is_dry_run=is_dry_run)
-        columns = form.get_mapping() if form.is_valid() else None
-        variety = self.choices["variety"] if self.choices["variety"] in dict(self.varieties) else ""
-        public = set(self.choices["public"])
-        return importer.import_entries(
-            section=section,
-            user=user,
-            file=file,
-            columns=columns,
-            variety=variety,
+    def run(self, sheet: sheets.Sheet, *, is_dry_run: bool) -> Report[None]:
+        dropped = {row.line: row for row in sheet.rows if row.is_withdrawn and not self.options["keeps_withdrawn"]}
+        variety, public = self.choices["variety"], set(self.choices["public"])
+        report = importer.import_sheet(
+            section=self.section,
+            user=self.user,
+            sheet=replace(sheet, rows=[row for row in sheet.rows if row.line not in dropped]),
+            columns=self.mapping,
+            variety=variety if variety in dict(self.varieties) else "",
             public=public,
             is_dry_run=is_dry_run,
         )
+        reason = _("This row is hidden or struck through in the workbook.")
+        for row in dropped.values():
+            report.add(row.line, Display(" · ".join(row.cells.values())), Outcome.LEFT_OUT, reason)
+        if report.is_ranked_by_row:
+            report.notes.append(_("Named people will be called in the order of the rows."))
+        if count := len(public - {offer.token for offer in report.offers}):
+            warning = _(
+                "Ticks cancelled because the rows changed since the preview: %(count)s. These rows are not published."
+            )
+            report.notes.append(warning % {"count": count})
+        return report
 
-    def render_error(self, upload: str, form: ColumnMappingForm) -> HttpResponse:
-        """Go back to the upload form, with the list pasted in it for correction."""
-        upload_form = UploadForm({"pasted": upload[:MAX_LIST_BYTES]})
-        upload_form.add_error(None, forms.ValidationError(list(form.non_field_errors())))
-        return self.render_step(self.upload_template, {"form": upload_form})
 
-    def render_page(self, template: str, context: dict[str, Any], status: int) -> HttpResponse:
-        context |= {"type": self.type, "is_national": self.is_national}
-        return detail.render_entries_page(self.request, self.section, template, context, status=status)
+@dataclass
+class NationalImporter(FileImporter):
+    """The national list of risks. Its columns are fixed, and only the plan's communes are shown and posted again."""
+
+    section: Section
+    user: User
+    text: str = ""
+    kept_text: str = ""
+    text_field, needs_go = "pasted", True
+
+    def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
+        notes: list[files.Note] = []
+        try:
+            table = files.read_table(file, sheet=worksheet, max_rows=0)
+            self.text = csv_text.read_as_csv(file, notes, sheet=worksheet)
+        except files.UnreadableFileError as error:
+            raise NotAllowedError(_(error.message) % error.values) from error
+        if len(table.worksheets) < 2:  # there is nothing to choose, so a wrong file goes back to the upload form
+            risk_import.parse_gaspar_file(io.BytesIO(self.text[:HEAD_LENGTH].encode()))
+        return sheets.Sheet(table, [], [_(note.message) % note.values for note in notes])
+
+    def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]:
+        return {}
+
+    def list_targets(self, header: str) -> Mapping[str, Any]:
+        return {}
+
+    def run(self, sheet: sheets.Sheet, *, is_dry_run: bool) -> Report[bool]:
+        file = io.BytesIO(self.text.encode())
+        report = risk_import.import_risks(section=self.section, user=self.user, file=file, is_dry_run=is_dry_run)
+        if len(sheet.table.worksheets) < 2:
+            self.kept_text = risk_import.drop_other_communes(self.text, report)
+        if count := sum(row.record for row in report.rows):
+            note = ngettext(
+                "%(count)s row is for a commune outside this plan.",
+                "%(count)s rows are for communes outside this plan.",
+                count,
+            )
+            report.notes.append(note % {"count": count})
+        return replace(report, rows=[row for row in report.rows if not row.record], notes=sheet.notes + report.notes)
+
+    def shorten(self, file: Any) -> Any:
+        return SimpleUploadedFile("risks.csv", self.kept_text.encode()) if self.kept_text else file
 
 
 @member_view("GET", "POST")
@@ -216,7 +193,24 @@ def import_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     section, user, type_ = detail.get_editable_section(request, reference)
     if section.content != Content.RISKS and section.content not in engine.HEADERS:
         raise Http404
-    wizard = EntryImport(request, section, user, type_)
-    if "text" in request.POST:
-        return wizard.handle_review(request.POST["text"], request.POST)
-    return wizard.handle_upload()
+    is_national = section.content == Content.RISKS
+    lede = _(
+        "The national list of the risks of each commune: in France the file “risques” of GASPAR, from Géorisques. Only"
+        " the communes of this plan are taken."
+    )
+    return import_page(
+        request,
+        NationalImporter(section, user)
+        if is_national
+        else EntryImporter(section, user, type_, ChoicesForm.parse(request)),
+        back_url=reverse("plans:entries", args=[reference]),
+        form=NationalUploadForm if is_national else UploadForm,
+        undo=partial(importer.remove_entries, section=section, user=user),
+        map_territory=section.plan.territory,
+        context={
+            "title": _("Import a list"),
+            "lede": lede if is_national else "",
+            "back_label": section.contribution.title,
+            "plan": section.plan,
+        },
+    )

@@ -9,10 +9,12 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.entries import risk_import
-from boucle.before.plans.entries.import_report import ImportReport
 from boucle.before.plans.models import Section
-from boucle.commons.opendata.enums import Outcome
+from boucle.commons.imports.report import Outcome, Report
+from boucle.commons.opendata.enums import Outcome as Printed
 from boucle.foundation.lifecycle.rules import NotAllowedError
+
+PRINTED = {Outcome.NEW: Printed.IMPORTED, Outcome.KNOWN: Printed.KNOWN, Outcome.LEFT_OUT: Printed.SKIPPED}
 
 
 class Command(BaseCommand):
@@ -35,22 +37,27 @@ class Command(BaseCommand):
             report = _import_file(options["file"], section, options["dry_run"])
         except NotAllowedError as error:
             raise CommandError(str(error)) from None
-        self.print_json(report) if options["json"] else self.print_lines(report)
+        self.print_json(report, options["dry_run"]) if options["json"] else self.print_lines(report)
 
-    def print_json(self, report: ImportReport) -> None:
-        counts = {outcome.value: count for outcome, count in report.counts()}
+    def print_json(self, report: Report[bool], is_dry_run: bool) -> None:
+        counts = {printed.value: report.counts[outcome] for outcome, printed in PRINTED.items()}
         rows = [
-            {"row": row.line, "outcome": row.outcome.value, "title": row.title, "sentence": row.sentence}
+            {
+                "row": row.line,
+                "outcome": PRINTED[row.outcome].value,
+                "title": row.display.title,
+                "sentence": row.sentence,
+            }
             for row in report.rows
         ]
-        payload = {"dry_run": report.is_dry_run, "total": len(rows), "counts": counts, "rows": rows}
+        payload = {"dry_run": is_dry_run, "total": len(rows), "counts": counts, "rows": rows}
         self.stdout.write(json.dumps(payload, ensure_ascii=False))
 
-    def print_lines(self, report: ImportReport) -> None:
+    def print_lines(self, report: Report[bool]) -> None:
         for row in report.rows:
-            if row.outcome == Outcome.SKIPPED:
-                self.stdout.write(f"{row.line}\t{row.title}\t{row.sentence}")
-        summary = ", ".join(f"{outcome.label} {count}" for outcome, count in report.counts())
+            if row.outcome == Outcome.LEFT_OUT:
+                self.stdout.write(f"{row.line}\t{row.display.title}\t{row.sentence}")
+        summary = ", ".join(f"{printed.label} {report.counts[outcome]}" for outcome, printed in PRINTED.items())
         self.stdout.write(_("%(total)s rows: %(words)s.") % {"total": len(report.rows), "words": summary})
 
 
@@ -66,7 +73,7 @@ def _get_section(slug: str, reference: str) -> Section:
     return section
 
 
-def _import_file(path: Path, section: Section, is_dry_run: bool) -> ImportReport:
+def _import_file(path: Path, section: Section, is_dry_run: bool) -> Report[bool]:
     try:
         with path.open("rb") as file:
             return risk_import.import_risks(section=section, user=None, file=file, is_dry_run=is_dry_run)
