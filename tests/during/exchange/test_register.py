@@ -15,9 +15,10 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from tests import scenes
+from tests import import_pages, scenes
 from tests.conftest import SHARED
 from tests.factories import accounts, exchange
+from tests.foundation.files.workbooks import write_xlsx
 from tests.html_forms import read_form
 
 URL = "/t/bron/neighbours/register/"
@@ -256,3 +257,15 @@ def test_a_name_and_a_number_are_one_person_whatever_the_address(staff):
     upload(staff, row.format("9 rue Basse"))
     person = RegisteredPerson.objects.get()
     assert person.contact.street == "9 rue Basse" and "place Haute, Étage 2e [valeur précédente" in person.remarks
+
+
+def test_one_worksheet_can_be_chosen_and_its_import_undone(staff):
+    book = write_xlsx({name: [["Nom", "Tel"], [f"Ida {name}", "voir sa fille"]] for name in ("Nord", "Sud (2)")})
+    page = staff.post(URL, {"list": io.BytesIO(book), "preview": "1"})
+    assert [row["source"] for row in page.context["doubtful"]] == ["Nord, ligne 2", "Sud (2), ligne 2"]
+    page = import_pages.confirm(staff, page, sheet="Nord")
+    assert not RegisteredPerson.objects.exists()
+    report = import_pages.confirm(staff, page)
+    assert RegisteredPerson.objects.get().contact.name == "Ida Nord"
+    import_pages.undo(staff, report)
+    assert not Contact.objects.exists()

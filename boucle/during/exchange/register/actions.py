@@ -11,7 +11,6 @@ from operator import attrgetter
 from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
 
 from boucle.during.exchange.enums import SAFE_OUTCOMES, Access
 from boucle.during.exchange.models import Callee, RegisterAccess, RegisteredPerson, RegisterPhoneKey
@@ -37,6 +36,7 @@ class ImportedRow:
     changes: tuple[str, ...] = ()  # what is new in an existing entry
     is_known: bool = False  # the row matches or resembles an entry
     kept: tuple[str, ...] = ()  # the entry's phone numbers and remarks that the row no longer has
+    is_new: bool = False
 
 
 @transaction.atomic
@@ -63,7 +63,7 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
             housemates = [o.name for each in profile.numbers for o in by_number[each] if o.home.is_same(profile.home)]
             warning = _format_duplicate_warning(listed.name, housemates, has_namesake=bool(namesakes))
             _save_person_and_callees(person, listed)
-            rows.append(ImportedRow(listed, person, warning or pgettext("register", "added"), is_known=bool(warning)))
+            rows.append(ImportedRow(listed, person, warning, is_known=bool(warning), is_new=True))
         else:
             person = entries[match]
             rows.append(_update_person(person, listed, country, first_source=sources.get(match)))
@@ -75,11 +75,11 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
 
 
 def preview_import(*, territory: Territory, user: User, people: Sequence[ListedPerson]) -> list[ImportedRow]:
-    """Run the import without saving it, and return the rows that match or resemble somebody in the register."""
+    """Run the import without saving it, and log the reading of the entries that its rows match."""
     with transaction.atomic():
-        rows = [row for row in import_people(territory=territory, user=user, people=people) if row.is_known]
+        rows = import_people(territory=territory, user=user, people=people)
         transaction.set_rollback(True)
-    shown = {row.person.contact_id for row in rows}
+    shown = {row.person.contact_id for row in rows if row.is_known}
     log_access(territory=territory, user=user, action=Access.VIEW, contacts=Contact.objects.filter(pk__in=shown))
     return rows
 
@@ -97,6 +97,13 @@ def remove_person(*, person: RegisteredPerson, user: User) -> None:
         raise NotAllowedError(_("A campaign has still to reach this person: record the outcome there first."))
     log_access(territory=person.territory, user=user, action=Access.REMOVE, contacts=[person.contact])
     person.contact.delete()
+
+
+@transaction.atomic
+def remove_people(ids: Sequence[int], *, territory: Territory, user: User) -> None:
+    """Remove all these entries or none."""
+    for person in RegisteredPerson.objects.filter(territory=territory, pk__in=ids).select_related("contact"):
+        remove_person(person=person, user=user)
 
 
 def log_access(*, territory: Territory, user: User | None, action: Access, contacts: Iterable[Contact]) -> None:

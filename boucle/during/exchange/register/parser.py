@@ -63,6 +63,7 @@ class ListedPerson:
     section: str = field(default="", compare=False)  # its worksheet and heading
     cells: dict[str, str] = field(default_factory=dict, compare=False)  # the row, with its blank cells
     unread_phones: tuple[str, ...] = field(default=(), compare=False)  # the phone cells that could not be fully parsed
+    line: int = field(default=0, compare=False)
 
 
 @dataclass
@@ -74,6 +75,7 @@ class ParsedRegister:
     call_warnings: list[str] = field(default_factory=list)
     columns: dict[str, str] = field(default_factory=dict)  # header → how it was read
     chosen: Mapping[str, str] = field(default_factory=dict)  # header → the role that the user gave it
+    worksheets: tuple[str, ...] = ()
 
     def describe_sections(self, imported: Iterable[ListedPerson]) -> list[str]:
         listed = self.people + self.skipped
@@ -81,9 +83,9 @@ class ParsedRegister:
 
 
 def parse_register(
-    file: BinaryIO, name: str, country: str = "FR", chosen: Mapping[str, str] | None = None
+    file: BinaryIO, name: str, country: str = "FR", chosen: Mapping[str, str] | None = None, worksheet: str = ""
 ) -> ParsedRegister:
-    """Parse every worksheet of the file. Raise NotAllowedError if it is unreadable, or lists nobody or too many.
+    """Parse one worksheet, or all. Raise NotAllowedError if the file is unreadable, or lists nobody or too many.
 
     `name` is the file's name. `chosen` maps a header to the column role that the user selected in the preview.
     """
@@ -97,8 +99,9 @@ def parse_register(
         raise NotAllowedError(_("This workbook has more than %(limit)d sheets: split it.") % {"limit": MAX_WORKSHEETS})
     if len(first.worksheets) < 2:
         _parse_table(first, "", country, parsed)
-    bytes_left = MAX_TABLE_BYTES
-    for sheet in first.worksheets if len(first.worksheets) > 1 else ():
+    bytes_left, parsed.worksheets = MAX_TABLE_BYTES, first.worksheets
+    wanted = [each for each in first.worksheets if worksheet in ("", each)]
+    for sheet in wanted if len(first.worksheets) > 1 else ():
         try:
             table = read(file, sheet=sheet, max_bytes=bytes_left)
             rows = list(table.rows)
@@ -217,7 +220,8 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
             person = _parse_row_in_street(row.cells, own_roles, source, country, street)
             excluded = next(filter(refusals.is_excluded_section, (table.worksheet, "" if street else title)), "")
             section = excluded or ", ".join(filter(None, (sheet, title)))
-            (former if excluded else people).append(replace(person, section=PRIVATE_NUMBER.sub("[…]", section)))
+            person = replace(person, section=PRIVATE_NUMBER.sub("[…]", section), line=row.line)
+            (former if excluded else people).append(person)
             parsed.warnings += _list_row_warnings(person, own_roles, country)
             parsed.call_warnings += _list_call_warnings(person)
         if len(parsed.people) + len(parsed.skipped) + len(people) + len(former) > MAX_PEOPLE:

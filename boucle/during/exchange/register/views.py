@@ -2,21 +2,24 @@
 
 from dataclasses import asdict
 from datetime import timedelta
+from functools import partial
 from typing import Any
 
 from django.contrib import messages
 from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.commons.imports.sheets import get_uploads
+from boucle.commons.imports.views import describe_report, import_page
 from boucle.during.exchange.board.access import get_board_territory
 from boucle.during.exchange.enums import Access
 from boucle.during.exchange.models import Campaign, RegisterAccess, RegisteredPerson
 from boucle.during.exchange.models.calls import REGISTER_RETENTION
-from boucle.during.exchange.register import actions, parser, preview, refusals
+from boucle.during.exchange.register import actions, parser
 from boucle.during.exchange.register.forms import ImportForm, PersonForm
+from boucle.during.exchange.register.importer import RegisterImporter
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views import current_user
@@ -32,15 +35,19 @@ EXPIRY_WARNING = timedelta(days=90)
 @member_view("GET", "POST")
 def register_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List the register of vulnerable people, and import a file into it."""
-    territory, form = (
-        get_board_territory(request, slug),
-        ImportForm(form_actions.get_post_data(request), get_uploads(request, "list") or None),
+    territory = get_board_territory(request, slug)
+    return import_page(
+        request,
+        RegisterImporter(territory, request.user),
+        back_url=request.path,
+        form=ImportForm,
+        undo=partial(actions.remove_people, territory=territory, user=request.user),
+        upload_page=partial(_render_register, request, territory),
+        context={"title": _("Import a list"), "back_label": _("Register of vulnerable people")},
     )
-    pages: list[HttpResponse] = []
-    if form_actions.run_form_action(
-        form, lambda: pages.append(_preview_or_import_file(request, territory, form.cleaned_data["list"]))
-    ):
-        return pages[0]
+
+
+def _render_register(request: MemberRequest, territory: Territory, form: ImportForm) -> HttpResponse:
     people = RegisteredPerson.objects.filter(territory=territory).select_related("contact")
     page = Paginator(people.order_by("confirmed_on", "contact__name", "pk"), PAGE_SIZE).get_page(
         request.GET.get("page")
@@ -57,33 +64,27 @@ def register_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     return render(request, "exchange/register/register.html", context, status=form_actions.get_form_status(form))
 
 
-def _preview_or_import_file(request: HttpRequest, territory: Territory, file: Any) -> HttpResponse:
-    if "preview" in request.POST:
-        parsed = _parse_file(request, territory, file)
-        known = actions.preview_import(territory=territory, user=current_user.get_member(request), people=parsed.people)
-        return preview.render_preview(request, territory, file, parsed, known=known)
-    return render_import_report(request, territory, import_file(request, territory, file))
-
-
-def _parse_file(request: HttpRequest, territory: Territory, file: Any) -> parser.ParsedRegister:
-    parsed = parser.parse_register(file, file.name, territory.country, preview.get_chosen_roles(request))
-    return refusals.drop_refusals(parsed)
-
-
 def import_file(request: HttpRequest, territory: Territory, file: Any) -> dict[str, Any]:
     """Import an uploaded file into the register, and return the template context of the import report."""
-    parsed = _parse_file(request, territory, file)
-    rows = actions.import_people(territory=territory, user=current_user.get_member(request), people=parsed.people)
-    people = list(dict.fromkeys(row.person for row in rows))
-    warnings = parsed.warnings + parsed.call_warnings
-    return {"rows": rows, "people": people, "skipped": parsed.skipped, "warnings": warnings, "columns": parsed.columns}
+    importer = RegisterImporter(territory, current_user.get_member(request))
+    importer.mapping = {}
+    report = importer.run(importer.read(file, file.name), is_dry_run=False)
+    page = {"importer": importer, "report": report, "summary": importer.summarize(report.saved_count)}
+    return {**page, **describe_report(report, None), "people": importer.people}
 
 
 def render_import_report(
-    request: HttpRequest, territory: Territory, report: dict[str, Any], campaign: Campaign | None = None
+    request: HttpRequest, territory: Territory, report: dict[str, Any], campaign: Campaign
 ) -> HttpResponse:
     """Render the import report directly in the upload's response, so that the names are not stored elsewhere."""
-    return render(request, "exchange/register/imported.html", {"place": territory, "campaign": campaign, **report})
+    context = {
+        "title": _("Import report"),
+        "back_label": _("Register of vulnerable people"),
+        "back_url": reverse("exchange:register", args=[territory.slug]),
+        "next_label": _("Start calling"),
+        "next_url": reverse("exchange:campaign", args=[campaign.pk]),
+    }
+    return render(request, "imports/page.html", context | report)
 
 
 @member_view("GET", "POST")
