@@ -108,6 +108,7 @@ class EnrolForm(SubscriberForm):
 
 
 class ImportForm(forms.Form):
+    do = forms.CharField(widget=forms.HiddenInput, required=False)  # tells it from the other forms of its page
     list = RegisterFileField(
         label=gettext_lazy("File to import"),
         help_text=gettext_lazy("One person per row. Every sheet is read. Only people who now refuse are removed."),

@@ -8,7 +8,7 @@ from boucle.during.watch.models import AlertSubscriber
 from boucle.during.watch.subscribers import streets
 from boucle.during.watch.subscribers.actions import importer
 from boucle.foundation.territories.models import Street
-from tests import scenes
+from tests import import_pages, scenes
 from tests.during.watch.subscribers.helpers import subscribe, work
 from tests.during.watch.test_alerts import send
 from tests.factories import watch
@@ -29,9 +29,7 @@ def crew() -> watch.Crew:
 
 def run_import(crew, rows):
     file = io.BytesIO(rows.encode())
-    return importer.import_subscribers(
-        territory=crew.room.situation.territory, user=crew.mayor, file=file, name="a.csv"
-    )
+    return import_pages.import_as_guessed(importer.SubscriberImporter(crew.room.situation.territory, crew.mayor), file)
 
 
 def list_called(alert):
@@ -76,7 +74,9 @@ def test_the_import_reads_languages_and_reports_refusals_and_typos(crew):
         "Luce;06 39 98;0465710003;luce@example;klingon;\n",
     )
     assert list(AlertSubscriber.objects.values_list("name", "language")) == [("Anne", "nl"), ("Luce", "fr")]
-    for expected, warning in zip(("Paul", "06 39 98", "luce@example", "klingon"), report.warnings, strict=True):
+    for expected, warning in zip(
+        ("Paul", "06 39 98", "luce@example", "klingon"), import_pages.list_warnings(report), strict=True
+    ):
         assert expected in warning
 
 
@@ -131,8 +131,9 @@ def test_only_a_clear_yes_enrols_and_a_relative_is_not_enrolled(crew):
     lines = [f"Essai;063998000{n};{answer};Roy;0639980099;roy@example.org\n" for n, answer in enumerate(answers)]
     report = run_import(crew, header + "".join(lines))
     assert list(AlertSubscriber.objects.values_list("name", "destination")) == [("Essai", "+33639980000")]
-    assert all((answer or "vide") in line for answer, line in zip(answers[1:], report.skipped, strict=True))
-    assert "consentement" in report.columns["Souhaitez-vous les alertes de la commune ?"]
+    assert all(
+        (answer or "vide") in line for answer, line in zip(answers[1:], import_pages.list_skipped(report), strict=True)
+    )
 
 
 def test_consent_may_be_given_for_one_channel(crew):
@@ -145,12 +146,13 @@ def test_the_preview_saves_nothing_and_its_chosen_columns_are_used(crew, client)
     file = io.BytesIO(b"Nom;Portable;Case B\nAnne;0639980001;oui\nPaul;0639980002;bof\n")
     path = "/t/bron/alerts/subscribers/"
     page = client.post(path, {"do": "import", "have_agreed": "on", "list": file, "preview": "1"})
-    assert len(page.context["people"]) == 2 and not AlertSubscriber.objects.exists()
-    hidden = {
-        **page.context["kept"],
-    }
-    client.post(path, {**hidden, "header": list(page.context["parsed"].columns), "column_2": "consent"})
-    assert AlertSubscriber.objects.get().name == "Anne"
+    assert import_pages.count(page) == {"new": 2} and not AlertSubscriber.objects.exists()
+    report = import_pages.confirm(client, page, column_2="consent")
+    assert AlertSubscriber.objects.get().name == "Anne" and import_pages.count(report) == {"new": 1, "left_out": 1}
+    assert "consentement" in report.context["importer"].describe_columns()["Case B"]
+    import_pages.undo(client, report)
+    assert not AlertSubscriber.objects.exists()
+    assert import_pages.count(import_pages.confirm(client, page)) == {"new": 2}
 
 
 def test_a_refusal_anywhere_in_the_file_wins(crew, client):
@@ -161,10 +163,16 @@ def test_a_refusal_anywhere_in_the_file_wins(crew, client):
     )
     path = "/t/bron/alerts/subscribers/"
     page = client.post(path, {"do": "import", "have_agreed": "on", "list": io.BytesIO(rows.encode()), "preview": "1"})
-    assert [each.phones for each in page.context["people"]] == [("0639980002",)] * 2
+    assert [each.display.detail[:14].split() for each in page.context["report"].select("new", "known")] == [
+        ["06", "39", "98", "00", "02"]
+    ] * 2
     report = client.post(path, read_form(page, "file_content")).context["report"]
     assert list(AlertSubscriber.objects.values_list("name", "other_numbers")) == [("Eva Roy", [])]
-    assert (report.added, len(report.skipped), report.warnings) == (1, 3, page.context["parsed"].warnings)
+    assert (report.counts["new"], len(import_pages.list_skipped(report)), import_pages.list_warnings(report)) == (
+        1,
+        3,
+        import_pages.list_warnings(page.context["report"]),
+    )
 
 
 def test_namesakes_on_one_number_are_both_named(crew):
@@ -178,10 +186,12 @@ def test_a_corrected_list_ends_what_is_refused_and_names_what_stays_subscribed(c
     header = "Nom;Portable;Fixe;Accord SMS;Remarques\n"
     run_import(crew, f"{header}Léa Roy;0639980001;0465712001;oui;\nZoé Gil;0639980002;;oui;\n")
     rows = "Léa Roy;0639980001;0465712001;non;\nZoé Gil;0639980092;;oui;a déménagé\nLuc Gay;0639980003;;oui;décédé\n"
-    warnings = " ".join(" ".join(run_import(crew, header + rows).warnings).split())
+    warnings = " ".join(" ".join(import_pages.list_warnings(run_import(crew, header + rows))).split())
     for words in ("abonnement avec 06 39 98 00 01", "fixe 04 65 71 20 01", "avec 06 39 98 00 02", "un départ", "décès"):
         assert words in warnings
     rows = "Zoé Gil;0639980092;;;\nLuc Gay;0639980003;;oui;STOP reçu le 12/11\n"
-    assert "active pour 06 39 98 00 92" in " ".join(" ".join(run_import(crew, header + rows).warnings).split())
+    assert "active pour 06 39 98 00 92" in " ".join(
+        " ".join(import_pages.list_warnings(run_import(crew, header + rows))).split()
+    )
     mobiles = AlertSubscriber.objects.filter(destination__startswith="+336").values_list("destination", flat=True)
     assert set(mobiles) == {"+33639980002", "+33639980092"}

@@ -16,7 +16,7 @@ from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.models import OptOut
 from boucle.foundation.territories.models import Territory
-from tests import scenes
+from tests import import_pages, scenes
 from tests.during.watch.subscribers.helpers import subscribe, work
 from tests.factories import watch
 
@@ -126,7 +126,10 @@ def test_an_import_accounts_for_each_row_and_can_be_repeated(crew, client):
     for expected in ((2, 0), (0, 2)):
         data = {"do": "import", "have_agreed": "on", "list": SimpleUploadedFile("liste.csv", rows.encode("cp1252"))}
         report = client.post(STAFF_URL, data).context["report"]
-        assert (report.added, report.known) == expected and "Luce Essai" in report.warnings[0]
+        assert (
+            report.counts["new"],
+            report.counts["known"],
+        ) == expected and "Luce Essai" in import_pages.list_warnings(report)[0]
     assert list_confirmed("destination") == [("+33639980002",), ("anne@example.org",), ("+33465710003",)]
 
 
@@ -138,7 +141,9 @@ def test_an_import_never_enrols_again_somebody_who_left(crew, client):
         report = client.post(STAFF_URL, data).context["report"]
         assert ("+33465710003",) in list_confirmed("destination")
         subscriptions.unsubscribe(AlertSubscriber.objects.filter(destination="+33639980002"))
-    assert (report.added, report.known) == (0, 1) and "Anne Essai" in report.skipped[0]
+    assert (report.counts["new"], report.counts["known"]) == (0, 1) and "Anne Essai" in import_pages.list_skipped(
+        report
+    )[0]
 
 
 def confirm(client, address):

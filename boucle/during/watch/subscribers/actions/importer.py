@@ -1,18 +1,20 @@
 """Import subscribers from a town's spreadsheet, and report each row that could not be used."""
 
 from collections import defaultdict
-from collections.abc import Container, Mapping
+from collections.abc import Container, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any, BinaryIO
+from typing import Any
 
 from django.utils.translation import gettext as _
 
+from boucle.commons.imports import sheets
+from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.during.exchange.register import matching, names, parser
+from boucle.during.exchange.register.importer import PeopleImporter, attach_warnings
 from boucle.during.watch.enums import AlertChannel
 from boucle.during.watch.subscribers import changes, consent, queries, refusals, rows
 from boucle.during.watch.subscribers.actions import subscriptions
-from boucle.foundation.accounts.models import User
-from boucle.foundation.core import phones
+from boucle.foundation.core import phones, text
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
@@ -21,86 +23,109 @@ from boucle.foundation.territories.models import Territory
 
 
 @dataclass
-class ImportReport:
-    added: int = 0
-    known: int = 0  # people who were already subscribed
+class Findings:
+    """What the rows say about each other and about the stored subscriptions."""
+
     skipped: list[str] = field(default_factory=list)  # these are also listed at the top of `warnings`
     warnings: list[str] = field(default_factory=list)
-    columns: dict[str, str] = field(default_factory=dict)  # header → how it was read
     withdrawn: list[int] = field(default_factory=list)  # the ids of the subscriptions that a refusal ends
     languages: dict[int, str] = field(default_factory=dict)  # subscription id → corrected language
 
 
-def import_subscribers(
-    *, territory: Territory, user: User, file: BinaryIO, name: str, chosen: Mapping[str, str] | None = None
-) -> ImportReport:
-    """Enrol the people in a file, and unsubscribe those whose row now says that they refuse alerts.
+class SubscriberImporter(PeopleImporter):
+    """Enrols the people in a file, and unsubscribes those whose row now says that they refuse alerts."""
 
-    `chosen` maps a column's header to the meaning that staff selected for it. Raises NotAllowedError if the file cannot
-    be read.
-    """
-    report, accepted = _select_rows_to_enrol(parser.parse_register(file, name, territory.country, chosen), territory)
-    subscriptions.remove_subscribers(queries.select_subscribers(territory).filter(pk__in=report.withdrawn))
-    for pk, language in report.languages.items():
-        queries.select_subscribers(territory).filter(pk=pk).update(language=language)
-    for person, row in accepted:
-        _enrol_person(report, person, row, territory, user)
-    return report
+    def describe_columns(self) -> dict[str, str]:
+        labels = {column: rows.describe_column(column, label) for column, label in self.parsed.columns.items()}
+        return labels | dict.fromkeys(_list_consent_columns(self.parsed), _("consent: only a clear yes enrols"))
+
+    def list_targets(self, header: str) -> Mapping[str, Any]:
+        return {**super().list_targets(header), "consent": _("consent: only a clear yes enrols")}
+
+    def run(self, sheet: sheets.Sheet, *, is_dry_run: bool) -> Report[None]:
+        parsed = self.parse_as_chosen()
+        findings, accepted = _select_rows_to_enrol(parsed, self.territory)
+        report = Report[None](changes_others=bool(findings.withdrawn))
+        sources = {person.source for person, _row in accepted}
+        for person in (each for each in parsed.skipped + parsed.people if each.source not in sources):
+            report.add(person.line, Display(person.name), Outcome.LEFT_OUT, source=person.source)
+        if not is_dry_run:
+            self.remove(findings.withdrawn)
+            for pk, language in findings.languages.items():
+                queries.select_subscribers(self.territory).filter(pk=pk).update(language=language)
+        seen: set[tuple[str, ...]] = set()
+        for person, row in accepted:
+            wanted = _list_details(person, row, self.territory)
+            keys = {(each.destination, *text.tokenize(each.address)) for each in wanted}
+            outcome = Outcome.KNOWN if keys <= seen else _foresee_outcome(wanted, findings)
+            seen |= keys
+            numbers = (phones.format_for_display(each, self.territory.country) for each in row.numbers)
+            details = [row.address, *numbers, *row.emails, *row.remarks]
+            report.add(
+                person.line, Display(person.name, details, wanted[0].lat, wanted[0].lon), outcome, source=person.source
+            )
+            for each in () if is_dry_run else wanted:
+                if subscriptions.enrol(each, user=self.user) and (created := subscriptions.find_same(each)):
+                    report.saved_ids.append(created.pk)
+        attach_warnings(report, findings.warnings)
+        return report
+
+    def remove(self, ids: Sequence[int]) -> None:
+        subscriptions.remove_subscribers(queries.select_subscribers(self.territory).filter(pk__in=ids))
 
 
-def preview_import(parsed: parser.ParsedRegister, territory: Territory) -> parser.ParsedRegister:
-    """Return the people who would be enrolled from a parsed list, with warnings about the other rows."""
-    report, accepted = _select_rows_to_enrol(parsed, territory)
-    people = [_describe_row(person, row, territory.country) for person, row in accepted]
-    return replace(
-        parsed, people=people, skipped=[], warnings=report.warnings, call_warnings=[], columns=report.columns
-    )
-
-
-def _describe_row(person: parser.ListedPerson, row: rows.Row, country: str) -> parser.ListedPerson:
-    """Return a copy of the person for the preview, with only the details that the import would save."""
-    numbers = (each for each in person.phones if phones.to_e164(each, country) in row.numbers)
-    return replace(person, address=row.address, phones=(*numbers, *row.emails), remarks="\n".join(row.remarks))
+def _foresee_outcome(wanted: Sequence[subscriptions.Details], findings: Findings) -> Outcome:
+    outcome = Outcome.KNOWN
+    for each in wanted:
+        if (stored := subscriptions.find_same(each)) is None:
+            return Outcome.NEW
+        added = {*each.other_numbers, *each.remarks.splitlines()} - {
+            *stored.other_numbers,
+            *stored.remarks.splitlines(),
+        }
+        if added or stored.pk in findings.languages or not subscriptions.has_name(stored, each.name):
+            outcome = Outcome.UPDATED
+    return outcome
 
 
 def _select_rows_to_enrol(
     parsed: parser.ParsedRegister, territory: Territory
-) -> tuple[ImportReport, list[tuple[parser.ListedPerson, rows.Row]]]:
+) -> tuple[Findings, list[tuple[parser.ListedPerson, rows.Row]]]:
     consent_columns = _list_consent_columns(parsed)
-    report = ImportReport(warnings=list(parsed.warnings), columns=_describe_columns(parsed, consent_columns))
+    findings = Findings(warnings=list(parsed.warnings))
     accepted = []
     listed, former = (
         [(person, rows.parse_row(person, territory.country, consent_columns)) for person in people]
         for people in (parsed.people, parsed.skipped)
     )
     for person, row in former:
-        _report_excluded(report, person, row, territory)
+        _report_excluded(findings, person, row, territory)
     in_file = refusals.Refusals(listed, former)
     for person, row in listed:
         if row.refusal:
-            _report_skipped(report, person, _("the row says “%(words)s”") % {"words": row.refusal})
-            _report_existing_subscriptions(report, person, row.refused, territory, row.withdrawn)
+            _report_skipped(findings, person, _("the row says “%(words)s”") % {"words": row.refusal})
+            _report_existing_subscriptions(findings, person, row.refused, territory, row.withdrawn)
             continue
         if source := in_file.find_withdrawal(person, row):
-            _report_skipped(report, person, _("the refusal on %(source)s prevails") % {"source": source})
-            _report_existing_subscriptions(report, person, row.destinations, territory)
+            _report_skipped(findings, person, _("the refusal on %(source)s prevails") % {"source": source})
+            _report_existing_subscriptions(findings, person, row.destinations, territory)
             continue
-        _report_existing_subscriptions(report, person, row.refused, territory, row.withdrawn)
+        _report_existing_subscriptions(findings, person, row.refused, territory, row.withdrawn)
         in_file.remove_refused(row)
-        report.warnings += _format_problems(person, row)
+        findings.warnings += _format_problems(person, row)
         if any(map(queries.has_unsubscribed, row.destinations)):
-            _report_skipped(report, person, _("they unsubscribed or were removed; enrol them by hand if they ask"))
+            _report_skipped(findings, person, _("they unsubscribed or were removed; enrol them by hand if they ask"))
         elif row.destinations:
             accepted.append((person, row))
             if any(map(sms_queries.has_opted_out, filter(phones.is_mobile, row.numbers))):
-                report.warnings.append(_("%(name)s (%(source)s) replied STOP, and gets no SMS.") % vars(person))
+                findings.warnings.append(_("%(name)s (%(source)s) replied STOP, and gets no SMS.") % vars(person))
         else:
-            _report_skipped(report, person, _("no usable phone number or email address"))
-    report.languages, differences = changes.compare_with_stored(accepted, territory)
+            _report_skipped(findings, person, _("no usable phone number or email address"))
+    findings.languages, differences = changes.compare_with_stored(accepted, territory)
     outdated = changes.list_warnings(accepted, [row for _person, row in listed], territory)
     sections = parsed.describe_sections(person for person, _row in accepted)
-    report.warnings = [*report.skipped, *sections, *report.warnings, *outdated, *differences]
-    return report, _number_namesakes(accepted, territory.country)
+    findings.warnings = [*findings.skipped, *sections, *findings.warnings, *outdated, *differences]
+    return findings, _number_namesakes(accepted, territory.country)
 
 
 def _list_consent_columns(parsed: parser.ParsedRegister) -> list[str]:
@@ -128,26 +153,23 @@ def _number_namesakes(
     return numbered
 
 
-def _describe_columns(parsed: parser.ParsedRegister, consent_columns: list[str]) -> dict[str, str]:
-    labels = {column: rows.describe_column(column, label) for column, label in parsed.columns.items()}
-    return labels | dict.fromkeys(consent_columns, _("consent: only a clear yes enrols"))
-
-
 def _format_problems(person: parser.ListedPerson, row: rows.Row) -> list[str]:
     return [_("%(name)s (%(source)s): %(problem)s.") % {**vars(person), "problem": each} for each in row.problems]
 
 
-def _report_skipped(report: ImportReport, person: parser.ListedPerson, reason: str) -> None:
-    report.skipped.append(_("%(name)s (%(source)s) was not enrolled: %(reason)s.") % {**vars(person), "reason": reason})
+def _report_skipped(findings: Findings, person: parser.ListedPerson, reason: str) -> None:
+    findings.skipped.append(
+        _("%(name)s (%(source)s) was not enrolled: %(reason)s.") % {**vars(person), "reason": reason}
+    )
 
 
-def _report_excluded(report: ImportReport, person: parser.ListedPerson, row: rows.Row, territory: Territory) -> None:
-    _report_skipped(report, person, _("listed under “%(section)s”, among refusals or former entries") % vars(person))
-    _report_existing_subscriptions(report, person, row.destinations, territory)
+def _report_excluded(findings: Findings, person: parser.ListedPerson, row: rows.Row, territory: Territory) -> None:
+    _report_skipped(findings, person, _("listed under “%(section)s”, among refusals or former entries") % vars(person))
+    _report_existing_subscriptions(findings, person, row.destinations, territory)
 
 
 def _report_existing_subscriptions(
-    report: ImportReport,
+    findings: Findings,
     person: parser.ListedPerson,
     destinations: list[str],
     territory: Territory,
@@ -161,7 +183,7 @@ def _report_existing_subscriptions(
     removed, remaining = set(), set()
     for each in queries.select_subscribers(territory).filter(destination__in=destinations):
         if each.destination in withdrawn and each.enrolled_by_id and names.is_same(person.name, each.name):
-            report.withdrawn.append(each.pk)
+            findings.withdrawn.append(each.pk)
             removed.add(each.destination)
         else:
             remaining.add(each.destination)
@@ -173,13 +195,11 @@ def _report_existing_subscriptions(
     }
     for warning, stored in warnings.items():
         if details := ", ".join(phones.format_for_display(each, territory.country) for each in sorted(stored)):
-            report.warnings.append(warning % {**vars(person), "details": details})
+            findings.warnings.append(warning % {**vars(person), "details": details})
 
 
-def _enrol_person(
-    report: ImportReport, person: parser.ListedPerson, row: rows.Row, territory: Territory, user: User
-) -> None:
-    """Subscribe each of a person's mobile numbers and email addresses.
+def _list_details(person: parser.ListedPerson, row: rows.Row, territory: Territory) -> list[subscriptions.Details]:
+    """Return a subscription for each of a person's mobile numbers and email addresses.
 
     A person without a mobile is subscribed by their first landline. Their other landlines are saved for the call list.
     """
@@ -195,12 +215,10 @@ def _enrol_person(
         "other_numbers": landlines,
         "remarks": "\n".join(row.remarks),
     }
-    is_new = [
-        subscriptions.enrol(subscriptions.Details(channel=channel, destination=destination, **shared), user=user)
+    return [
+        subscriptions.Details(channel=channel, destination=destination, **shared)
         for destination, channel in (destinations | dict.fromkeys(row.emails, AlertChannel.EMAIL)).items()
     ]
-    report.added += any(is_new)
-    report.known += not any(is_new)
 
 
 def _geocode_address(address: str, territory: Territory) -> tuple[Territory, float | None, float | None]:

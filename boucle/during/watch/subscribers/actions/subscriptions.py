@@ -161,15 +161,19 @@ def replace_subscriber(previous: AlertSubscriber, *, by: AlertSubscriber) -> Non
 
 
 @transaction.atomic
+def find_same(details: Details) -> AlertSubscriber | None:
+    known = list(_select_same_destination(details.territory.pk, details.destination))
+    words = text.tokenize(details.address)
+    return next((each for each in known if text.tokenize(each.address) == words), None)
+
+
 def enrol(details: Details, *, user: User) -> bool:
     """Subscribe somebody who gave their consent to staff. Return False if the subscription already exists.
 
     A known number with a new street address gets a new subscription, because two people or two homes may share a
     number.
     """
-    known = list(_select_same_destination(details.territory.pk, details.destination))
-    words = text.tokenize(details.address)
-    same = next((each for each in known if text.tokenize(each.address) == words), None)
+    same = find_same(details)
     if same is None:
         created = _create_subscriber(details, user)
         AlertSubscriber.objects.filter(pk=created.pk).update(confirmed_at=clock.now())
@@ -181,7 +185,7 @@ def enrol(details: Details, *, user: User) -> bool:
         )
     else:
         same.remarks = _merge_lines(same.remarks, details.remarks)
-    if details.name and not _has_name(same, details.name):
+    if details.name and not has_name(same, details.name):
         same.name = ", ".join(filter(None, [same.name, details.name]))
     same.other_numbers = list(dict.fromkeys([*same.other_numbers, *details.other_numbers]))
     if details.lat is not None:  # the address base may have been loaded since the first enrolment
@@ -190,7 +194,7 @@ def enrol(details: Details, *, user: User) -> bool:
     return False
 
 
-def _has_name(subscriber: AlertSubscriber, name: str) -> bool:
+def has_name(subscriber: AlertSubscriber, name: str) -> bool:
     """Return whether a name is in a subscription's comma-separated list of names."""
     listed = [subscriber.name, *subscriber.name.split(", ")]
     return f", {name}, " in f", {subscriber.name}, " or any(names.is_same(name, each) for each in listed)

@@ -1,17 +1,15 @@
 """Staff pages: a territory's subscribers, and an alert's call list."""
 
-from typing import Any
+from functools import partial
 
 from django.contrib import messages
 from django.core.paginator import Paginator
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods
 
-from boucle.commons.imports.sheets import get_uploads
-from boucle.during.exchange.register import parser, preview
+from boucle.commons.imports.views import import_page
 from boucle.during.watch.alerts import display
 from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.enums import AlertChannel
@@ -32,7 +30,6 @@ from boucle.foundation.territories.models import Territory
 
 FORM_METHODS = ["GET", "HEAD", "POST"]
 PAGE_SIZE = 50
-IMPORT_TARGETS = {**preview.TARGETS, "consent": gettext_lazy("consent: only a clear yes enrols")}
 
 
 @require_http_methods(FORM_METHODS)
@@ -51,14 +48,27 @@ def subscriber_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     form = EnrolForm(request.POST if action == "enrol" else None, territory=territory)
     if form_actions.run_form_action(form, lambda: _enrol(request, form, user)):
         return redirect("watch:subscribers", slug)
+    if action != "import" and "undo" not in request.POST:
+        return _render_list(request, territory, form, ImportForm())
+    people = importer.SubscriberImporter(territory, user)
+    return import_page(
+        request,
+        people,
+        back_url=request.path,
+        form=ImportForm,
+        undo=people.remove,
+        map_territory=territory,
+        upload_page=partial(_render_list, request, territory, form),
+        context={"title": _("Import a list"), "back_label": _("Alert subscribers")},
+    )
+
+
+def _render_list(request: HttpRequest, territory: Territory, form: EnrolForm, import_form: ImportForm) -> HttpResponse:
     # Searched by POST, since names and numbers must stay out of URLs.
     search = text.clean_line(request.POST.get("search", ""))[:100]
-    context = _run_import(request, territory, user)
-    if parsed := context.get("parsed"):
-        file = context["import_form"].cleaned_data["list"]
-        return preview.render_preview(request, territory, file, parsed, IMPORT_TARGETS)
-    counts, opted_out = queries.count_reachable(subscribers)
-    context |= {
+    counts, opted_out = queries.count_reachable(queries.select_subscribers(territory))
+    context = {
+        "import_form": import_form,
         "place": territory,
         "form": form,
         "counts": [(channel.label, counts.get(channel, 0)) for channel in AlertChannel],
@@ -69,7 +79,7 @@ def subscriber_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         .select_related("territory")
         .order_by("-pk")[:PAGE_SIZE],
     }
-    status = form_actions.STATUS_INVALID if form.errors or context["import_form"].errors else 200
+    status = form_actions.STATUS_INVALID if form.errors or import_form.errors else 200
     return render(request, "watch/subscribers/list.html", context, status=status)
 
 
@@ -79,26 +89,6 @@ def _enrol(request: HttpRequest, form: EnrolForm, user: User) -> None:
     messages.success(request, _("This person is enrolled.") if is_new else _("This person was already enrolled."))
     if sms_queries.has_opted_out(details.destination):
         messages.warning(request, _("This number replied STOP: it gets no SMS until its owner signs up again."))
-
-
-def _run_import(request: HttpRequest, territory: Territory, user: User) -> dict[str, Any]:
-    form = (
-        ImportForm(request.POST, get_uploads(request, "list")) if request.POST.get("do") == "import" else ImportForm()
-    )
-    context: dict[str, Any] = {"import_form": form}
-
-    def run() -> None:
-        file, chosen = form.cleaned_data["list"], preview.get_chosen_roles(request, IMPORT_TARGETS)
-        if "preview" in request.POST:
-            parsed = parser.parse_register(file, file.name, territory.country, chosen)
-            context["parsed"] = importer.preview_import(parsed, territory)
-        else:
-            context["report"] = importer.import_subscribers(
-                territory=territory, user=user, file=file, name=file.name, chosen=chosen
-            )
-
-    form_actions.run_form_action(form, run)
-    return context
 
 
 @require_http_methods(FORM_METHODS)
