@@ -22,6 +22,7 @@ from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.panel import imports, paper_letters, turnout
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.rounds.actions import rounds
+from tests import import_pages
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
@@ -104,8 +105,7 @@ def test_letters_for_nobody_are_refused() -> None:
 
 def send_list(row, **data):
     client, url = client_for(consultations_factories.facilitator(row)), consultation_url(row, "panel_list")
-    preview = client.post(url, data).context
-    return client.post(url, {**preview["form"].data, "content": preview["content"], "go": "1"})
+    return import_pages.confirm(client, client.post(url, data))
 
 
 def test_a_preview_invites_nobody_and_unknown_columns_can_be_chosen() -> None:
@@ -114,8 +114,8 @@ def test_a_preview_invites_nobody_and_unknown_columns_can_be_chosen() -> None:
     client, url = client_for(consultations_factories.facilitator(row)), consultation_url(row, "panel_list")
     page = client.post(url, {"text": "Qui;Joindre;Accord\nAnne;anne@exemple.fr;oui\nBob;bob@exemple.fr;non"})
     assert page.status_code == 422 and "A name or an email is needed." in page.text
-    data = {"content": page.context["content"], "column_0": "name", "column_1": "email"}
-    assert [each.is_new for each in client.post(url, data).context["rows"]] == [True, False]
+    data = {"content": page.context["carried"]["file_content"], "column_0": "name", "column_1": "email"}
+    assert [each.outcome == "new" for each in client.post(url, data).context["report"].rows] == [True, False]
     assert not row.panel.exists() and not OutgoingEmail.objects.filter(template=Template.PANEL_INVITATION).exists()
     client.post(url, {**data, "go": "1"})
     assert list(row.panel.values_list("contact__name", "contact__email")) == [("Anne", "anne@exemple.fr")]
@@ -125,12 +125,12 @@ def test_a_list_import_reports_row_by_row_and_reruns_without_duplicates() -> Non
     row = consultations_factories.consultation(access=Access.PANEL)
     text = "Nom;Courriel;Groupe\nAnne;anne@exemple.fr;Soins\nBob;;Soins\nRien;pas-une-adresse;Secours\n;;Secours\n"
     page = send_list(row, text=text)
-    assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (2, 0, 2)
+    assert import_pages.count(page) == {"new": 2, "left_out": 2}
     html = page.content.decode()
     assert "“pas-une-adresse” is not an email address." in html and "Neither a name nor an email" in html
     assert [group.name for group in row.groups.all()] == ["Soins"]
     page = send_list(row, text=text)
-    assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (0, 2, 2)
+    assert import_pages.count(page) == {"known": 2, "left_out": 2}
     assert row.panel.count() == 2
 
 
@@ -141,7 +141,7 @@ def test_people_who_share_an_address_each_get_an_invitation_and_withdrawn_rows_n
     lines = [["Nom", "Courriel"], *([name, "bodin@exemple.fr"] for name in ("Jean Bodin", "Marie Bodin", "BODIN Jean"))]
     workbook = mark_xlsx(write_xlsx({"Panel": [*lines, ["Paul"], ["Inès"]]}), hidden=[5], struck=6, commented=2)
     page = send_list(row, file=SimpleUploadedFile("panel.xlsx", workbook))
-    assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (1, 2, 2)
+    assert import_pages.count(page) == {"new": 1, "known": 2, "left_out": 2}
     assert page.text.count("Each gets their own link") == 1 and "Fermé" in page.text
     assert list(row.panel.values_list("contact__name", flat=True)) == ["Jean Bodin", "Marie Bodin"]
     consultations_factories.open_round(row)
@@ -384,3 +384,14 @@ def test_a_refusal_in_a_corrected_list_removes_the_panellist_and_a_blank_only_wa
         rows = imports.invite_many(consultation=row, user=consultations_factories.facilitator(row), people=people)
     assert [bool(each.notes) for each in rows] == [True, True, False]
     assert list(row.panel.filter(is_struck=True).values_list("contact__email", flat=True)) == ["i@example.org"]
+
+
+def test_a_list_is_undone_until_invitations_leave() -> None:
+    row = consultations_factories.consultation(access=Access.PANEL)
+    client, text = client_for(consultations_factories.facilitator(row)), "Nom;Groupe\nAnne;Soins"
+    import_pages.undo(client, send_list(row, text=text))
+    assert not row.panel.exists()
+    report = send_list(row, text=text)
+    assert import_pages.count(send_list(row, text=text.replace("Soins", "Élus"), corrects="on")) == {"updated": 1}
+    consultations_factories.open_round(row)
+    assert "no longer be undone" in import_pages.undo(client, report).text and row.panel.exists()

@@ -13,15 +13,6 @@ MAX_GROUP_WORDS = 6  # a longer cell above the header is a title
 TITLE = re.compile(
     r"\d\d|:|^(liste|annuaire|registre|tableau|inventaire|document|numeros|plan|page|(commune|mairie|ville) d)"
 )
-EMAIL_HEADERS = (
-    *(f"{prefix}{word}" for prefix in ("", "adresse ") for word in ("courriel", "email", "e mail", "mail", "mel")),
-    "adresse electronique",
-    *(
-        f"{word} {use}"
-        for use in ("pro", "professionnel", "perso", "personnel")
-        for word in ("mail", "email", "courriel", "mel")
-    ),
-)
 # Header words for a person who is not the subject of the row.
 ROLE_WORDS = frozenset(
     "administrateur animateur animatrice concierge contact contacter coordinateur coordinatrice correspondant"

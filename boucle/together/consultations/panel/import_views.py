@@ -1,16 +1,23 @@
 """Invite a pasted or uploaded list of people, after a preview."""
 
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
 from typing import Any, BinaryIO
 
-from django.http import HttpResponse, HttpResponseBase, QueryDict
+from django.http import HttpResponseBase
+from django.urls import reverse
+from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
-from boucle.foundation import files
+from boucle.commons.imports import sheets
+from boucle.commons.imports.importer import FileImporter
+from boucle.commons.imports.report import Display, Outcome, Report
+from boucle.commons.imports.views import import_page
+from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.files.forms import ColumnMappingForm
+from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.panel import imports, views
 from boucle.together.consultations.views.facilitate import layout
-from boucle.together.consultations.views.facilitate.imports import ConsultationImport
 
 TARGETS = {
     "": gettext_lazy("left out"),
@@ -22,58 +29,51 @@ TARGETS = {
 }
 
 
-class ReviewForm(ColumnMappingForm, views.ImportOptionsForm):
-    pass
+@dataclass
+class PanelImporter(FileImporter):
+    consultation: Consultation
+    user: User
+    letter_count: int = 0  # the new panellists who have no email address
+    letters_url: str = ""
+    text_field, needs_go = "text", True
+    slot = "consultations/facilitate/import_letters.html"
 
+    def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
+        return imports.read_sheet(file, worksheet)
 
-class PanelImport(ConsultationImport):
-    title = gettext_lazy("Invite the list")
-    review_form = ReviewForm
-    preview_template = "facilitate/import_panel"
+    def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]:
+        return imports.guess_mapping(sheet.table.columns, sheet.rows)
 
-    def build_upload_form(self, data: QueryDict | None, uploads: Any) -> views.ImportPeopleForm:
-        return views.ImportPeopleForm(data, uploads)
-
-    def read_rows(self, file: BinaryIO) -> tuple[list[str], list[files.Row]]:
-        return imports.read_rows(file, self.notes, self.worksheet)
-
-    def list_targets(self) -> dict[str, Any]:
+    def list_targets(self, header: str) -> Mapping[str, Any]:
         return TARGETS
 
-    def guess_mapping(self) -> dict[str, str]:
-        return imports.guess_mapping(self.columns, self.rows)
-
-    def try_import(self, form: ReviewForm) -> dict[str, Any]:
-        warnings: list[str] = []
-        people = imports.parse_rows(self.rows, form.get_mapping(), warnings)
-        rows = imports.preview_invitations(
-            consultation=self.consultation, user=self.user, people=people, corrects=form.cleaned_data["corrects"]
-        )
-        return {"rows": rows, "warnings": warnings, "shared_email_warning": views.SHARED_EMAIL_WARNING}
-
-    def save(self, upload: bytes, form: ReviewForm) -> HttpResponse:
-        people = imports.parse_rows(self.rows, form.get_mapping(), self.notes)
-        rows = imports.invite_many(
-            consultation=self.consultation, user=self.user, people=people, corrects=form.cleaned_data["corrects"]
-        )
+    def run(self, sheet: sheets.Sheet, *, is_dry_run: bool) -> Report[None]:
+        report, listed = Report[None](notes=list(sheet.notes)), sheet.rows
+        if self.options.get("keeps_withdrawn"):
+            listed = [replace(row, is_withdrawn=False) for row in listed]
+        people = imports.parse_rows(listed, self.mapping, report.notes)
+        invite = imports.preview_invitations if is_dry_run else imports.invite_many
+        rows = invite(consultation=self.consultation, user=self.user, people=people, corrects=self.options["corrects"])
+        for row in rows:
+            _add_row(report, row)
         invited = [row.panellist for row in rows if row.is_new and row.panellist]
-        paper = [panellist for panellist in invited if not (panellist.contact and panellist.contact.email)]
-        context = {
-            "taken": rows,
-            "notes": self.notes,
-            "shared_email_warning": views.SHARED_EMAIL_WARNING,
-            "fresh": len(invited),
-            "doubles": sum(1 for row in rows if row.panellist and not row.is_new),
-            "wrong": sum(1 for row in rows if row.person.problem),
-            "paper": len(paper),
-            "letters_url": views.get_letters_url(self.consultation, paper) if paper else "",
-        }
-        return layout.render_page(self.request, self.consultation, "facilitate/import_result", context)
+        report.saved_ids = [] if self.consultation.opened_at else [each.pk for each in invited]
+        report.changes_others = any(row.person.refuses and row.notes for row in rows)
+        if not is_dry_run and (paper := [each for each in invited if not (each.contact and each.contact.email)]):
+            self.letter_count, self.letters_url = len(paper), views.get_letters_url(self.consultation, paper)
+        return report
 
-    def render_page(self, template: str, context: dict[str, Any], status: int) -> HttpResponse:
-        if template == self.upload_template:  # the upload form is part of the panel page
-            return views.render_panel(self.request, self.consultation, self.user, list_form=context["form"])
-        return super().render_page(template, context, status)
+    def undo(self, ids: list[int]) -> None:
+        imports.cancel_invitations(consultation=self.consultation, user=self.user, ids=ids)
+
+
+def _add_row(report: Report[None], row: imports.InvitedRow) -> None:
+    person, outcome = row.person, Outcome.NEW if row.is_new else Outcome.UPDATED if row.is_updated else Outcome.KNOWN
+    group = str(row.panellist.group or "") if row.panellist else person.group
+    display = Display(person.name or person.email or "–", [person.email, group])
+    # A column that is not imported may say that the person should not be invited.
+    doubts = (person.problem, str(views.SHARED_EMAIL_WARNING) if row.shares_email else "", *row.notes, person.remarks)
+    report.add(person.line, display, Outcome.LEFT_OUT if person.problem else outcome, *doubts)
 
 
 @member_view("GET", "POST")
@@ -82,4 +82,13 @@ def import_people(request: MemberRequest, reference: str) -> HttpResponseBase:
     consultation, user = layout.get_facilitated_or_404(request, reference)
     if request.method != "POST":
         return layout.redirect_to_route("panel", consultation)
-    return PanelImport(request, consultation, user).handle()
+    importer = PanelImporter(consultation, user)
+    return import_page(
+        request,
+        importer,
+        back_url=reverse("consultations:panel", args=[reference]),
+        form=views.ImportPeopleForm,
+        undo=importer.undo,
+        upload_page=lambda form: views.render_panel(request, consultation, user, list_form=form),
+        context={"title": _("Invite a list"), "back_label": consultation.contribution.title},
+    )

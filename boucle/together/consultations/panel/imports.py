@@ -11,11 +11,11 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.commons.imports import sheets
+from boucle.commons.imports.columns import EMAIL_HEADERS, FIRST_NAME, FULL_NAME, NAME
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.files.cells import refusals, scalars, statuses
-from boucle.foundation.files.engine.headers import EMAIL_HEADERS
 from boucle.foundation.files.queries import describe_sections, quote_unmapped_cells
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -42,18 +42,8 @@ PERSON_WORDS = re.compile(
 VACANT = re.compile(r"(a|non|pas encore) (designer?|definir?|pourvoir|nommer?|confirmer)e?|(poste )?vacant|\?+")
 NAMED_EMAIL = re.compile(r"[^<>@]*<([^<>]+)>")  # as copied from a mail program
 COLUMN_ALIASES = {
-    "first_name": ("prenom", "first name"),
-    "name": (
-        "name",
-        "nom",
-        "nom de famille",
-        "last name",
-        "nom et prenom",
-        "nom prenom",
-        "prenom nom",
-        "prenom et nom",
-        "personne",
-    ),
+    "first_name": FIRST_NAME.split("|"),
+    "name": f"{NAME}|{FULL_NAME}|nom de famille|last name|personne".split("|"),
     "email": EMAIL_HEADERS,
     "group": ("group", "groupe", "famille", "famille d acteurs", "college"),
 }
@@ -74,21 +64,20 @@ class ListedPerson:
 def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedPerson]:
     """Parse a list of people with the guessed columns. Parsing notes are appended to `notes`."""
     notes = [] if notes is None else notes
-    columns, rows = read_rows(file, notes)
-    return parse_rows(rows, guess_mapping(columns, rows), notes)
+    sheet = read_sheet(file)
+    notes += sheet.notes
+    return parse_rows(sheet.rows, guess_mapping(sheet.table.columns, sheet.rows), notes)
 
 
-def read_rows(file: BinaryIO, notes: list[str], worksheet: str = "") -> tuple[list[str], list[files.Row]]:
-    """Return a list's columns and rows. Raise ValidationError if the file is unreadable, empty or too long."""
+def read_sheet(file: BinaryIO, worksheet: str = "") -> sheets.Sheet:
     try:
         known = [alias for aliases in COLUMN_ALIASES.values() for alias in aliases]
         sheet = sheets.read_sheet(file, known=known, max_rows=MAX_ROWS, sheet=worksheet, lists_people=True)
     except NotAllowedError as error:
         if isinstance(error.__cause__, files.UnreadableFileError) and error.__cause__.code == "columns":
-            raise ValidationError(_("The first row must name at least two columns, such as name and email.")) from error
-        raise ValidationError(str(error)) from error
-    notes += sheet.notes
-    return sheet.table.columns, [replace(row, heading=_name_section(sheet.table, row)) for row in sheet.rows]
+            raise NotAllowedError(_("The first row must name at least two columns, such as name and email.")) from error
+        raise
+    return replace(sheet, rows=[replace(row, heading=_name_section(sheet.table, row)) for row in sheet.rows])
 
 
 def _name_section(table: files.Table, row: files.Row) -> str:
@@ -238,6 +227,7 @@ class InvitedRow:
     is_new: bool = False
     shares_email: bool = False
     notes: tuple[str, ...] = ()  # what was corrected, or why it was not
+    is_updated: bool = False
 
 
 @transaction.atomic
@@ -259,9 +249,28 @@ def invite_many(
             note = _("Same person as line %(line)d.") % {"line": first.person.line}
             rows.append(InvitedRow(replace(person, problem=first.person.problem), first.panellist, notes=(note,)))
         else:
-            first_rows[identity] = _import_row(consultation, user, person, matcher, groups)
+            before = _list_namesake_details(matcher, identity)
+            row = _import_row(consultation, user, person, matcher, groups)
+            first_rows[identity] = replace(row, is_updated=before != _list_namesake_details(matcher, identity))
             rows.append(first_rows[identity])
     return rows
+
+
+def _list_namesake_details(matcher: corrections.Matcher, identity: corrections.Identity) -> list[object]:
+    return [(each.group_id, each.contact and each.contact.email) for _stored, each in matcher.panel[identity.name]]
+
+
+@transaction.atomic
+def cancel_invitations(*, consultation: Consultation, user: User, ids: Sequence[int]) -> None:
+    """Delete panellists and their contacts. Refused once the consultation has opened, since invitations have left."""
+    locked = setup_consultation.lock_consultation(consultation)
+    rules.check_facilitate(locked, user)
+    if locked.opened_at:
+        raise NotAllowedError(_("This import can no longer be undone."))
+    panel = locked.panel.filter(pk__in=ids)
+    contacts = list(panel.values_list("contact", flat=True))
+    panel.delete()
+    Contact.objects.filter(pk__in=contacts).delete()
 
 
 def preview_invitations(

@@ -60,7 +60,7 @@ class InviteForm(forms.Form):
         return ContactDetails(name=self.cleaned_data["name"], email=self.cleaned_data["email"])
 
 
-class ImportOptionsForm(forms.Form):
+class ImportPeopleForm(forms.Form):
     corrects = forms.BooleanField(
         label=gettext_lazy("This list corrects an earlier one"),
         help_text=gettext_lazy(
@@ -68,9 +68,6 @@ class ImportOptionsForm(forms.Form):
         ),
         required=False,
     )
-
-
-class ImportPeopleForm(ImportOptionsForm):
     text = forms.CharField(
         label=gettext_lazy("Paste the list"),
         help_text=gettext_lazy("The first line names the columns: name, email, group. One person per line."),
