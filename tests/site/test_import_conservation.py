@@ -20,6 +20,7 @@ from boucle.together.consultations.budget import ballot_files, import_report, sp
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Item
 from boucle.together.consultations.panel import imports as panel_imports
+from tests import import_pages
 from tests.before.plans import test_entries_import
 from tests.commons.opendata import test_import
 from tests.factories import accounts, consultations, dominos, exchange, plan_entries
@@ -68,8 +69,8 @@ def import_register(text):
 def import_subscribers(text):
     place, file = exchange.place(), io.BytesIO(text.encode())
     user = accounts.coordinator(place)
-    report = subscribers_importer.import_subscribers(territory=place, user=user, file=file, name="a.csv")
-    return dump(AlertSubscriber.objects), report.warnings
+    report = import_pages.import_as_guessed(subscribers_importer.SubscriberImporter(place, user), file)
+    return dump(AlertSubscriber.objects), import_pages.list_warnings(report)
 
 
 def import_panel(text):
@@ -81,7 +82,8 @@ def import_panel(text):
 
 def import_projects(text):
     row = consultations.consultation(Method.BUDGET, rule={"ballot": "knapsack", "budget": 9000, "allocation": "greedy"})
-    columns, rows = spreadsheets.read_project_rows(io.BytesIO(text.encode()), [])
+    sheet = spreadsheets.read_projects(io.BytesIO(text.encode()))
+    columns, rows = sheet.table.columns, sheet.rows
     mapping = spreadsheets.guess_project_mapping(columns)
     projects = spreadsheets.parse_projects(rows, mapping, needs_cost=True)
     saved = budget_actions.import_projects(consultation=row, user=row.facilitator, projects=projects, images={})
@@ -109,7 +111,8 @@ def import_dominos_links(is_schedule, text):
 
 def import_ballots(text):
     items, notes = [Item(pk=1, number=1, text="Verger")], []
-    columns, rows = ballot_files.read_rows(io.BytesIO(text.encode()), items, notes)
+    sheet = ballot_files.read_sheet(io.BytesIO(text.encode()), items)
+    columns, rows = sheet.table.columns, sheet.rows
     guessed = ballot_files.guess_mapping(columns, items)
     mapping = {column: name if name in ("code", "1") else "" for column, name in guessed.items()}
     return str(ballot_files.parse_ballots(rows, mapping, items, notes)), notes

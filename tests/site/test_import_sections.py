@@ -12,6 +12,7 @@ from boucle.foundation import files
 from boucle.foundation.files.cells import refusals
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.panel import imports
+from tests import import_pages
 from tests.factories import watch
 from tests.foundation.files.workbooks import write_xlsx
 
@@ -31,13 +32,13 @@ def test_subscribers_under_a_refusal_are_named_and_not_enrolled(db):
     crew = watch.crew()
     rows = "Nom;Portable\nLuc Bars;0639980001\nNE SOUHAITENT PLUS ÊTRE ALERTÉS;\nJo Coz;0639980002\n"
     rows += ";\nÀ voir;\nEve Dru;0639980003"
-    report = importer.import_subscribers(
-        territory=crew.room.situation.territory, user=crew.mayor, file=io.BytesIO(rows.encode()), name="a.csv"
+    report = import_pages.import_as_guessed(
+        importer.SubscriberImporter(crew.room.situation.territory, crew.mayor), io.BytesIO(rows.encode())
     )
     assert set(AlertSubscriber.objects.values_list("name", flat=True)) == {"Luc Bars", "Eve Dru"}
-    [skipped] = report.skipped
+    [skipped] = import_pages.list_skipped(report)
     assert "Jo Coz" in skipped and "NE SOUHAITENT PLUS" in skipped
-    assert "(1) ; À voir (1)" in report.warnings[1]
+    assert "(1) ; À voir (1)" in import_pages.list_warnings(report)[1]
 
 
 def test_the_register_names_those_left_out_and_counts_the_other_sheets():

@@ -22,6 +22,7 @@ from boucle.together.consultations.budget import actions as budget_actions
 from boucle.together.consultations.budget import import_report, spreadsheets
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.panel import imports as panel_imports
+from tests import import_pages
 from tests.commons.opendata import test_import
 from tests.factories import accounts, consultations, dominos, exchange, plan_entries, plans
 
@@ -67,8 +68,10 @@ def subscribers():
     user = accounts.coordinator(place := exchange.place())
 
     def run(file):
-        report = subscribers_importer.import_subscribers(territory=place, user=user, file=file, name="a.csv")
-        return AlertSubscriber.objects.values("language", "remarks", "other_numbers"), report.warnings
+        report = import_pages.import_as_guessed(subscribers_importer.SubscriberImporter(place, user), file)
+        return AlertSubscriber.objects.values("language", "remarks", "other_numbers"), import_pages.list_warnings(
+            report
+        )
 
     return run
 
@@ -88,7 +91,8 @@ def projects():
     row = consultations.consultation(Method.BUDGET, rule={"ballot": "knapsack", "budget": 9000, "allocation": "greedy"})
 
     def run(file):
-        columns, rows = spreadsheets.read_project_rows(file, [])
+        sheet = spreadsheets.read_projects(file)
+        columns, rows = sheet.table.columns, sheet.rows
         parsed = spreadsheets.parse_projects(rows, spreadsheets.guess_project_mapping(columns), needs_cost=True)
         [saved] = budget_actions.import_projects(consultation=row, user=row.facilitator, projects=parsed, images={})
         return row.items.values("detail", "settings"), [import_report.describe_changes(saved)]

@@ -10,9 +10,10 @@ from boucle.together.consultations.budget import results, spreadsheets
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Ballot, PaperImport
 from boucle.together.consultations.panel import imports as panel_imports
-from tests import scenes
+from tests import import_pages, scenes
 from tests.factories import consultations
 from tests.foundation.files.workbooks import write_xlsx
+from tests.html_forms import read_form
 from tests.roles import read_main
 from tests.together.consultations.test_facilitate import client_for, consultation_url
 
@@ -34,8 +35,7 @@ def upload(row, route, content, **data):
     """Upload a file, and confirm its preview if it has one."""
     client, url = client_for(row.facilitator), consultation_url(row, route)
     file = SimpleUploadedFile("liste.csv", content.encode("cp1252"))
-    preview = client.post(url, {"file": file}).context
-    return client.post(url, {**preview["form"].data, "content": preview["content"], "go": "1", **data}, follow=True)
+    return import_pages.confirm(client, client.post(url, {"file": file}), **data)
 
 
 @pytest.fixture
@@ -71,7 +71,7 @@ def test_the_chosen_worksheet_is_the_one_previewed_and_saved(row):
     book = write_xlsx({"A": [["Titre", "Coût"], ["Verger", 20], ["Banc", 9]], "B": [["Coût", "Titre"], [30, "Mare"]]})
     page = client.post(url, {"file": SimpleUploadedFile("projets.xlsx", book)})
     for answer in ({"sheet": "B"}, {"go": "1"}):
-        [form] = read_main(page).node.xpath(".//form[.//input[@name='sheet']]")
+        [form] = read_main(page).node.xpath(".//form[.//select[@name='sheet']]")
         page = client.post(url, dict(form.form_values()) | answer)
     assert list(row.items.values_list("text", "cost")) == [("Mare", 30)]
 
@@ -127,7 +127,8 @@ def test_the_total_column_is_preferred_to_one_polling_station(opened):
 
 def test_a_cost_merged_over_two_projects_is_reported():
     workbook = write_xlsx({"A": [["Titre", "Coût"], ["Verger", 20000], ["Mare", ""]]}, merged=["B2:B3"])
-    columns, rows = spreadsheets.read_project_rows(SimpleUploadedFile("projets.xlsx", workbook), [])
+    sheet = spreadsheets.read_projects(SimpleUploadedFile("projets.xlsx", workbook))
+    columns, rows = sheet.table.columns, sheet.rows
     projects = spreadsheets.parse_projects(rows, spreadsheets.guess_project_mapping(columns), needs_cost=True)
     assert [(each.cost, bool(each.cost_note)) for each in projects] == [(20000, False), (20000, True)]
 
@@ -154,10 +155,10 @@ def test_an_untidy_count_is_previewed_and_a_misspelt_project_must_be_chosen(open
     content = "Bureau 2\n\nN°;Vergé;Fontaine;Remarque\n1;x;;\n1;;x;\n2;x;x;bulletin nul\nTotal voix;1;1;"
     assert "“Vergé” is not the title" in upload(opened, "paper_import", content).text
     client, url = client_for(opened.facilitator), consultation_url(opened, "paper_import")
-    preview = client.post(url, {"file": SimpleUploadedFile("a.csv", content.encode())}).context
-    data = {**preview["form"].data, "content": preview["content"], "column_1": "1", "column_3": ""}
+    preview = client.post(url, {"file": SimpleUploadedFile("a.csv", content.encode())})
+    data = {**read_form(preview, "layout"), "column_1": "1", "column_3": ""}
     page = client.post(url, data)
-    assert [votes for _item, votes in page.context["rows"]] == [1, 1, 0] and not Ballot.objects.exists()
+    assert [votes for _item, votes in page.context["importer"].totals] == [1, 1, 0] and not Ballot.objects.exists()
     for words in ("also on line 4", "bulletin nul”", "Total voix”", "get no votes from it: Abri"):
         assert words in page.text
     assert "one column for each" in client.post(url, {**data, "column_3": "1", "go": "1"}).text
@@ -190,7 +191,7 @@ def test_a_corrected_file_is_added_or_replaces_only_by_choice(opened, first, sec
     page = upload(opened, "paper_import", second, count=total)
     assert "may count ballots twice" in page.text and "Replace the import liste.csv" in page.text
     assert "Nothing was counted" in page.text and count(opened)["Verger"] == 2
-    upload(opened, "paper_import", second, count=total, mode=page.context["earlier"][0][0].pk)
+    upload(opened, "paper_import", second, count=total, mode=page.context["importer"].earlier[0].pk)
     assert count(opened) == {"Verger": 1, "Fontaine": 1, "Abri à vélos": 0}
     upload(opened, "paper_import", first, count=total, mode="add")
     assert count(opened)["Verger"] == 3
@@ -223,7 +224,7 @@ def test_a_panel_list_rejects_refusals_and_quotes_other_remarks(row):
     content = "Nom;Réponse\nAa Un;a décliné\nBb Deux;indisponible\nCc Trois;on verra"
     file = SimpleUploadedFile("panel.csv", content.encode())
     page = client_for(row.facilitator).post(consultation_url(row, "panel_list"), {"file": file})
-    assert [each.is_new for each in page.context["rows"]] == [False, False, True]
+    assert [each.outcome == "new" for each in page.context["report"].rows] == [False, False, True]
     assert "Réponse : on verra" in page.text
 
 
@@ -239,7 +240,9 @@ def test_renumbered_projects_are_reported(row):
 
 def test_project_numbers_are_explained_and_not_guessed_if_one_is_unknown(opened):
     page = preview_ballots(opened, "Bulletin;1;3;4\n1;x;;\n2;;x;")
-    assert "3 → Abri à vélos" in page.text and list(page.context["form"].get_mapping().values())[1:] == ["unknown"] * 3
+    assert (
+        "3 → Abri à vélos" in page.text and list(page.context["choices"].get_mapping().values())[1:] == ["unknown"] * 3
+    )
     assert "project of each column: 1, 3, 4." in page.text
     page = preview_ballots(opened, "N°;Voix\n3;2")
     assert "3 → Abri à vélos" in page.text and "number of valid ballots" in page.text
@@ -264,3 +267,18 @@ def test_only_real_remarks_are_quoted(opened):
     totals = "N°;Projet;Bureau 1;École;Total\n1;Verger;2;1;3"
     assert "is counted, and says" not in upload(opened, "paper_import", totals, count=3).text
     assert count(opened)["Verger"] == 3
+
+
+def test_projects_are_mapped_and_undone_until_the_vote_and_ballots_are_undone(row):
+    client, report = client_for(row.facilitator), upload(row, "projects_import", PROJECTS)
+    import_pages.undo(client, report)
+    assert len(report.context["map"].pins) == 2 and not row.items.exists()
+    report = upload(row, "projects_import", PROJECTS)
+    assert import_pages.count(upload(row, "projects_import", PROJECTS.replace("5000", "9"))) == {
+        "updated": 1,
+        "known": 2,
+    }
+    consultations.open_round(row, [row.items.last()])
+    assert "already been asked" in import_pages.undo(client, report).text and row.items.count() == 3
+    import_pages.undo(client, upload(row, "paper_import", "N°;Abri à vélos\n1;x"))
+    assert not Ballot.objects.exists()

@@ -86,6 +86,13 @@ def import_projects(
     return rows
 
 
+@transaction.atomic
+def delete_projects(*, consultation: Consultation, user: User, ids: Sequence[int]) -> None:
+    """Delete all these projects, or none if one has been put to the vote."""
+    for item in setup_consultation.lock_consultation(consultation).items.filter(pk__in=ids):
+        setup_consultation.delete_item(item=item, user=user)
+
+
 def _save_project(
     consultation: Consultation, user: User, project: Project, item: Item | None, image: bytes | None
 ) -> ImportedProject:
@@ -152,7 +159,7 @@ def import_ballots(
     is_totals: bool = False,
     is_repeat: bool = False,
     is_dry_run: bool = False,
-) -> None:
+) -> PaperImport | None:
     """Save all the ballots or none. A repeat of an earlier import is refused, unless `is_repeat` is true.
 
     `replaces` is the id of an earlier import, which is withdrawn in the same transaction.
@@ -174,7 +181,7 @@ def import_ballots(
     spreadsheets.raise_errors([spreadsheets.format_error(line, error) for line, error in errors.items() if error])
     if is_dry_run:
         transaction.set_rollback(True)
-        return
+        return None
     ids = _create_walk_in_ballots(round_, user, [ballot for ballot in ballots if not ballot.code])
     record = PaperImport(round=round_, digest=digest, ballots=len(ballots), is_totals=is_totals, name=name)
     record.imported_at, record.ballot_numbers = clock.now(), sorted({ballot.number for ballot in ballots} - {""})
@@ -182,6 +189,7 @@ def import_ballots(
     record.participant_ids = ids if len(ids) == len(ballots) else []
     record.save()
     territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
+    return record
 
 
 @transaction.atomic

@@ -9,6 +9,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.commons.imports import sheets
 from boucle.foundation import files
 from boucle.foundation.core import text
 from boucle.foundation.files import queries as files_queries
@@ -62,14 +63,12 @@ class PaperBallot:
     number: str = ""
 
 
-def read_rows(
-    file: BinaryIO, items: Sequence[Item], notes: list[str], worksheet: str = ""
-) -> tuple[list[str], list[files.Row]]:
+def read_sheet(file: BinaryIO, items: Sequence[Item], worksheet: str = "") -> sheets.Sheet:
     known = [word for words in (*BALLOT_WORDS.values(), *TOTALS_WORDS.values()) for word in words]
     known += [files.normalize_header(label) for item in items for label in (item.text, f"projet {item.number}")]
     known += CHOICE_HEADERS  # or a ballot that lists titles would be taken for the header
     # A ballot with a single “X” looks like a heading.
-    return spreadsheets.read_rows(file, MAX_BALLOTS, known, notes, worksheet, has_headings=False)
+    return sheets.read_sheet(file, known=known, max_rows=MAX_BALLOTS, sheet=worksheet, has_headings=False)
 
 
 def guess_mapping(columns: Sequence[str], items: Sequence[Item]) -> dict[str, str]:

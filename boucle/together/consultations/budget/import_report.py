@@ -4,9 +4,9 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from django.utils.translation import gettext as _
 
+from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.commons.opendata.engine import privacy
 from boucle.together.consultations.budget.actions import ImportedProject
-from boucle.together.consultations.budget.spreadsheets import format_error
 from boucle.together.consultations.models import Consultation, Item
 
 
@@ -30,11 +30,22 @@ def list_warnings(consultation: Consultation, rows: Sequence[ImportedProject], m
             if (project.address or project.position) and "point" not in item.settings
         ],
     }
-    warnings = [template % {"names": ", ".join(names)[:500]} for template, names in lists.items() if names]
-    country = consultation.contribution.territory.country
-    return warnings + [
-        format_error(row.project.line, each) for row in rows for each in _list_row_warnings(row, country)
-    ]
+    return [template % {"names": ", ".join(names)[:500]} for template, names in lists.items() if names]
+
+
+def add_row(report: Report[None], row: ImportedProject, country: str, *, has_image: bool) -> None:
+    item, doubts = row.item, _list_row_warnings(row, country)
+    if item is None or row.project.rejection:
+        report.add(row.project.line, Display(row.project.title), Outcome.LEFT_OUT, *doubts)
+        return
+    is_changed = has_image or any(getattr(item, name) != value for name, value in (row.before or {}).items())
+    outcome = Outcome.NEW if row.before is None else Outcome.UPDATED if is_changed else Outcome.KNOWN
+    display = Display(
+        f"{item.number}. {item.text}", list(_label_values(item).values()), *item.settings.get("point", ())
+    )
+    report.add(row.project.line, display, outcome, *doubts, describe_changes(row))
+    if outcome == Outcome.NEW:
+        report.saved_ids.append(item.pk)
 
 
 def _list_row_warnings(row: ImportedProject, country: str) -> Iterator[str]:

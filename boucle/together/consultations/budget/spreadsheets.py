@@ -10,9 +10,9 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 
 from boucle.commons.imports import sheets
+from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.foundation import files
 from boucle.foundation.core import text
-from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.files.cells import numbers, scalars, units
 
 MAX_PROJECTS, MAX_ERRORS, MAX_BYTES, MAX_AMOUNT = 500, 20, 5_000_000, 10**12
@@ -54,23 +54,17 @@ class Project:
     number: int | None = None  # the file's own number, which the site does not keep
 
 
-def read_rows(
-    file: BinaryIO, limit: int, known: Sequence[str], notes: list[str], worksheet: str, *, has_headings: bool = True
-) -> tuple[list[str], list[files.Row]]:
-    """Return a file's columns and rows, or raise ValidationError. Parsing notes are appended to `notes`."""
-    try:
-        sheet = sheets.read_sheet(file, known=known, max_rows=limit, sheet=worksheet, has_headings=has_headings)
-    except NotAllowedError as error:
-        raise ValidationError(str(error)) from error
-    rows = sheet.rows
+def select_rows(rows: Sequence[files.Row], report: Report[None], *, keeps_withdrawn: bool) -> list[files.Row]:
+    """Return the rows to import, and report the others. Raise ValidationError if one is malformed."""
     raise_errors([format_error(row.line, _(files.OTHER_TABLE_ERROR)) for row in rows if row.problem == "table"])
     raise_errors(
         [format_error(row.line, _("A quotation mark or a separator is misplaced.")) for row in rows if row.problem]
     )
     withdrawn = _("This row is hidden or struck through in the workbook.")
-    raise_errors([format_error(row.line, withdrawn) for row in rows if row.is_withdrawn])
-    notes += sheet.notes
-    return sheet.table.columns, rows
+    for row in rows:
+        if row.is_withdrawn and not keeps_withdrawn:
+            report.add(row.line, Display(" · ".join(row.cells.values())), Outcome.LEFT_OUT, withdrawn)
+    return [row for row in rows if keeps_withdrawn or not row.is_withdrawn]
 
 
 def format_error(line: int, message: str) -> str:
@@ -91,8 +85,9 @@ def match_columns(columns: Sequence[str], words: Mapping[str, Sequence[str]]) ->
     return matched
 
 
-def read_project_rows(file: BinaryIO, notes: list[str], worksheet: str = "") -> tuple[list[str], list[files.Row]]:
-    return read_rows(file, MAX_PROJECTS, [word for words in PROJECT_WORDS.values() for word in words], notes, worksheet)
+def read_projects(file: BinaryIO, worksheet: str = "") -> sheets.Sheet:
+    known = [word for words in PROJECT_WORDS.values() for word in words]
+    return sheets.read_sheet(file, known=known, max_rows=MAX_PROJECTS, sheet=worksheet)
 
 
 def guess_project_mapping(columns: Sequence[str]) -> dict[str, str]:

@@ -1,24 +1,29 @@
 """Import a participatory budget's projects from a spreadsheet."""
 
+from collections.abc import Mapping
+from dataclasses import dataclass
 from pathlib import PureWindowsPath
 from typing import Any, BinaryIO
 
 from django import forms
-from django.contrib import messages
-from django.http import HttpResponse, HttpResponseBase, QueryDict
+from django.http import HttpResponseBase
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
-from boucle.foundation import files
+from boucle.commons.imports import sheets
+from boucle.commons.imports.importer import FileImporter
+from boucle.commons.imports.report import Report
+from boucle.commons.imports.views import import_page
+from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import ImageField
-from boucle.foundation.files.forms import ColumnMappingForm, SpreadsheetField
-from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.files.forms import SpreadsheetField
 from boucle.together.consultations.budget import actions, import_report, queries, spreadsheets
 from boucle.together.consultations.enums import Method
+from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.views.facilitate import layout
-from boucle.together.consultations.views.facilitate.imports import ConsultationImport
 
 TARGETS = {
     "": gettext_lazy("left out"),
@@ -67,71 +72,63 @@ class ProjectsForm(forms.Form):
     )
 
 
-class ReviewForm(ColumnMappingForm):
-    images = ImagesField(
-        label=gettext_lazy("Images"),
-        help_text=gettext_lazy("The files that the spreadsheet names, up to 99 at a time."),
-        required=False,
-        max_side=queries.IMAGE_SIDE,
-    )
+@dataclass
+class ProjectImporter(FileImporter):
+    consultation: Consultation
+    user: User
+    needs_go = True
 
+    def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
+        return spreadsheets.read_projects(file, worksheet)
 
-class ProjectImport(ConsultationImport):
-    title = gettext_lazy("Import projects")
-    review_form = ReviewForm
-    preview_template = "facilitate/import_projects"
+    def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]:
+        return spreadsheets.guess_project_mapping(sheet.table.columns)
 
-    def build_upload_form(self, data: QueryDict | None, uploads: Any) -> ProjectsForm:
-        return ProjectsForm(data, uploads)
-
-    def read_rows(self, file: BinaryIO) -> tuple[list[str], list[files.Row]]:
-        return spreadsheets.read_project_rows(file, self.notes, self.worksheet)
-
-    def list_targets(self) -> dict[str, Any]:
+    def list_targets(self, header: str) -> Mapping[str, Any]:
         return TARGETS
 
-    def guess_mapping(self) -> dict[str, str]:
-        return spreadsheets.guess_project_mapping(self.columns)
+    def build_fields(self, mapping: Mapping[str, str]) -> dict[str, forms.Field]:
+        hint = _("The files that the spreadsheet names, up to 99 at a time.")
+        return {"images": ImagesField(label=_("Images"), help_text=hint, required=False, max_side=queries.IMAGE_SIDE)}
 
-    def try_import(self, form: ReviewForm) -> dict[str, Any]:
-        rows = self.run_import(form, is_dry_run=True)
-        return {
-            "warnings": import_report.list_warnings(self.consultation, rows, form.get_mapping()),
-            "rows": [(row.item, import_report.describe_changes(row)) for row in rows if not row.project.rejection],
-        }
-
-    def save(self, upload: bytes, form: ReviewForm) -> HttpResponse:
-        rows = self.run_import(form, is_dry_run=False)
-        saved = [row.project for row in rows if not row.project.rejection]
-        message = ngettext("%(count)d project is saved.", "%(count)d projects are saved.", len(saved))
-        messages.success(self.request, message % {"count": len(saved)})
-        names, uploaded = {project.image_name for project in saved} - {""}, set(form.cleaned_data["images"])
-        images = {
-            _("Images named in the file but not uploaded: %(names)s."): {
-                n for n in names if _get_stem(n) not in uploaded
-            },
-            _("Images that no project names: %(names)s."): uploaded - set(map(_get_stem, names)),
-        }
-        warnings = [each % {"names": ", ".join(sorted(listed))[:500]} for each, listed in images.items() if listed]
-        warnings += import_report.list_warnings(self.consultation, rows, form.get_mapping())
-        for warning in warnings[: spreadsheets.MAX_ERRORS]:
-            messages.warning(self.request, warning)
-        return layout.redirect_to_route("items", self.consultation)
-
-    def run_import(self, form: ReviewForm, *, is_dry_run: bool) -> list[actions.ImportedProject]:
-        try:
-            needs_cost = queries.needs_cost(self.consultation)
-            projects = spreadsheets.parse_projects(self.rows, form.get_mapping(), needs_cost=needs_cost)
-        except forms.ValidationError as error:
-            raise NotAllowedError(" ".join(error.messages)) from error
-        uploaded, names = form.cleaned_data["images"], {project.image_name for project in projects} - {""}
+    def run(self, sheet: sheets.Sheet, *, is_dry_run: bool) -> Report[None]:
+        report = Report[None](notes=list(sheet.notes))
+        rows = spreadsheets.select_rows(sheet.rows, report, keeps_withdrawn=self.options.get("keeps_withdrawn", False))
+        projects = spreadsheets.parse_projects(rows, self.mapping, needs_cost=queries.needs_cost(self.consultation))
+        uploaded, names = self.options["images"], {each.image_name for each in projects if not each.rejection} - {""}
         images = {name: uploaded[_get_stem(name)] for name in names if _get_stem(name) in uploaded}
-        return actions.import_projects(
+        imported = actions.import_projects(
             consultation=self.consultation, user=self.user, projects=projects, images=images, is_dry_run=is_dry_run
         )
+        country = self.consultation.contribution.territory.country
+        for row in imported:
+            import_report.add_row(report, row, country, has_image=row.project.image_name in images)
+        unmatched = {
+            _("Images named in the file but not uploaded: %(names)s."): names - set(images),
+            _("Images that no project names: %(names)s."): set(uploaded) - set(map(_get_stem, names)),
+        }
+        report.notes += [note % {"names": ", ".join(sorted(each))[:500]} for note, each in unmatched.items() if each]
+        report.notes += import_report.list_warnings(self.consultation, imported, self.mapping)
+        return report
+
+    def summarize(self, count: int) -> str:
+        return ngettext("%(count)d project is saved.", "%(count)d projects are saved.", count) % {"count": count}
+
+    def undo(self, ids: list[int]) -> None:
+        actions.delete_projects(consultation=self.consultation, user=self.user, ids=ids)
 
 
 @member_view("GET", "POST")
 def import_projects(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Import projects from a spreadsheet: upload, preview, then save with their images when "go" is posted."""
-    return ProjectImport(request, *layout.get_facilitated_or_404(request, reference, Method.BUDGET)).handle()
+    consultation, user = layout.get_facilitated_or_404(request, reference, Method.BUDGET)
+    importer = ProjectImporter(consultation, user)
+    return import_page(
+        request,
+        importer,
+        back_url=reverse("consultations:items", args=[reference]),
+        form=ProjectsForm,
+        undo=importer.undo,
+        map_territory=consultation.contribution.territory,
+        context={"title": _("Import projects"), "back_label": consultation.contribution.title},
+    )

@@ -1,28 +1,34 @@
 """Import a participatory budget's paper ballots from a spreadsheet."""
 
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any, BinaryIO, cast
+from typing import Any, BinaryIO
 
 from django import forms
 from django.contrib import messages
-from django.http import HttpResponse, HttpResponseBase, QueryDict
+from django.http import HttpResponse, HttpResponseBase
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.commons.imports import sheets
+from boucle.commons.imports.importer import FileImporter
+from boucle.commons.imports.report import Display, Outcome, Report
+from boucle.commons.imports.views import import_page
 from boucle.foundation import files
+from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import formatting
-from boucle.foundation.files.forms import ColumnMappingForm, SpreadsheetField
+from boucle.foundation.files.forms import SpreadsheetField
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.budget import actions, ballot_files, spreadsheets
 from boucle.together.consultations.budget.ballot_files import PaperBallot
 from boucle.together.consultations.enums import Method
-from boucle.together.consultations.models import Item, PaperImport, Round
+from boucle.together.consultations.models import Consultation, Item, PaperImport, Round
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views.facilitate import layout
-from boucle.together.consultations.views.facilitate.imports import ConsultationImport
 
 ADD = "add"
 TARGETS = {
@@ -35,7 +41,8 @@ TARGETS = {
 }
 
 
-class OptionsForm(forms.Form):
+class UploadForm(forms.Form):
+    field_order = ("file",)
     count = forms.IntegerField(
         label=gettext_lazy("For totals: number of valid ballots"),
         min_value=1,
@@ -45,10 +52,6 @@ class OptionsForm(forms.Form):
     is_repeat = forms.BooleanField(
         label=gettext_lazy("Count them even if another ballot box had exactly the same content"), required=False
     )
-
-
-class UploadForm(OptionsForm):
-    field_order = ("file",)
     file = SpreadsheetField(
         label=gettext_lazy("Spreadsheet of the count"),
         help_text=gettext_lazy(
@@ -57,25 +60,6 @@ class UploadForm(OptionsForm):
         ),
         max_bytes=spreadsheets.MAX_BYTES,
     )
-
-
-class ReviewForm(ColumnMappingForm, OptionsForm):
-    name = forms.CharField(label=gettext_lazy("Name of this import"), max_length=120, required=False)
-
-    def add_mode_field(self, earlier: list[PaperImport]) -> None:
-        """Ask whether to add or to replace. There is no default, because a corrected file may have any name."""
-        replace = _("Replace the import %(import)s")
-        choices = [(str(each.pk), replace % {"import": _describe(each)}) for each in earlier if each.participant_ids]
-        self.fields["mode"] = forms.ChoiceField(
-            label=_("This round already has imported ballots"),
-            choices=[(ADD, _("Add these ballots to those already counted")), *choices],
-            widget=forms.RadioSelect,
-            required=False,
-        )
-
-    def get_replaced_id(self) -> int | None:
-        mode = self.cleaned_data.get("mode", "")
-        return int(mode) if mode.isdecimal() else None
 
 
 class WithdrawalForm(forms.Form):
@@ -90,11 +74,16 @@ def _describe(record: PaperImport) -> str:
     return " · ".join(filter(None, (record.name, time, count)))
 
 
-class BallotImport(ConsultationImport):
-    title = gettext_lazy("Import paper ballots")
-    review_form = ReviewForm
-    upload_template = "facilitate/import_ballots_upload"
-    preview_template = "facilitate/import_ballots"
+@dataclass
+class BallotImporter(FileImporter):
+    consultation: Consultation
+    user: User
+    name: str = ""
+    ballot_count: int = 0
+    totals: list[tuple[Item, int]] = field(default_factory=list)
+    uses_numbers: bool = False  # whether the file names projects by number
+    needs_go, upload_only = True, ("count",)
+    slot = "consultations/facilitate/import_ballots.html"
 
     @cached_property
     def open_round(self) -> Round | None:
@@ -108,46 +97,83 @@ class BallotImport(ConsultationImport):
     def earlier(self) -> list[PaperImport]:
         return list(self.open_round.paper_imports.all()) if self.open_round else []
 
-    def handle(self) -> HttpResponse:
-        return self.withdraw() if "withdraw" in self.request.POST else super().handle()
+    def describe_earlier(self) -> list[tuple[PaperImport, str]]:
+        return [(each, _describe(each)) for each in self.earlier]
 
-    def withdraw(self) -> HttpResponse:
-        form = WithdrawalForm(self.request.POST)
-        try:
-            if not form.is_valid():
-                raise NotAllowedError(_("Nothing was withdrawn: tick the box to confirm."))
-            round_ = validators.require_open_round(self.open_round)
-            actions.withdraw_import(round_=round_, user=self.user, import_id=form.cleaned_data["withdraw"])
-            messages.success(self.request, _("The import is withdrawn: its ballots are no longer counted."))
-        except NotAllowedError as error:
-            messages.error(self.request, str(error))
-        return layout.redirect_to_route("paper_import", self.consultation)
+    def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
+        validators.require_open_round(self.open_round)
+        self.name = name[:120]
+        return ballot_files.read_sheet(file, self.items, worksheet)
 
-    def render_page(self, template: str, context: dict[str, Any], status: int) -> HttpResponse:
-        earlier = [(each, _describe(each)) for each in self.earlier]
-        return super().render_page(template, {**context, "earlier": earlier}, status)
+    def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]:
+        return ballot_files.guess_mapping(sheet.table.columns, self.items)
 
-    def build_mapping_form(self, upload: bytes, data: QueryDict | None) -> ReviewForm:
-        form = cast("ReviewForm", super().build_mapping_form(upload, data))
-        if data is None and (file := sheets.get_uploads(self.request).get("file")):
-            form.data = {**form.data, "name": (file.name or "")[:120]}
-        if self.earlier:
-            form.add_mode_field(self.earlier)
-        return form
+    def find_rivals(self, sheet: sheets.Sheet, guessed: Mapping[str, str]) -> dict[str, list[str]]:
+        # In a file of ballots, an unrecognised column is always asked about.
+        return {"votes": super().find_rivals(sheet, guessed).get("votes", [])} if "votes" in guessed.values() else {}
 
-    def build_preview_context(self, upload: bytes, form: ColumnMappingForm) -> dict[str, Any]:
-        context, mapping = super().build_preview_context(upload, form), form.get_mapping()
-        if "votes" not in mapping.values() and not form["count"].value():
-            context["options"] = [each for each in context["options"] if each.name != "count"]
-        if ballot_files.uses_project_numbers(self.rows, mapping, self.items):
-            context["numbered_items"] = self.items
-        return context
+    def list_targets(self, header: str) -> Mapping[str, Any]:
+        return TARGETS | {str(item.number): f"{item.number}. {item.text[:60]}" for item in self.items}
 
-    def is_confirmed(self, upload: bytes) -> bool:
-        if super().is_confirmed(upload) and self.earlier and not self.request.POST.get("mode"):
-            messages.error(self.request, _("Nothing was counted: choose whether to add these ballots or to replace."))
-            return False
-        return super().is_confirmed(upload)
+    def build_fields(self, mapping: Mapping[str, str]) -> dict[str, forms.Field]:
+        name = forms.CharField(label=_("Name of this import"), max_length=120, required=False, initial=self.name)
+        fields: dict[str, forms.Field] = {"name": name}
+        if "votes" in mapping.values():
+            fields["count"] = UploadForm().fields["count"]
+        if self.earlier:  # there is no default, because a corrected file may have any name
+            label = _("Replace the import %(import)s")
+            choices = [
+                (str(each.pk), label % {"import": _describe(each)}) for each in self.earlier if each.participant_ids
+            ]
+            fields["mode"] = forms.ChoiceField(
+                label=_("This round already has imported ballots"),
+                choices=[(ADD, _("Add these ballots to those already counted")), *choices],
+                widget=forms.RadioSelect,
+                required=False,
+            )
+        return fields
+
+    def find_obstacle(self) -> str:
+        is_unanswered = self.earlier and not self.options["mode"]
+        return _("Nothing was counted: choose whether to add these ballots or to replace.") if is_unanswered else ""
+
+    def run(self, sheet: sheets.Sheet, *, is_dry_run: bool) -> Report[None]:
+        report = Report[None](notes=list(sheet.notes))
+        rows = spreadsheets.select_rows(sheet.rows, report, keeps_withdrawn=self.options.get("keeps_withdrawn", False))
+        mode, name = self.options.get("mode", ""), self.options["name"]
+        replaces = int(mode) if mode.isdecimal() else None
+        self.uses_numbers = ballot_files.uses_project_numbers(rows, self.mapping, self.items)
+        ballots = self.parse_ballots(rows, report.notes)
+        record = actions.import_ballots(
+            round_=validators.require_open_round(self.open_round),
+            user=self.user,
+            ballots=ballots,
+            name=name,
+            replaces=replaces,
+            is_totals="votes" in self.mapping.values(),
+            is_repeat=self.options["is_repeat"],
+            is_dry_run=is_dry_run,
+        )
+        if is_dry_run and replaces is None:
+            report.notes[:0] = self.list_match_warnings(name, ballots)
+        if record and replaces is not None:
+            report.notes.append(_("The ballots of the replaced import are no longer counted."))
+            report.changes_others = True
+        report.saved_ids = [record.pk] if record and record.participant_ids else []
+        self.ballot_count = len(ballots)
+        self.totals = [(item, sum(ballot.votes.get(item, 0) for ballot in ballots)) for item in self.items]
+        if "votes" not in self.mapping.values():  # otherwise the totals are the rows
+            _add_rows(report, rows, ballots)
+        return report
+
+    def summarize(self, count: int) -> str:
+        message = ngettext(
+            "%(count)d paper ballot is counted.", "%(count)d paper ballots are counted.", self.ballot_count
+        )
+        return message % {"count": self.ballot_count}
+
+    def undo(self, ids: list[int]) -> None:
+        actions.withdraw_import(round_=validators.require_open_round(self.open_round), user=self.user, import_id=ids[0])
 
     def list_match_warnings(self, name: str, ballots: list[PaperBallot]) -> list[str]:
         numbers = {ballot.number for ballot in ballots}
@@ -158,72 +184,54 @@ class BallotImport(ConsultationImport):
             if (name and each.name == name) or numbers.intersection(each.ballot_numbers)
         ]
 
-    def build_upload_form(self, data: QueryDict | None, uploads: Any) -> UploadForm:
-        return UploadForm(data, uploads)
-
-    def accept_upload(self, form: UploadForm) -> HttpResponse:
-        validators.require_open_round(self.open_round)
-        return super().accept_upload(form)
-
-    def read_rows(self, file: BinaryIO) -> tuple[list[str], list[files.Row]]:
-        return ballot_files.read_rows(file, self.items, self.notes, self.worksheet)
-
-    def list_targets(self) -> dict[str, Any]:
-        return TARGETS | {str(item.number): f"{item.number}. {item.text[:60]}" for item in self.items}
-
-    def guess_mapping(self) -> dict[str, str]:
-        return ballot_files.guess_mapping(self.columns, self.items)
-
-    def try_import(self, form: ReviewForm) -> dict[str, Any]:
-        ballots, warnings = self.run_import(form, is_dry_run=True)
-        totals = [(item, sum(ballot.votes.get(item, 0) for ballot in ballots)) for item in self.items]
-        if form.get_replaced_id() is None:
-            warnings = self.list_match_warnings(form.cleaned_data["name"], ballots) + warnings
-        return {"rows": totals, "ballot_count": len(ballots), "warnings": warnings}
-
-    def save(self, upload: bytes, form: ReviewForm) -> HttpResponse:
-        ballots, warnings = self.run_import(form, is_dry_run=False)
-        message = ngettext("%(count)d paper ballot is counted.", "%(count)d paper ballots are counted.", len(ballots))
-        messages.success(self.request, message % {"count": len(ballots)})
-        if form.get_replaced_id() is not None:
-            messages.success(self.request, _("The ballots of the replaced import are no longer counted."))
-        for warning in warnings[: spreadsheets.MAX_ERRORS]:
-            messages.warning(self.request, warning)
-        return layout.redirect_to_route("paper", self.consultation)
-
-    def run_import(self, form: ReviewForm, *, is_dry_run: bool) -> tuple[list[PaperBallot], list[str]]:
-        round_, is_totals = validators.require_open_round(self.open_round), "votes" in form.get_mapping().values()
-        warnings: list[str] = []
-        try:
-            ballots = self.parse_ballots(form.get_mapping(), form.cleaned_data["count"], warnings)
-            actions.import_ballots(
-                round_=round_,
-                user=self.user,
-                ballots=ballots,
-                name=form.cleaned_data["name"],
-                replaces=form.get_replaced_id(),
-                is_totals=is_totals,
-                is_repeat=form.cleaned_data["is_repeat"],
-                is_dry_run=is_dry_run,
-            )
-        except forms.ValidationError as error:
-            raise NotAllowedError(" ".join(error.messages)) from error
-        return ballots, warnings
-
-    def parse_ballots(self, mapping: dict[str, str], count: int | None, warnings: list[str]) -> list[PaperBallot]:
+    def parse_ballots(self, rows: list[files.Row], warnings: list[str]) -> list[PaperBallot]:
+        mapping, count = self.mapping, self.options["count"]
         if "votes" in mapping.values():
             if not count:
                 raise NotAllowedError(_("This file gives totals: enter the number of valid ballots too."))
-            totals = ballot_files.parse_totals(self.rows, mapping, self.items, warnings)
+            totals = ballot_files.parse_totals(rows, mapping, self.items, warnings)
             return actions.split_totals(self.consultation, totals, count)
-        ballots = ballot_files.parse_ballots(self.rows, mapping, self.items, warnings)
+        ballots = ballot_files.parse_ballots(rows, mapping, self.items, warnings)
         if not ballots or count not in (None, len(ballots)):
             message = _("Valid ballots in this file: %(count)d. Check the file, and the number that you entered.")
             raise NotAllowedError(message % {"count": len(ballots)})
         return ballots
 
 
+def _add_rows(report: Report[None], rows: list[files.Row], ballots: list[PaperBallot]) -> None:
+    by_line = {ballot.line: ballot for ballot in ballots}
+    for row in rows:
+        if ballot := by_line.get(row.line):  # its code is not shown, since it would tell who voted for what
+            votes = (item.text[:60] + (f" ({count})" if count > 1 else "") for item, count in ballot.votes.items())
+            report.add(row.line, Display(", ".join(votes)), Outcome.NEW)
+        else:
+            report.add(row.line, Display("–"), Outcome.LEFT_OUT)
+
+
+def _withdraw(request: MemberRequest, importer: BallotImporter) -> HttpResponse:
+    form = WithdrawalForm(request.POST)
+    try:
+        if not form.is_valid():
+            raise NotAllowedError(_("Nothing was withdrawn: tick the box to confirm."))
+        importer.undo([form.cleaned_data["withdraw"]])
+        messages.success(request, _("The import is withdrawn: its ballots are no longer counted."))
+    except NotAllowedError as error:
+        messages.error(request, str(error))
+    return layout.redirect_to_route("paper_import", importer.consultation)
+
+
 @member_view("GET", "POST")
 def import_paper_ballots(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Count paper ballots from a spreadsheet, given one per row or as totals."""
-    return BallotImport(request, *layout.get_facilitated_or_404(request, reference, Method.BUDGET)).handle()
+    consultation, user = layout.get_facilitated_or_404(request, reference, Method.BUDGET)
+    importer = BallotImporter(consultation, user)
+    if "withdraw" in request.POST:
+        return _withdraw(request, importer)
+    return import_page(
+        request,
+        importer,
+        back_url=reverse("consultations:paper", args=[reference]),
+        form=UploadForm,
+        undo=importer.undo,
+        context={"title": _("Import paper ballots"), "back_label": consultation.contribution.title},
+    )
