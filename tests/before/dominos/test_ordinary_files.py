@@ -16,9 +16,10 @@ from boucle.before.dominos.files.parsed_rows import ParsedFiles
 from boucle.before.dominos.models import Inventory, Schedule, Service
 from boucle.before.dominos.runs import simulation
 from boucle.foundation.files.cells import kinds
-from tests import scenes
+from tests import import_pages, scenes
 from tests.factories import addresses, dominos, initiatives
 from tests.foundation.files.workbooks import write_xlsx
+from tests.html_forms import read_form
 
 pytestmark = pytest.mark.django_db
 
@@ -224,3 +225,17 @@ def test_sectors_a_date_column_and_figures_without_a_confidence(made: Inventory)
     assert [one.kind for one in contents.services] == ["substation", "reservoir", "care_home", "mast", "other"]
     assert contents.services[2].is_vital and not any(one.is_open for one in contents.services)
     assert contents.needs[0].source.confidence == "assumed" and contents.schedules[0].day == date(2027, 1, 12)
+
+
+def test_each_file_has_its_worksheet_and_columns_and_the_import_is_undone(client, made) -> None:
+    client.force_login(dominos.manager(made))
+    services = [["Nom", "Type", "Foule"], ["a", "other", 7], ["b", "other", 9]]
+    book = write_xlsx({"S": services, "D": [["Service", "Fournisseur"], ["a", "b"]]})
+    sent = {name: SimpleUploadedFile("a.xlsx", book) for name in ("services", "needs")}
+    sent["cuts"] = SimpleUploadedFile("c.csv", b"event,day,service,from,to\nSoir,2026-12-07,a,17:00,19:00")
+    page = client.get(url := client.post(reverse("dominos:import", args=[made.slug]), sent)["Location"])
+    for answer in ({"services-sheet": "S", "needs-sheet": "D", "preview": "1"}, {"services-column_2": "people"}):
+        page = client.post(url, read_form(page, "services-layout") | answer)
+    assert import_pages.count(page) == {"new": 4} and made.services.get(code="b").people == 9
+    import_pages.undo(client, page)
+    assert not made.services.exists() and not made.schedules.exists()

@@ -18,7 +18,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.guard import forms as guard_forms
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.territories import actions as territories_actions
-from tests import scenes
+from tests import import_pages, scenes
 from tests.factories import accounts, addresses, dominos, plans
 
 pytestmark = pytest.mark.django_db
@@ -286,8 +286,7 @@ def test_files_are_previewed_before_import(made: Inventory) -> None:
     file = SimpleUploadedFile("s.csv", b"id,name,people\nnew,Nouveau,3\nbad,Mauvais,-1\n")
     checked = client.post(url("import", made.slug), {"services": file})["Location"]
     assert made.services.filter(code="new").count() == 0
-    page = client.get(checked).content.decode()
-    assert ("1 nouveau service" in page, "1 ligne rejetée" in page) == (True, True)
+    assert import_pages.count(client.get(checked)) == {"new": 1, "left_out": 1}
     client.post(checked)
     assert made.services.filter(code="new").count() == 1
     assert client.get(checked).status_code == 404

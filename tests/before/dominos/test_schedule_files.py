@@ -13,7 +13,7 @@ from boucle.before.dominos.files import downloads, parser
 from boucle.before.dominos.files.parsed_rows import ParsedFiles
 from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.models import Cut, Inventory, Schedule
-from tests import scenes
+from tests import import_pages, scenes
 from tests.factories import accounts, dominos
 
 pytestmark = pytest.mark.django_db
@@ -133,20 +133,13 @@ def test_the_page_previews_what_the_file_would_add() -> None:
     made, client = dominos.town(), Client()
     client.force_login(dominos.manager(made))
     checked = send(client, made, WINTER + "Lundi soir,2026-12-07,,8,,21:00,22:00\n")
-    page = client.get(checked).content.decode()
-    output = (
-        "2 nouveaux horaires",
-        "3 nouvelles coupures",
-        "1 ligne rejetée",
-        "dans la tranche",
-        "Mardi soir",
-    )
-    assert [one in page for one in output] == [True] * len(output)
+    page = client.get(checked)
+    assert import_pages.count(page) == {"new": 3, "left_out": 1}
+    assert "dans la tranche" in page.text and "Mardi soir" in page.text
     assert Schedule.objects.count() == 0
     client.post(checked)
     assert cuts(made) == EVENINGS
-    again = client.get(send(client, made, WINTER)).content.decode()
-    assert ("3 coupures existent déjà" in again, "nouvel" in again) == (True, False)
+    assert import_pages.count(client.get(send(client, made, WINTER))) == {"known": 3}
 
 
 def test_a_stranger_cannot_import_a_schedule() -> None:

@@ -1,6 +1,7 @@
 """Read a spreadsheet or CSV file in blocks of columns, with a fast path for very large plain CSV files."""
 
 import csv
+import io
 import os
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -69,6 +70,14 @@ class Block:
         return self.columns.get(name) or [""] * len(self.lines)
 
 
+class ChosenFile(io.BytesIO):
+    """A file whose worksheet and columns were chosen by a person."""
+
+    def __init__(self, content: bytes, sheet: str, mapping: Mapping[str, str]) -> None:
+        super().__init__(content)
+        self.sheet, self.mapping = sheet, mapping  # header → column name, or "" to ignore it
+
+
 def iter_blocks(
     file: BinaryIO,
     names: Mapping[str, str],
@@ -87,7 +96,7 @@ def iter_blocks(
     used = {*names.values(), *needed}
     aliases = {**{column: column for column in used}, **names}
     table, is_fast = _open_table(file, [normalize_header(name) for name in aliases])
-    header = _resolve_header(table.columns, {_simplify_header(name): column for name, column in aliases.items()})
+    header = resolve_header(table.columns, aliases, file.mapping if isinstance(file, ChosenFile) else {})
     if fallback in header and needed[0] not in header:
         header[header.index(fallback)] = needed[0]
     for name in needed:
@@ -116,13 +125,15 @@ def _simplify_header(name: str) -> str:
     return " ".join(word for word in folded.split() if word not in FILLER_WORDS) or folded
 
 
-def _resolve_header(columns: Sequence[str], known: Mapping[str, str]) -> list[str]:
+def resolve_header(columns: Sequence[str], aliases: Mapping[str, str], chosen: Mapping[str, str]) -> list[str]:
     """Map each header to a column name. Unknown and duplicate headers get a `#` prefix, so parsers ignore them."""
+    known = {_simplify_header(name): column for name, column in aliases.items()}
     # If a header has “(max)”, then “(min)” means minimum and not minutes.
     has_bounds = any("(max" in name.lower() for name in columns)
     header: list[str] = []
     for name in columns:
         column = known.get(_simplify_header(BOUND.sub(r" \1", name) if has_bounds else name))
+        column = chosen.get(name, column)
         header.append(column if column and column not in header else f"#{name}")
     return header
 
@@ -235,7 +246,8 @@ def _open_table(file: BinaryIO, known: list[str]) -> tuple[files.Table, bool]:
         table = files.read_table(file, known=known, max_rows=0)
         if _can_use_fast_path(file, table):
             return table, True
-    return files.read_table(file, known=known, max_bytes=None), False
+    sheet = file.sheet if isinstance(file, ChosenFile) else ""
+    return files.read_table(file, known=known, sheet=sheet, max_bytes=None), False
 
 
 def _can_use_fast_path(file: BinaryIO, table: files.Table) -> bool:

@@ -1,6 +1,7 @@
 """Save the services, dependencies and cuts of imported files."""
 
-from dataclasses import dataclass
+from collections import defaultdict
+from dataclasses import dataclass, field
 from typing import Any
 
 from django.db import transaction
@@ -8,7 +9,7 @@ from django.db.models import Q
 
 from boucle.before.dominos import rules
 from boucle.before.dominos.files.parsed_rows import ParsedFiles
-from boucle.before.dominos.inventory.actions import bump_revision, record_provenance
+from boucle.before.dominos.inventory.actions import bump_revision, check_gates, delete_service, record_provenance
 from boucle.before.dominos.models import Cut, Dependency, Inventory, Service
 from boucle.before.dominos.queries import figures
 from boucle.before.dominos.queries.figures import FigureSource
@@ -30,6 +31,7 @@ class ImportCounts:
     new_needs: int = 0
     changed_needs: int = 0
     new_cuts: int = 0
+    created: dict[str, list[int]] = field(default_factory=lambda: defaultdict(list), compare=False)  # ids by kind
 
 
 @transaction.atomic
@@ -45,12 +47,30 @@ def import_files(*, inventory: Inventory, user: User, parsed: ParsedFiles) -> Im
     return counts
 
 
+@transaction.atomic
+def remove_created(created: dict[str, list[int]], *, inventory: Inventory, user: User) -> None:
+    """Delete what an import created, or nothing if one of its services is contested."""
+    rules.check_manage(inventory, user)
+    Cut.objects.filter(schedule__inventory=inventory, pk__in=created.get("cuts", [])).delete()
+    inventory.schedules.filter(pk__in=created.get("schedules", []), cuts=None).delete()
+    for service in inventory.services.filter(pk__in=created.get("services", [])):
+        delete_service(service=service, user=user)
+    needs = Dependency.objects.filter(service__inventory=inventory, pk__in=created.get("needs", []))
+    dependants = list(inventory.services.filter(pk__in=needs.values("service")))
+    needs.delete()
+    for service in dependants:
+        check_gates(service)
+    bump_revision(inventory)
+
+
 def _import_services(parsed: ParsedFiles, user: User, counts: ImportCounts) -> None:
     new = [service for service in parsed.services if service.pk is None]
     changed = [service for service in parsed.services if service.pk is not None and service.code in parsed.former]
     Service.objects.bulk_create(new, batch_size=BATCH_SIZE)
     Service.objects.bulk_update(changed, SERVICE_FIELDS, batch_size=BATCH_SIZE)
     counts.new_services, counts.changed_services = len(new), len(changed)
+    for service in new:
+        counts.created["services"].append(service.pk)
     for service in [*new, *changed]:
         record_provenance(
             service,
@@ -85,6 +105,7 @@ def _import_dependencies(inventory: Inventory, parsed: ParsedFiles, user: User, 
     )
     counts.new_needs, counts.changed_needs = len(new), len(changed)
     for dependency, source in new:
+        counts.created["needs"].append(dependency.pk)
         record_provenance(dependency, None, source, user)
     for dependency, source, previous in changed:
         record_provenance(dependency, previous, source, user)
@@ -103,12 +124,16 @@ def _import_cuts(inventory: Inventory, parsed: ParsedFiles, user: User, counts: 
         new = [
             cut for cut in new_schedule.cuts if (cut.tranche, cut.service or None, cut.start, cut.end) not in existing
         ]
-        Cut.objects.bulk_create(
+        cuts = Cut.objects.bulk_create(
             (Cut(schedule=schedule, tranche=cut.tranche, service_id=ids.get(cut.service), start=cut.start, end=cut.end)
              for cut in new),
             batch_size=BATCH_SIZE,
         )  # fmt: skip
         counts.new_cuts += len(new)
+        for each in cuts:
+            counts.created["cuts"].append(each.pk)
+        if cuts and not new_schedule.pk:
+            counts.created["schedules"].append(schedule.pk)
 
 
 def _get_dependency_key(dependency: Dependency) -> tuple[Any, ...]:

@@ -100,6 +100,10 @@ class ParsedFiles:
     error: str = ""
     unchanged: int = 0
     unchanged_cuts: int = 0
+    # (file name, line) → what the accepted row describes
+    rows: dict[tuple[str, int], Service | NewDependency | tuple[NewOutageSchedule, NewCut]] = field(
+        default_factory=dict
+    )
 
 
 def parse_source(name: str, cell: dict[str, str], figures: Collection[str]) -> FigureSource:
@@ -128,10 +132,11 @@ def parse_dependencies_file(
     file.seek(0)
     groups, extra = _read_dependency_extras(file)
     for row in range(len(arrays)):
+        line = extra[_get_dependency_key(services, arrays, row, groups)][0]
         try:
             file_contents.needs.append(_build_dependency(services, arrays, row, groups, extra, file_contents.source))
+            file_contents.rows["dependencies", line] = file_contents.needs[-1]
         except errors.TranslatableError as error:
-            line = extra[_get_dependency_key(services, arrays, row, groups)][0]
             problems.append(Problem(line, error.message, error.values))
     problems += _keep_stored_figures(inventory, file_contents.needs, extra)
     problems += _warn_about_unlisted_suppliers(inventory, file_contents.needs, extra)

@@ -181,6 +181,7 @@ def _parse_service_row(
         file_contents.problems.append(("services", Problem(line, warning, {"value": cell["address"]}, is_kept=True)))
     file_contents.problems += [("services", problem) for problem in _list_truncations(cell, line)]
     _make_private_if_required(service, line, file_contents)
+    file_contents.rows["services", line] = service
     if before is not None and before == _get_comparable_values(service):
         file_contents.unchanged += 1
         return

@@ -147,6 +147,7 @@ def _add_cut(
         others.append(time)
         known_schedule.imported.cuts.append(NewCut(*target, *time))
     known_schedule.lines[target, time] = line
+    file_contents.rows["schedules", line] = known_schedule.imported, NewCut(*target, *time)
 
 
 def _parse_time_span(cell: dict[str, str]) -> TimeSpan:

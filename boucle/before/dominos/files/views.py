@@ -2,160 +2,145 @@
 
 import io
 import secrets
+from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass
-from itertools import islice
-from typing import Any
+from functools import partial
+from typing import Any, BinaryIO
 
 from django.core.cache import cache
-from django.http import HttpResponse, HttpResponseBase, QueryDict
+from django.http import HttpResponseBase
+from django.shortcuts import render
+from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, ngettext
 
-from boucle.before.dominos import wording
-from boucle.before.dominos.files import parser
-from boucle.before.dominos.files.actions import import_files
+from boucle.before.dominos.engine import table_reader
+from boucle.before.dominos.files import actions, parsed_rows, parser, schedule_parser
 from boucle.before.dominos.files.forms import UploadForm
-from boucle.before.dominos.files.parsed_rows import ParsedFiles
+from boucle.before.dominos.files.report import build_report
 from boucle.before.dominos.inventory import access
 from boucle.before.dominos.models import Inventory
-from boucle.commons.opendata.views.wizard import ImportWizard
+from boucle.commons.imports import sheets
+from boucle.commons.imports import views as imports_views
+from boucle.commons.imports.forms import SAMPLE_ROWS, ChoicesForm
+from boucle.commons.imports.importer import ListReader
+from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import formatting
+from boucle.foundation.core.errors import NotAllowedError, gettext_noop
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.files.cells import weekly_hours
 from boucle.foundation.lifecycle.views import form_actions
 
 UPLOAD_TTL_SECONDS = 60 * 60
-FILE_FIELDS = ("services", "needs", "cuts")
-FILE_LABELS = {
-    "services": gettext_lazy("services"),
-    "dependencies": gettext_lazy("dependencies"),
-    "schedules": gettext_lazy("schedules"),
-}
-MAX_ROWS_SHOWN = 200  # in the preview
+MAX_DOUBTS_SHOWN = 400
+# The columns as the upload page lists them. Their translations are accepted headers too.
+SERVICE_COLUMNS = gettext_noop(
+    "id, name, kind, network, place, address, people, vulnerability, restart, tranche, vital, lat, lon, confidential,"
+    " source, date, confidence"
+)
+NEED_COLUMNS = gettext_noop("service, supplier, gate, k, group, autonomy_min, autonomy, autonomy_max, failure, refill")
+CUT_COLUMNS = gettext_noop("event, day, season, tranche, service, from, to")
 
 
 @dataclass
-class InventoryImport(ImportWizard[ParsedFiles]):
-    """The import wizard of an inventory. It caches the files under a `token` that only the uploader can use."""
+class InventoryReader(ListReader):
+    """Reads only a file's first rows, to offer choices. The engine then reads it whole."""
 
-    inventory: Inventory
-    user: User
-    token: str
-    upload_template = "import"
-    preview_template = "import_check"
+    aliases: Mapping[str, str]
+    columns: str
 
-    @property
-    def cache_key(self) -> str:
-        return f"dominos:import:{self.inventory.pk}:{self.user.pk}:{self.token}"
+    def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
+        known = [files.normalize_header(each) for each in (*self.aliases, *self.aliases.values())]
+        table = files.read_table(file, known=known, sheet=worksheet, max_rows=SAMPLE_ROWS)
+        return sheets.Sheet(table, list(table.rows), [])
 
-    def build_upload_form(self, data: QueryDict | None, uploads: Any) -> UploadForm:
-        return UploadForm(data, uploads)
+    def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]:
+        aliases, headers = {**{each: each for each in self.aliases.values()}, **self.aliases}, sheet.table.columns
+        names = table_reader.resolve_header(headers, aliases, {})
+        return {header: "" if name.startswith("#") else name for header, name in zip(headers, names, strict=True)}
 
-    def accept_upload(self, form: UploadForm) -> HttpResponse:
-        uploads = {name: file for name in FILE_FIELDS if (file := form.cleaned_data[name])}
-        source = ", ".join(file.name for file in uploads.values())[:300]
-        contents = {name: file.read() for name, file in uploads.items()}
-        cache.set(self.cache_key, {**contents, "source": source}, UPLOAD_TTL_SECONDS)
-        return access.redirect_to("import_check", self.inventory, self.token)
+    def list_targets(self, header: str) -> Mapping[str, Any]:
+        labels = dict(zip(self.columns.split(", "), _(self.columns).split(", "), strict=True))
+        return {"": _("left out")} | {name: labels.get(name, name) for name in self.aliases.values()}
 
-    def parse_cached_files(self) -> ParsedFiles:
-        cached = or_404(cache.get(self.cache_key))
-        services, needs, cuts = (io.BytesIO(cached[name]) if cached.get(name) else None for name in FILE_FIELDS)
-        return parser.parse_files(self.inventory, services, needs, cached["source"], cuts)
 
-    def is_confirmed(self, upload: ParsedFiles) -> bool:
-        return not upload.error
+READERS = {
+    "services": InventoryReader(parser.SERVICE_ALIASES, SERVICE_COLUMNS),
+    "needs": InventoryReader(parsed_rows.DEPENDENCY_ALIASES, NEED_COLUMNS),
+    "cuts": InventoryReader(schedule_parser.HEADER_ALIASES, CUT_COLUMNS),
+}
 
-    def build_preview_context(self, upload: ParsedFiles, form: Any) -> dict[str, Any]:
-        skipped = [(file, problem) for file, problem in upload.problems if not problem.is_kept]
-        warnings = [(file, problem) for file, problem in upload.problems if problem.is_kept]
-        return {
-            "parsed": upload,
-            "counts": _format_counts(upload),
-            "values": _format_values(upload),
-            "schedules": upload.schedules[:MAX_ROWS_SHOWN],
-            "schedules_more": max(0, len(upload.schedules) - MAX_ROWS_SHOWN),
-            "rejected": [_format_problem(file, problem) for file, problem in skipped[:MAX_ROWS_SHOWN]],
-            "warnings": [_format_problem(file, problem) for file, problem in warnings[:MAX_ROWS_SHOWN]],
-            "more": max(0, len(skipped) - MAX_ROWS_SHOWN),
-            "rejected_count": len(skipped),
-        }
 
-    def save(self, upload: ParsedFiles, form: Any) -> HttpResponse:
-        form_actions.run_with_message(
-            self.request,
-            _("Import complete. Importing the same files again changes nothing."),
-            lambda: import_files(inventory=self.inventory, user=self.user, parsed=upload),
-        )
-        cache.delete(self.cache_key)
-        return access.redirect_to("keep", self.inventory)
-
-    def render_page(self, template: str, context: dict[str, Any], status: int) -> HttpResponse:
-        return access.render_manage_page(self.request, self.inventory, template, context, status=status)
+def _get_cache_key(inventory: Inventory, user: User, token: str) -> str:
+    return f"dominos:import:{inventory.pk}:{user.pk}:{token}"
 
 
 @member_view("GET", "POST")
 def upload_files(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Upload service, dependency and schedule files for preview."""
     inventory, user = access.get_managed_inventory(request, slug)
-    return InventoryImport(request, inventory, user, secrets.token_urlsafe(16)).handle_upload()
+    form = UploadForm(form_actions.get_post_data(request), request.FILES or None)
+    if not form.is_valid():
+        return access.render_manage_page(
+            request, inventory, "import", {"form": form}, status=form_actions.get_form_status(form)
+        )
+    uploads, token = {name: file for name, file in form.cleaned_data.items() if file}, secrets.token_urlsafe(16)
+    cached = {name: file.read() for name, file in uploads.items()}
+    cached["source"] = ", ".join(file.name for file in uploads.values())[:300]
+    cache.set(_get_cache_key(inventory, user, token), cached, UPLOAD_TTL_SECONDS)  # too large to be posted again
+    return access.redirect_to("import_check", inventory, token)
 
 
 @member_view("GET", "POST")
 def preview_import(request: MemberRequest, slug: str, token: str) -> HttpResponseBase:
     """Preview what the uploaded files would change, and import them on POST. Uploads expire after an hour."""
-    wizard = InventoryImport(request, *access.get_managed_inventory(request, slug), token)
-    return wizard.handle_review(wizard.parse_cached_files(), form_actions.get_post_data(request))
-
-
-def _format_counts(parsed: ParsedFiles) -> list[str]:
-    new = sum(service.pk is None for service in parsed.services)
-    changed = len(parsed.services) - new
-    needs = len(parsed.needs)
-    fresh = sum(new_schedule.pk is None for new_schedule in parsed.schedules)
-    cuts = sum(len(new_schedule.cuts) for new_schedule in parsed.schedules)
-    counts_by_message = {
-        ngettext("%(count)s new service", "%(count)s new services", new): new,
-        ngettext("%(count)s service changed", "%(count)s services changed", changed): changed,
-        ngettext("%(count)s dependency read", "%(count)s dependencies read", needs): needs,
-        ngettext("%(count)s new schedule", "%(count)s new schedules", fresh): fresh,
-        ngettext("%(count)s new cut", "%(count)s new cuts", cuts): cuts,
+    inventory, user = access.get_managed_inventory(request, slug)
+    if "undo" in request.POST:
+        imports_views.run_undo(request, partial(actions.remove_created, inventory=inventory, user=user))
+        return access.redirect_to("keep", inventory)
+    cached = or_404(cache.get(key := _get_cache_key(inventory, user, token)))
+    choices = {
+        name: form for name in READERS if name in cached and (form := _build_choices(request, name, cached[name]))
     }
-    return [message % {"count": count} for message, count in counts_by_message.items() if count]
+    services, needs, cuts = (_open(cached[name], choices.get(name)) if name in cached else None for name in READERS)
+    parsed = parser.parse_files(inventory, services, needs, cached["source"], cuts)
+    report, error = build_report(inventory, parsed), parsed.error
+    if any(form.errors for form in choices.values()):
+        error = _("Choose what each column becomes.")
+    page = {"report": report, **imports_views.describe_report(report, inventory.territory)}
+    page["more"] += len(page["doubtful"][MAX_DOUBTS_SHOWN:])
+    del page["doubtful"][MAX_DOUBTS_SHOWN:]
+    is_ready = not error and not any(form.needs_review for form in choices.values())
+    if is_ready and request.method == "POST" and "preview" not in request.POST:
+        try:
+            created = actions.import_files(inventory=inventory, user=user, parsed=parsed).created
+        except NotAllowedError as refusal:
+            error = str(refusal)
+        else:
+            cache.delete(key)
+            page |= {
+                "title": _("Import report"),
+                "summary": _("Import complete. Importing the same files again changes nothing."),
+                "back_url": reverse("dominos:keep", args=[slug]),
+                "undo_token": created and imports_views.sign_undo(request, created),
+            }
+            return render(request, "imports/page.html", page)
+    page |= {"error": error, "files": [(UploadForm.base_fields[name].label, form) for name, form in choices.items()]}
+    return access.render_manage_page(request, inventory, "import_check", page)
 
 
-def _format_values(parsed: ParsedFiles) -> list[str]:
-    """Describe the first parsed services, dependencies and cuts, one line each, for the preview."""
-    services = [
-        _("%(name)s (%(kind)s): people served %(people)s, restart %(restart)s")
-        % {
-            "name": each.name,
-            "kind": each.get_kind_display(),
-            "people": each.people,
-            "restart": formatting.format_duration(each.restart),
-        }
-        + (_(", tranche %(tranche)s") % {"tranche": each.tranche} if each.tranche else "")
-        for each in parsed.services[:MAX_ROWS_SHOWN]
-    ]
-    needs = [
-        _("%(service)s depends on %(supplier)s, autonomy: %(autonomy)s")
-        % {
-            "service": each.service,
-            "supplier": each.supplier,
-            "autonomy": wording.format_autonomy(*(each.fields[name] for name in ("low", "likely", "high"))),
-        }
-        for each in parsed.needs[:MAX_ROWS_SHOWN]
-    ]
-    cuts = (
-        f"{schedule.name} · {cut.tranche or cut.service} · "
-        + "–".join(map(weekly_hours.format_time, (cut.start, cut.end)))
-        for schedule in parsed.schedules
-        for cut in schedule.cuts
-    )
-    return [*services, *needs, *islice(cuts, MAX_ROWS_SHOWN)]
+def _build_choices(request: MemberRequest, name: str, content: bytes) -> ChoicesForm | None:
+    """Return None for an unreadable file, which the parser reports."""
+    for worksheet in dict.fromkeys((request.POST.get(f"{name}-sheet", ""), "")):
+        with suppress(files.UnreadableFileError):
+            sheet = READERS[name].read(io.BytesIO(content), worksheet=worksheet)
+            form = ChoicesForm(request.POST, None, READERS[name], sheet, name)
+            form.needs_review |= worksheet != request.POST.get(f"{name}-sheet", "")
+            return form
+    return None
 
 
-def _format_problem(file: str, item: Any) -> tuple[str, int, str]:
-    return str(FILE_LABELS[file]), item.line, _(item.sentence) % item.values
+def _open(content: bytes, choices: ChoicesForm | None) -> BinaryIO:
+    if choices is None or not choices.is_valid():
+        return io.BytesIO(content)
+    return table_reader.ChosenFile(content, choices.cleaned_data.get("sheet", ""), choices.get_mapping())

@@ -155,7 +155,7 @@ def save_dependencies(
         _save_dependency(service, supplier, figure_source or _build_manual_source(), user, fields)
         for supplier in suppliers
     ]
-    _check_gates(service)
+    check_gates(service)
     bump_revision(inventory)
     return result
 
@@ -183,7 +183,7 @@ def check_own_services(inventory: Inventory, *services: Service) -> None:
         raise NotAllowedError(_("Both services must belong to this inventory."))
 
 
-def _check_gates(service: Service) -> None:
+def check_gates(service: Service) -> None:
     sizes = Counter(service.needs.values_list("gate", "group"))
     for dependency in service.needs.filter(gate=Gate.SOME):
         if dependency.need > sizes[dependency.gate, dependency.group]:
@@ -252,7 +252,7 @@ def delete_dependency(*, dependency: Dependency, user: User) -> None:
     inventory = service.inventory
     rules.check_manage(inventory, user)
     dependency.delete()
-    _check_gates(service)
+    check_gates(service)
     bump_revision(inventory)
 
 
