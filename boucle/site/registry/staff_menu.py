@@ -121,7 +121,7 @@ STAFF_MENU = (
         _("Plans"),
         "book-open",
         (
-            _build_coordinator_item(_("Plans"), "plans:kept", "boucle.before.plans.urls.staff.patterns"),
+            _build_coordinator_item(_("Plans"), "plans:kept", "boucle.before.plans.urls.work_patterns"),
             StaffMenuItem(_("Plans"), "plans:list", _is_observer, in_territory=True, is_public=True),
             _build_coordinator_item(
                 _("Domino effects"), "dominos:list", "boucle.before.dominos.urls.urlpatterns", is_public=True

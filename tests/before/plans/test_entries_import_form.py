@@ -2,6 +2,7 @@
 
 import pytest
 from django.urls import reverse
+from lxml import html
 
 from boucle.before.plans.entries import engine
 from boucle.before.plans.enums import Content
@@ -62,3 +63,9 @@ def test_rival_columns_are_asked_about_and_an_undo_removes_only_the_new_rows(cli
     assert import_pages.count(report) == {"new": 1, "updated": 1}
     assert "autres modifications sont conservées" in import_pages.undo(client, report).text
     assert list(Refuge.objects.values_list("name", "beds")) == [("Dojo", 50)]
+
+
+def test_the_menu_marks_plans_during_an_import(client, db):
+    _address, page = preview(client, Content.MEANS, "Nom;Quantité\nPompe;1")
+    marked = {each.text_content().strip() for each in html.fromstring(page.text).xpath("//nav//a[@aria-current]")}
+    assert "Plans" in marked and "À modérer" not in marked

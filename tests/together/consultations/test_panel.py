@@ -388,10 +388,10 @@ def test_a_refusal_in_a_corrected_list_removes_the_panellist_and_a_blank_only_wa
 
 def test_a_list_is_undone_until_invitations_leave() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
-    client, text = client_for(consultations_factories.facilitator(row)), "Nom;Groupe\nAnne;Soins"
+    client, text = client_for(consultations_factories.facilitator(row)), "Nom;Groupe\nAnne;Soins\nBob;Soins"
     import_pages.undo(client, send_list(row, text=text))
     assert not row.panel.exists()
     report = send_list(row, text=text)
-    assert import_pages.count(send_list(row, text=text.replace("Soins", "Élus"), corrects="on")) == {"updated": 1}
+    assert import_pages.count(send_list(row, text=text.replace("Soins", "Élus"), corrects="on")) == {"updated": 2}
     consultations_factories.open_round(row)
     assert "no longer be undone" in import_pages.undo(client, report).text and row.panel.exists()

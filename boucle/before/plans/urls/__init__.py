@@ -4,10 +4,9 @@ from boucle.before.plans.urls import activation, approaches, checklist, document
 
 app_name = "plans"
 
+work_patterns = [*staff.patterns, *checklist.patterns, *entries.patterns]  # under “Plans” in the staff menu
 urlpatterns = [
-    *staff.patterns,
-    *checklist.patterns,
-    *entries.patterns,
+    *work_patterns,
     *activation.patterns,
     *documents.patterns,
     *files.patterns,

@@ -12,7 +12,11 @@ from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 
 MAX_REMARKS = 100  # the CSV report has them all
-OUTCOMES: dict[str, report.Outcome] = {Outcome.IMPORTED: report.Outcome.NEW, Outcome.SKIPPED: report.Outcome.LEFT_OUT}
+OUTCOMES: dict[str, report.Outcome] = {
+    Outcome.IMPORTED: report.Outcome.NEW,
+    Outcome.REVISED: report.Outcome.UPDATED,
+    Outcome.SKIPPED: report.Outcome.LEFT_OUT,
+}
 SHOWN_FIELDS = ("theme", "address", "place", "hours", "public_phone", "public_email", "access", "text")
 
 
