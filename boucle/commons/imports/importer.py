@@ -141,7 +141,8 @@ class Importer(FileImporter, Generic[Record]):
                 raise NotAllowedError(_("Choose the column that holds “%(name)s”.") % {"name": column.label})
         self.options, self.mapping = options, mapping
         self.report = report = Report([self._build_row(row) for row in sheet.rows], list(sheet.notes))
-        report.unused_columns = [header for header, name in mapping.items() if not name]
+        if unused := [header for header, name in mapping.items() if not name]:
+            report.notes.append(_("Columns not imported: %(names)s.") % {"names": ", ".join(unused)})
         if rows := report.select(Outcome.NEW):
             self.prepare(rows)
         for row in report.select(Outcome.NEW):
