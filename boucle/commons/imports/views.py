@@ -54,8 +54,7 @@ def import_page(
         try:
             _process_upload(request, importer, file, page)
         except (NotAllowedError, forms.ValidationError) as error:
-            message = " ".join(error.messages) if isinstance(error, forms.ValidationError) else str(error)
-            bound.add_error(importer.file_field if uploads and "choices" not in page else None, message)
+            bound.add_error(importer.file_field if uploads and "choices" not in page else None, _describe_error(error))
         page |= _describe_form(bound, importer, importer.shorten(file))
     if upload_page and "choices" not in page:
         return upload_page(bound)
@@ -67,6 +66,10 @@ def import_page(
     if bound.is_bound:
         add_never_cache_headers(response)
     return response
+
+
+def _describe_error(error: Exception) -> str:
+    return " ".join(error.messages) if isinstance(error, forms.ValidationError) else str(error)
 
 
 def _get_file(form: forms.Form, importer: FileImporter) -> Any:

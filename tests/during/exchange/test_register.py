@@ -133,7 +133,7 @@ def test_every_worksheet_is_imported_or_reported(staff):
     workbook.save(saved)
     report = upload(staff, saved.getvalue(), "registre.ods")
     assert sorted(Contact.objects.values_list("name", flat=True)) == ["Ida Roux", "Léo Blanc"]
-    assert "Max Gris" in report and "Décédés, ligne 2 · Non import" in report
+    assert "Max Gris" in report and "Décédés, ligne 2 · Non import" in " ".join(report.split())
 
 
 @pytest.mark.shared

@@ -164,8 +164,7 @@ def import_ballots(
 
     `replaces` is the id of an earlier import, which is withdrawn in the same transaction.
     """
-    consultation = setup_consultation.lock_consultation(round_.consultation)
-    rules.check_facilitate(consultation, user)
+    rules.check_facilitate(consultation := setup_consultation.lock_consultation(round_.consultation), user)
     validators.require_open_round(Round.objects.get(pk=round_.pk))
     if consultation.access == Access.PANEL and not all(ballot.code for ballot in ballots):
         raise NotAllowedError(_("Only invited people vote here: import a row per ballot, with a column “Code”."))

@@ -1,5 +1,6 @@
 """Invite, sign up, remind and remove panellists (invited people), and change their group or email address."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from django.db import transaction
@@ -167,6 +168,19 @@ def remove_panellist(*, panellist: Panellist, user: User) -> None:
     opt_out(panellist=panellist)
     panellist.is_struck = True
     panellist.save(update_fields=["is_struck"])
+
+
+@transaction.atomic
+def cancel_invitations(*, consultation: Consultation, user: User, ids: Sequence[int]) -> None:
+    """Delete panellists and their contacts. Refused once the consultation has opened, since invitations have left."""
+    locked = setup_consultation.lock_consultation(consultation)
+    rules.check_facilitate(locked, user)
+    if locked.opened_at:
+        raise NotAllowedError(_("This import can no longer be undone."))
+    panel = locked.panel.filter(pk__in=ids)
+    contacts = list(panel.values_list("contact", flat=True))
+    panel.delete()
+    Contact.objects.filter(pk__in=contacts).delete()
 
 
 def change_group(*, panellist: Panellist, group: Group | None) -> None:

@@ -16,7 +16,7 @@ from boucle.commons.imports.views import import_page
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.panel import imports, views
+from boucle.together.consultations.panel import actions, imports, views
 from boucle.together.consultations.views.facilitate import layout
 
 TARGETS = {
@@ -64,7 +64,7 @@ class PanelImporter(FileImporter):
         return report
 
     def undo(self, ids: list[int]) -> None:
-        imports.cancel_invitations(consultation=self.consultation, user=self.user, ids=ids)
+        actions.cancel_invitations(consultation=self.consultation, user=self.user, ids=ids)
 
 
 def _add_row(report: Report[None], row: imports.InvitedRow) -> None:

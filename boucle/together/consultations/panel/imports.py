@@ -260,19 +260,6 @@ def _list_namesake_details(matcher: corrections.Matcher, identity: corrections.I
     return [(each.group_id, each.contact and each.contact.email) for _stored, each in matcher.panel[identity.name]]
 
 
-@transaction.atomic
-def cancel_invitations(*, consultation: Consultation, user: User, ids: Sequence[int]) -> None:
-    """Delete panellists and their contacts. Refused once the consultation has opened, since invitations have left."""
-    locked = setup_consultation.lock_consultation(consultation)
-    rules.check_facilitate(locked, user)
-    if locked.opened_at:
-        raise NotAllowedError(_("This import can no longer be undone."))
-    panel = locked.panel.filter(pk__in=ids)
-    contacts = list(panel.values_list("contact", flat=True))
-    panel.delete()
-    Contact.objects.filter(pk__in=contacts).delete()
-
-
 def preview_invitations(
     *, consultation: Consultation, user: User, people: Sequence[ListedPerson], corrects: bool
 ) -> list[InvitedRow]:
