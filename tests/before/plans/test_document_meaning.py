@@ -13,10 +13,11 @@ from boucle.before.plans.importing import preview
 from boucle.before.plans.models import Card, Person, Plan, Refuge, StaffText
 from boucle.before.plans.printing import content, parts
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.foundation.documents.engine import render_markdown
 from tests import scenes
 from tests.before.plans.test_interview import draft_plan
 from tests.factories import accounts, contributions, plan_pages
-from tests.factories.documents import archive, odt
+from tests.factories.documents import archive, docx, odt, paragraph, table
 
 CASES = Path(__file__).parents[4] / "shared" / "data" / "cases" / "round4"
 needs_cases = pytest.mark.skipif(not CASES.exists(), reason="the shared files are absent")
@@ -125,3 +126,17 @@ def test_edits_to_an_export_are_read_and_lose_no_list(pcs):
     copy, _client, _page = import_document(archive(files | {"word/document.xml": edited}), pcs.territory)
     assert Person.objects.filter(section__plan=copy, contact__name="Eva Neuve").exists()
     assert "| Gymnase" in read_staff_text()
+
+
+def test_note_marks_merged_counts_gaps_and_signs_change_no_figure():
+    raised = '</w:t></w:r><w:r><w:rPr><w:vertAlign w:val="superscript"/></w:rPr><w:t>4'
+    shelters = table([["Nom", "Places"], ["Halle\nNord", "80*"], ["École", "120"], ["Cantine", "^"]]).replace(
+        "*", raised
+    )
+    shelters = shelters.replace(paragraph("^"), "<w:tcPr><w:vMerge/></w:tcPr>")
+    lines = map(paragraph, ("4. Fermer.", "6. Ouvrir.", "- 5 °C : chauffer."))
+    import_document(docx(paragraph("Hébergement", style="Titre1"), *lines, shelters))
+    marked, *merged = Refuge.objects.values_list("seats", flat=True)
+    assert marked in (None, 80) and merged == [120, None]
+    shown = render_markdown(read_staff_text())
+    assert '<ol start="6">' in shown and "- 5" in shown and "80⁴" in shown

@@ -121,3 +121,18 @@ def test_a_stopped_import_is_resumed_undone_and_sent_again(sevres, client):
     assert list_published() == {"Halle": "Avant"}
     assert run_import(read(sevres, content, choices=CHOICES, user=user)) == {"taken": 1, "revised": 1}
     assert list_published() == expected
+
+
+def test_without_borders_a_point_nearer_to_a_neighbour_is_held(sevres):
+    niort = territories_actions.open_territory(territory=Territory.objects.get(code="79191"))
+    run_import(run := read(niort, "Nom;Latitude;Longitude\nHalle;46.325;-0.463\nBenne;46.314;-0.535", choices=CHOICES))
+    assert list(list_published()) == ["Halle"] and "Magné" in run.rows.last().doubt
+
+
+def test_a_file_sent_again_says_what_awaits_approval_and_claims_no_fiche_for_a_namesake(sevres):
+    user, text = accounts.coordinator(sevres), "id;Nom;Commune;Description\n1;Benne;Niort;Verre\n2;Benne;Zzyzx;Papier"
+    run_import(read(sevres, text, user=user, choices=CHOICES))
+    choices = runs.ImportChoices(default_theme="soins", source="list")
+    run_import(run := read(sevres, text.replace("Verre", "Carton"), user=user, choices=choices))
+    changed, rejected = run.rows.values_list("sentence", flat=True)
+    assert "après validation" in changed and "import précédent" not in rejected

@@ -9,13 +9,13 @@ from playwright.sync_api import Page, expect
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.during.exchange.models import Need
-from boucle.during.watch.log.offline import importer
 from boucle.during.watch.models import LogEntry
 from boucle.during.watch.shelters.actions import opening, register
 from boucle.foundation.core import clock
 from boucle.foundation.offline import queries
 from boucle.foundation.tasks import actions as tasks_actions
 from tests.before.plans.test_entries_journey import sign_in
+from tests.during.watch.test_offline import import_entries
 from tests.factories import watch
 from tests.factories.watch import Crew
 from tests.outages import Proxy
@@ -104,7 +104,7 @@ def test_lines_survive_a_502_a_lost_response_and_a_reload_and_arrive_once(
     restore(phone, proxy)
     wait_for(phone, lambda: phone.evaluate(STORED) == "[]")
     with download.value.path().open("rb") as file:
-        imported = importer.import_entries(room=crew.room, file=file, name="a.csv", user=crew.mayor, role="")
+        imported = import_entries(room=crew.room, file=file, name="a.csv", user=crew.mayor, role="")
     assert [row.is_duplicate for row in imported] == [True, True]
     entries = LogEntry.objects.order_by("number")
     assert [entry.text for entry in entries] == ["=Le pont ; « il » est coupé", "La rue aussi"]

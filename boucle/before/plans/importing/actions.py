@@ -185,10 +185,11 @@ class _PlanBuilder:
     def import_rows(self, section: Section, table: Table) -> bool:
         """Import a table's rows as private entries, and return whether every cell was imported unchanged."""
         try:
-            rows, header, _notes = importer.parse_file(tables.to_csv(table), section.content)
-            columns = tables.map_columns(header, section.content)
-            report = importer.import_entries(
-                section=section, user=self.user, file=tables.to_csv(table), columns=columns, is_dry_run=False
+            sheet = importer.read_sheet(tables.to_csv(table), section.content)
+            rows = tables.mark_merged(table, sheet.rows, sheet.table.columns)
+            columns = tables.map_columns(sheet.table.columns, section.content)
+            report = importer.import_sheet(
+                section=section, user=self.user, sheet=replace(sheet, rows=rows), columns=columns, is_dry_run=False
             )
         except NotAllowedError:
             return False

@@ -13,6 +13,7 @@ from boucle.foundation import files
 from boucle.foundation.core import text
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.engine import points
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 
@@ -36,6 +37,8 @@ class RowChecker:
             yield from self._check_without_point(draft, place)
         elif (draft.commune or draft.postal_code) and not territories_queries.contains_point(place, *point):
             yield _("Its point is outside %(commune)s.") % {"commune": place.name}
+        elif not (draft.commune or draft.postal_code) and (other := self._find_likelier_commune(point)):
+            yield _("It names no commune, and its point may be in %(commune)s.") % {"commune": other.name}
         for rival, chosen in self.run.rivals.items():
             if self.run.mapping.get(chosen) == "address":
                 differs = _is_other_street(cells.get(rival, ""), draft.data.get("address", ""))
@@ -49,6 +52,11 @@ class RowChecker:
         for column in self.capacities:
             if not checks.is_plausible_capacity(cells.get(column, "")):
                 yield _("The number under “%(column)s” is not a plausible capacity.") % {"column": column[:40]}
+
+    def _find_likelier_commune(self, point: tuple[float, float]) -> Territory | None:
+        """Without borders, a commune accepts any point near its centre, even one nearer to its neighbour's."""
+        found = territories_queries.find_commune_at(*point) if self.run.territory.level == Level.COMMUNE else None
+        return None if found == self.run.territory else found
 
     def _check_without_point(self, draft: Draft, place: Territory) -> Iterator[str]:
         if ("lat" in draft.data) != ("lon" in draft.data):

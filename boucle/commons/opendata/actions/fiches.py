@@ -143,6 +143,8 @@ class FicheWriter:
             message = _("Changed since the last import: only a coordinator corrects it.")
             return RowResult(Outcome.SKIPPED, message, title, fiche)
         message = self._describe_changes(fiche, content)
+        if fiche.state == State.PUBLISHED and not publishes:
+            message = _("The public fiche changes once a referent approves.") + f" {message}"
         if not self.is_dry_run:
             by = lifecycle_rules.Principal(user=self.run.user)
             if self.run.followed and fiche.state == State.PUBLISHED and not publishes:

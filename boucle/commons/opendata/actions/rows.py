@@ -112,7 +112,9 @@ class RowImporter:
     def _skip_invalid(self, draft: drafts.Draft, error: str) -> RowResult:
         matcher, title = self.writer.matcher, draft.data["title"]
         source = matcher.get_source(draft)
-        if matcher.by_key.get((source, draft.key)) or matcher.by_title.get((source, title)):
+        # A title identifies a row only if it has no identifier and no namesake.
+        namesakes = () if draft.has_identifier else matcher.by_title.get((source, title), ())
+        if matcher.by_key.get((source, draft.key)) or len(namesakes) == 1:
             error += " " + _("The fiche from an earlier import is left as it is.")
         return RowResult(Outcome.SKIPPED, error, title)
 

@@ -26,7 +26,8 @@ EUROS = {"€": 1, "eur": 1, "euro": 1, "k€": 1e3, "keur": 1e3, "m€": 1e6, "
 PEOPLE = MULTIPLIERS | dict.fromkeys(("personne", "per", "people", "person", "membre", "participant", "place"), 1)
 VOTES = MULTIPLIERS | dict.fromkeys(("voix", "vote", "point", "pt"), 1)
 PROBABILITY = {"%": 0.01}
-SUPERSCRIPTS = str.maketrans({"¹": "^1", "²": "^2", "³": "^3"})  # folding would turn them into digits
+# Folding would turn them into digits.
+SUPERSCRIPTS = str.maketrans({sign: f"^{digit}" for digit, sign in enumerate("⁰¹²³⁴⁵⁶⁷⁸⁹")})
 HOURS_MINUTES = re.compile(r"(\d+)\s*(?::|h)\s*(\d{1,2})(?::\d{2}(?:[.,]\d+)?|\s*(?:min(?:utes?)?|mn|m)\.?)?", re.ASCII)
 DURATION_PART = re.compile(
     r"(\d+(?:[.,]\d+)?)\s*(semaines?|journees?|jours?|days?|j|d|heures?|hours?|hrs?|h|minutes?|mins?|mn|m)\b\.?(?:\s*et)?\s*",

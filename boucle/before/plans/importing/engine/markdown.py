@@ -1,5 +1,6 @@
 """Write an imported paragraph or table as Markdown."""
 
+import re
 from itertools import groupby
 
 from boucle.foundation.documents.engine import escape_markdown
@@ -12,6 +13,7 @@ def format_block(block: Block) -> str:
     groups = groupby(block.runs, lambda run: "**" * run.is_bold + "*" * run.is_italic)
     text = "".join(_emphasize("".join(run.text for run in runs), stars) for stars, runs in groups)
     lines = [" ".join(line.split()) for line in text.splitlines() if line.strip()]
+    lines = [re.sub(r"^([-+] \d)", r"\\\1", line) for line in lines]  # it may be a sign, not a bullet
     marker = f"{block.number}. " if block.is_numbered else "- "
     return ("    " * (block.list_depth > 1) + marker if block.list_depth else "") + "\n".join(lines)
 

@@ -122,12 +122,25 @@ def _is_in_list(paragraphs: dict[int, Paragraph], index: int) -> bool:
 def split_text(pieces: Sequence[str], limit: int) -> list[str]:
     """Join Markdown blocks into as few texts as possible, each of at most `limit` characters."""
     texts = [""]
-    for piece in (part for whole in pieces for part in _split_block(whole, limit)):
+    for piece in (part for whole in _keep_numbers(pieces) for part in _split_block(whole, limit)):
         if len(texts[-1]) + len(piece) + 2 > limit and texts[-1]:
             texts.append("")
         is_same_list = LIST_ITEM.match(piece) and LIST_ITEM.match(texts[-1].rpartition("\n")[2])
         texts[-1] += ("\n" if is_same_list else "\n\n") + piece if texts[-1] else piece
     return texts
+
+
+def _keep_numbers(pieces: Sequence[str]) -> Iterator[str]:
+    """Markdown counts on from a list's first number. After a gap, changing the delimiter starts another list."""
+    expected, delimiter = None, "."
+    for piece in pieces:
+        if item := re.match(r"(\d{1,4})\. ", piece):
+            if expected not in (None, int(item[1])):
+                delimiter = ")" if delimiter == "." else "."
+            expected = int(item[1]) + 1
+        elif not piece.startswith(" "):
+            expected, delimiter = None, "."
+        yield piece.replace(".", delimiter, 1) if item else piece
 
 
 def _split_block(text: str, limit: int) -> Iterator[str]:

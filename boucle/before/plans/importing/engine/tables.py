@@ -3,12 +3,15 @@
 import csv
 import io
 import re
+from dataclasses import replace
+from itertools import accumulate
 
 from boucle.before.plans.entries import engine as entries_engine
 from boucle.commons.imports.columns import PHONE_WORDS
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.files.engine.documents.blocks import Table
 from boucle.foundation.files.engine.headers import normalize_header
+from boucle.foundation.files.engine.table import Row
 
 KEY_FIELDS = {"directory": "function", "means": "name", "refuges": "name", "stakes": "name"}
 # Words that announce a list, in a heading or in a table's header.
@@ -40,7 +43,7 @@ def add_missing_header(table: Table) -> Table:
         f"Téléphone {phones.index(at) + 1}".removesuffix(" 1") if at in phones else next(names, f"Colonne {at + 1}")
         for at in range(width)
     ]
-    return Table([header, *table.rows])
+    return Table([header, *table.rows], frozenset((row + 1, at) for row, at in table.merged))
 
 
 def is_register(table: Table, heading: str) -> bool:
@@ -94,3 +97,15 @@ def to_csv(table: Table) -> io.BytesIO:
     text = io.StringIO()
     csv.writer(text, delimiter=";", quoting=csv.QUOTE_ALL).writerows(table.rows)
     return io.BytesIO(text.getvalue().encode())
+
+
+def mark_merged(table: Table, rows: list[Row], columns: list[str]) -> list[Row]:
+    """Tell the rows read from `to_csv` which of their cells are merged with the row above, as a workbook does."""
+    starts = accumulate((1 + "".join(row).count("\n") for row in table.rows), initial=1)
+    numbers = {line: number for number, line in enumerate(starts)}
+    return [
+        replace(
+            row, merged=tuple(name for at, name in enumerate(columns) if (numbers.get(row.line), at) in table.merged)
+        )
+        for row in rows
+    ]

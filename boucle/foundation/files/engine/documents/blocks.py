@@ -2,13 +2,14 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
-from itertools import groupby
+from itertools import groupby, pairwise
 from typing import NamedTuple
 
 from boucle.foundation.files.engine.documents import symbols
 
 IMAGE = "\ufffc"  # Unicode's object replacement character marks where an image stood
 BLANK = "[à compléter]"  # stands for a form field that still shows its prompt
+RAISED = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")  # as plain digits, a note mark would join the number before it
 MAX_CHARACTERS = 3_000_000
 MAX_COLUMNS = 64  # Word's own limit is 63
 
@@ -22,6 +23,7 @@ class Run(NamedTuple):
     is_struck: bool = False
     is_hidden: bool = False
     font: str = ""
+    is_raised: bool = False
 
 
 @dataclass(frozen=True)
@@ -57,6 +59,7 @@ class Paragraph:
 @dataclass(frozen=True)
 class Table:
     rows: Sequence[Sequence[str]]
+    merged: frozenset[tuple[int, int]] = frozenset()  # row and column of each cell that repeats the one above
 
 
 Block = Paragraph | Table
@@ -77,7 +80,7 @@ def keep_valid(runs: Iterable[Run], left_out: list[str]) -> list[Run]:
         decoded = [run._replace(text=symbols.decode(run.text, run.font)) for run in group]
         text = "".join(run.text for run in decoded)
         if not is_void:
-            kept += decoded
+            kept += [run._replace(text=run.text.translate(RAISED)) if run.is_raised else run for run in decoded]
             continue
         left_out += [text.strip()] if text.strip() else []
         kept += [Run(" ")] if text != text.strip() else []
@@ -94,7 +97,13 @@ def build_table(rows: Sequence[Sequence[Sequence[Block]]]) -> Iterator[Block]:
     while len(rows) > 2 and sum(map(bool, rows[0])) == 1 < sum(map(bool, rows[1])) and rows[0][0]:
         yield from rows[0][0]  # this row is a title that spans the table
         rows = rows[1:]
-    yield Table([["\n".join(list_texts(cell)) for cell in row] for row in rows])
+    merged = frozenset(
+        (number, at)
+        for number, (above, row) in enumerate(pairwise(rows), start=1)
+        for at, (upper, cell) in enumerate(zip(above, row, strict=False))
+        if cell and cell is upper
+    )
+    yield Table([["\n".join(list_texts(cell)) for cell in row] for row in rows], merged)
 
 
 def list_texts(blocks: Iterable[Block]) -> Iterator[str]:

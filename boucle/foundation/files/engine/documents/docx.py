@@ -141,6 +141,7 @@ class _Reader:
             size=int(size) / 2 if size.isdecimal() else 0,
             is_italic="i" in flags,
             is_struck=bool(flags & {"strike", "dstrike"}),
+            is_raised=values.get("vertAlign") == "superscript",
             is_hidden="vanish" in flags,
             font=get_attribute(element, "font") or get_attribute(own.get("rFonts", run), "ascii"),
         )

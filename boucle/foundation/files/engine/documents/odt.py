@@ -148,6 +148,8 @@ class _Reader:
                 run = run._replace(is_struck=line != "none")
             if display := properties.get(f"{TEXT_NS}display"):
                 run = run._replace(is_hidden=display == "none")
+            if position := properties.get(f"{STYLE_NS}text-position"):
+                run = run._replace(is_raised=not position.startswith(("sub", "-", "0")))
             if font := properties.get(f"{STYLE_NS}font-name"):
                 run = run._replace(font=re.sub(r"(?<=\w)\d$", "", font))  # a font declared twice gets a number
             if (size := properties.get(f"{FORMAT_NS}font-size", "")).endswith("pt"):
