@@ -107,7 +107,7 @@ def check_merged_rows(town):
     assert select("lifecycle.Contribution", "state", {"title__endswith": "du Port"}).count("published") == 1
     assert select("watch.Message", "is_unread", {"pk": 1, "text__endswith": "répond plus."}) == [True]
     assert select("exchange.Callee", "outcome", {"pk": 1}) == ["emergency"]
-    assert select("watch.LogEntry", "pk", {"text__contains": "signé sur le portable de secours, devient le n°\u00a02"})
+    assert select("watch.LogEntry", "pk", {"text__contains": "signé sur l’ordinateur de secours, devient le n°\u00a02"})
     assert "a household may be counted twice" in town.site.read("/open-items/")
 
 

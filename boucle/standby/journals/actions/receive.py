@@ -143,7 +143,7 @@ def _save_conflicts(receipt: Receipt, merge: rows.Merge, refused: list[Change]) 
             continue
         Conflict.objects.create(
             receipt=receipt,
-            territory_id=queries.find_ancestor_id(group[0], "territory_id"),
+            territory_id=queries.find_territory_id(group),
             situation=Situation.objects.filter(pk=queries.find_ancestor_id(group[0], "situation_id") or 0).first(),
             changes=[changes.format_change(change) for change in group],
         )

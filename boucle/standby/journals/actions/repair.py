@@ -24,6 +24,7 @@ from boucle.during.watch.models import (
     Signal,
     SituationReport,
     StatusUpdate,
+    Zone,
 )
 from boucle.during.watch.people.actions import listing
 from boucle.during.watch.people.actions import status as people_status
@@ -65,7 +66,7 @@ def repair_derived_data(merge: Merge) -> None:
         _archive_duplicate_shelter(site_shelter, duplicate)
     _flag_similar_households(merge)
     _repair_parties(merge)
-    for room in _load_affected(merge, Room, {PublicAlert: "room_id"}):
+    for room in _load_affected(merge, Room, {PublicAlert: "room_id", Shelter: "room_id", Zone: "room_id"}):
         outdated.review_diverging_versions(room)
     propagate(merge)
 
