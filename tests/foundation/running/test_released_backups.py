@@ -20,7 +20,7 @@ from pytest_django import Settings
 from boucle.before.plans.models import Measure
 from boucle.during.exchange.models import Match, Need
 from boucle.during.watch.models import LogEntry, Message, PublicAlert, SituationReport, Strike
-from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.models import Contribution, Delivery
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.running.backups import archive, restore, staging, upgrade
 from boucle.foundation.running.models import Heartbeat
@@ -62,6 +62,12 @@ def cached_migrations(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(staging, "migrate", migrate_once)
 
 
+def list_queued_by_migration() -> set[int]:
+    """A migration has the worker index profiles and articles again."""
+    jobs = Delivery.objects.filter(job__in=["index", "actor keywords"])
+    return set(jobs.filter(transition__contribution__kind__in=["actor", "sheet"]).values_list("pk", flat=True))
+
+
 def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
     with connection.cursor() as cursor:
         found = {}
@@ -70,6 +76,7 @@ def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
             found[table] = cursor.fetchone()[0]
     if not has_card_measures:  # a migration derives them from the action cards
         found["plans_measure"] -= Measure.objects.exclude(card=None).count()
+    found["lifecycle_delivery"] -= len(list_queued_by_migration())
     return found
 
 
@@ -85,6 +92,8 @@ def dump_rows() -> dict[str, list[Any]]:
     # A migration adds rows here, and their ids follow each backup's own sequence.
     derived = set(Measure.objects.exclude(card=None).values_list("pk", flat=True))
     content["plans_measure"] = [row[1:] if row[0] in derived else row for row in content["plans_measure"]]
+    queued = list_queued_by_migration()
+    content["lifecycle_delivery"] = [row for row in content["lifecycle_delivery"] if row[0] not in queued]
     return content
 
 
