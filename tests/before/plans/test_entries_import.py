@@ -395,3 +395,11 @@ def test_a_home_number_with_a_remark_is_read_and_two_people_in_a_cell_are_report
     text = "Fonction;Nom;Domicile\nAccueil;Gus Hay / Ina Joz;04 65 71 00 01 (liste rouge)\n"
     report = run_import(plan_entries.section(Content.DIRECTORY), text)
     assert not report.unused_columns and "plusieurs personnes" in report.rows[0].sentence
+
+
+def test_a_second_list_says_that_its_people_are_not_in_the_call_order(db: None) -> None:
+    section = plan_entries.section(Content.DIRECTORY)
+    run_import(section, "Fonction;Nom;Portable\nMaire;Anne Roy;06 39 98 00 01")
+    assert "pas ajoutées à l’ordre" in str(
+        run_import(section, "Fonction;Nom;Portable\nDGS;Luc Blanc;06 39 98 00 02").notes
+    )

@@ -20,6 +20,7 @@ from boucle.together.consultations.enums import Access, ItemType
 from boucle.together.consultations.models import Consultation, Panellist
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.panel import imports, paper_letters, turnout
+from boucle.together.consultations.panel.import_views import PanelImporter
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.rounds.actions import rounds
 from tests import import_pages
@@ -395,3 +396,16 @@ def test_a_list_is_undone_until_invitations_leave() -> None:
     assert import_pages.count(send_list(row, text=text.replace("Soins", "Élus"), corrects="on")) == {"updated": 2}
     consultations_factories.open_round(row)
     assert "no longer be undone" in import_pages.undo(client, report).text and row.panel.exists()
+
+
+def test_neither_an_older_list_nor_another_worksheet_overrides_a_refusal() -> None:
+    row = consultations_factories.consultation(access=Access.PANEL)
+    for answer in ("oui", "non"):
+        send_list(row, text=f"Nom;Mail;Accord\nIda;i@example.org;{answer}")
+    head, zoe = ["Nom", "Mail"], ["Zoé", "z@example.org"]
+    book = write_xlsx({"Panel": [head, ["Ida", "i@example.org"], zoe, ["Luc", "l@example.org"]], "Refus": [head, zoe]})
+    importer = PanelImporter(row, consultations_factories.facilitator(row))
+    sheet = importer.read(io.BytesIO(book), worksheet="Panel")
+    importer.mapping, importer.options = importer.guess_mapping(sheet), {"corrects": False}
+    report = importer.run(sheet, is_dry_run=False)
+    assert [each.outcome for each in report.rows] == ["left_out", "left_out", "new"] and "Panel (1)" in report.notes[-1]

@@ -59,6 +59,8 @@ def import_sheet(
     report.notes += row_importer.list_successor_notes(drafts) + row_importer.list_missing_entry_notes()
     if type_.model is Person and "rank" not in mapping.values() and not section.persons.exclude(rank=None).exists():
         report.is_ranked_by_row = directory_import.rank_in_file_order(drafts, row_importer.principals)
+    elif type_.model is Person and "rank" not in mapping.values() and any(each.contact for each in drafts):
+        report.notes.append(_("These people are not added to the call order. Give a rank to those who must be called."))
     report.changes_others = bool(row_importer.moved)
     _save_rows(row_importer, drafts, user, report, is_dry_run=is_dry_run)
     quoted = (getattr(each.entry, "contact", None) for each in row_importer.corrections if each.quotes_contact)

@@ -39,7 +39,9 @@ class PanelImporter(FileImporter):
     slot = "consultations/facilitate/import_letters.html"
 
     def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
-        return imports.read_sheet(file, worksheet)
+        sheet = imports.read_sheet(file, worksheet)
+        self.refused = imports.read_refusals(file, sheet.table)
+        return sheet
 
     def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]:
         return imports.guess_mapping(sheet.table.columns, sheet.rows)
@@ -52,8 +54,10 @@ class PanelImporter(FileImporter):
         if self.options.get("keeps_withdrawn"):
             listed = [replace(row, is_withdrawn=False) for row in listed]
         people = imports.parse_rows(listed, self.mapping, report.notes)
+        people = [imports.apply_refusals(each, self.refused) for each in people]
         invite = imports.preview_invitations if is_dry_run else imports.invite_many
         rows = invite(consultation=self.consultation, user=self.user, people=people, corrects=self.options["corrects"])
+        report.notes += imports.count_by_section(listed, [row.person for row in rows])
         for row in rows:
             _add_row(report, row)
         invited = [row.panellist for row in rows if row.is_new and row.panellist]

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import BinaryIO
 
@@ -66,7 +67,9 @@ def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedP
     notes = [] if notes is None else notes
     sheet = read_sheet(file)
     notes += sheet.notes
-    return parse_rows(sheet.rows, guess_mapping(sheet.table.columns, sheet.rows), notes)
+    people = parse_rows(sheet.rows, guess_mapping(sheet.table.columns, sheet.rows), notes)
+    notes += count_by_section(sheet.rows, people)
+    return people
 
 
 def read_sheet(file: BinaryIO, worksheet: str = "") -> sheets.Sheet:
@@ -110,13 +113,33 @@ def parse_rows(rows: Sequence[files.Row], mapping: Mapping[str, str], notes: lis
     note = _("Line %(line)d has several email addresses: only the first is used.")
     several = (row for row in rows if scalars.find_first_email(row.cells.get(columns.get("email", ""), "")))
     notes += [note % {"line": row.line} for row in several]
-    people = [
+    return [
         replace(_parse_person(row, columns, answers, spares), remarks=quote_unmapped_cells(row.cells, mapping))
         for row in rows
     ]
+
+
+def count_by_section(rows: Sequence[files.Row], people: Sequence[ListedPerson]) -> list[str]:
     imported = (row.heading for row, person in zip(rows, people, strict=True) if not person.problem)
-    notes += describe_sections(imported, (row.heading for row in rows))
-    return people
+    return describe_sections(imported, (row.heading for row in rows))
+
+
+def read_refusals(file: BinaryIO, table: files.Table) -> dict[str, str]:
+    """Map the names and email addresses on the workbook's sheets of refusals to their sheet."""
+    found: dict[str, str] = {}
+    for name in filter(refusals.is_excluded_section, table.worksheets):
+        with suppress(NotAllowedError):  # it lists nobody
+            file.seek(0)
+            sheet = read_sheet(file, name)
+            people = parse_rows(sheet.rows, guess_mapping(sheet.table.columns, sheet.rows), [])
+            found |= {text.fold(each.email or each.name): name for each in people if each.email or each.name}
+    return found
+
+
+def apply_refusals(person: ListedPerson, refused: Mapping[str, str]) -> ListedPerson:
+    section = refused.get(text.fold(person.email)) or refused.get(text.fold(person.name))
+    problem = _("Listed under “%(section)s”, among refusals or former entries.") % {"section": section}
+    return replace(person, problem=problem) if section and not person.problem else person
 
 
 def _list_yes_no_columns(columns: Sequence[str], rows: Sequence[files.Row]) -> list[str]:
@@ -298,6 +321,10 @@ def _import_row(
 ) -> InvitedRow:
     identity = corrections.build_identity(person.name, person.email, person.group)
     if panellist := matcher.find_same(identity):
+        if panellist.is_struck:
+            return InvitedRow(
+                replace(person, problem=_("This person was removed from the panel, and stays out of it."))
+            )
         return InvitedRow(person, panellist, notes=_correct_group(panellist, user, person.group, groups))
     if namesakes := matcher.list_unlisted_namesakes(identity):
         panellist, is_correction = namesakes[0], matcher.is_correction(identity)

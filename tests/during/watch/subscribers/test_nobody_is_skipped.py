@@ -195,3 +195,9 @@ def test_a_corrected_list_ends_what_is_refused_and_names_what_stays_subscribed(c
     )
     mobiles = AlertSubscriber.objects.filter(destination__startswith="+336").values_list("destination", flat=True)
     assert set(mobiles) == {"+33639980002", "+33639980092"}
+
+
+def test_an_older_file_does_not_enrol_somebody_who_has_refused_since(crew):
+    for answer, outcome in (("oui", "new"), ("non", "left_out"), ("oui", "left_out")):
+        report = run_import(crew, f"Nom;Portable;Consentement\nHugo Blanc;0639980001;{answer}\n")
+        assert [row.outcome for row in report.rows] == [outcome]

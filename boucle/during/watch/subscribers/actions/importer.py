@@ -50,7 +50,8 @@ class SubscriberImporter(PeopleImporter):
         for person in (each for each in parsed.skipped + parsed.people if each.source not in sources):
             report.add(person.line, Display(person.name), Outcome.LEFT_OUT, source=person.source)
         if not is_dry_run:
-            self.remove(findings.withdrawn)
+            # Remembered, so that an older file does not enrol them again.
+            subscriptions.unsubscribe(queries.select_subscribers(self.territory).filter(pk__in=findings.withdrawn))
             for pk, language in findings.languages.items():
                 queries.select_subscribers(self.territory).filter(pk=pk).update(language=language)
         seen: set[tuple[str, ...]] = set()
