@@ -59,7 +59,7 @@ def _build_spans(initiative: Initiative) -> list[OpenSpan]:
     if not initiative.hours:
         return []
     spans = _list_week_spans(initiative.hours, _get_week_start(), initiative.contribution.territory.country)
-    return [OpenSpan(None, initiative.pk, opens, closes) for opens, closes in spans]  # faster than keywords
+    return [OpenSpan(initiative_id=initiative.pk, opens=opens, closes=closes) for opens, closes in spans]
 
 
 @lru_cache(maxsize=512)  # the rows of an import repeat the same few hours

@@ -13,7 +13,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.tasks.models import Step, Task
 from boucle.standby.journals import changes, comparison
-from boucle.standby.journals.actions import repair, rows
+from boucle.standby.journals.actions import reconcile, repair, rows
 from boucle.standby.journals.changes import Change
 from boucle.standby.models import Conflict, Receipt, StandbyError
 
@@ -52,6 +52,7 @@ def _apply_laptop_version(conflict: Conflict, group: list[Change]) -> None:
             _("The laptop’s version cannot be applied. Enter by hand what you need from it, and keep the site’s.")
         )
     repair.repair_derived_data(merge)
+    reconcile.reconcile(merge)
     receipt.mapping = merge.mapping
     receipt.save(update_fields=["mapping"])
 

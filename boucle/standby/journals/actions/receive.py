@@ -7,6 +7,7 @@ import hashlib
 import io
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from datetime import datetime
 from typing import IO, Any
 
 import orjson
@@ -21,7 +22,7 @@ from boucle.foundation.core import clock, ids
 from boucle.foundation.situations.models import Situation
 from boucle.standby.copies import tables
 from boucle.standby.journals import changes, envelope, queries
-from boucle.standby.journals.actions import repair, rows
+from boucle.standby.journals.actions import reconcile, repair, rows
 from boucle.standby.journals.changes import Change, Key
 from boucle.standby.models import Conflict, Laptop, Receipt, RestorePoint, StandbyError
 from boucle.standby.restores import queries as restores_queries
@@ -81,6 +82,7 @@ def _receive_journal(journal: dict[str, Any], digest: str) -> int:
     with translation.override(settings.LANGUAGE_CODE):
         repair.repair_derived_data(merge)
         log_merge(merge, is_refill=bool(journal.get("point")), is_exchange=journal.get("is_exchange", False))
+        reconcile.reconcile(merge, datetime.fromisoformat(journal["since"]) if journal.get("since") else None)
     receipt = Receipt.objects.create(
         takeover=journal["takeover"],
         number=number,

@@ -210,6 +210,7 @@ class Merge:
         policy, old, new = change.policy, change.old or {}, change.row
         laptop_columns, site_columns = _list_changed(old, new, new), _list_changed(old, current, new)
         site_columns -= {name for name, value in self._get_forced(change).items() if current[name] == value}
+        site_columns -= {"room_id", "situation_id"} - laptop_columns  # the row follows a merge of crises
         if site_columns:
             self.contested[change.key] = old
         if site_columns and policy.is_bookkeeping:

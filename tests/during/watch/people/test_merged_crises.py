@@ -11,13 +11,16 @@ from boucle.during.watch import actions
 from boucle.during.watch.alerts.queries import is_in_force
 from boucle.during.watch.closure.actions import merge
 from boucle.during.watch.log.actions import entries
-from boucle.during.watch.models import Commitment, Resource, Room, Shelter
+from boucle.during.watch.models import Commitment, Household, Party, Resource, Room, Shelter, Signal
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.resources import actions as resources_actions
 from boucle.during.watch.resources.queries import list_stocks
+from boucle.during.watch.shelters.actions import opening
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
+from boucle.standby.journals import changes
+from boucle.standby.journals.actions import reconcile, repair, rows
 from tests.during.watch.people.test_evacuation import say
 from tests.during.watch.people.town import check_in, evacuate, find, tally
 from tests.during.watch.test_alerts import send
@@ -107,3 +110,48 @@ def test_equipment_that_both_sides_sent_is_a_question_until_one_releases_it(crew
         resources_actions.commit(
             room=crew.room, user=crew.mayor, stock=stock, draft=resources_actions.CommitmentDraft(1, uuid4())
         )
+
+
+def change_on_laptop(model, pk, **values):
+    old = changes.load_row(model, pk)
+    return changes.Change(model, old, old | values)
+
+
+def hand_back(*journal, since=None):
+    merged = rows.Merge({})
+    assert merged.apply_all(journal) == []
+    repair.repair_derived_data(merged)
+    reconcile.reconcile(merged, since)
+
+
+def test_what_the_laptop_adds_to_a_crisis_merged_meanwhile_joins_the_one_that_remains(crew, twin, mayor):
+    renamed = change_on_laptop(Signal, watch.signal(twin.room, "Arbre").pk, title="Arbre sur la voie")
+    merge_into(mayor, twin, crew)
+    late = Party.objects.create(situation=twin.room.situation, key="hand:1", kind="person", name="Katell")
+    entries.create_entry(room=twin.room, draft=entries.EntryDraft("Tardive", is_follow_up=True))
+    for _exchange in range(2):
+        hand_back(renamed)
+    assert "Katell" in mayor.get(reverse("watch:party", args=[twin.room.pk, late.pk])).text
+    assert crew.room.entries.filter(text="Tardive").count() == 1
+    assert crew.room.signals.get().title == "Arbre sur la voie"
+
+
+def test_a_household_that_left_on_one_side_is_not_counted_where_the_other_moved_it(crew):
+    party = check_in(crew, "Famille Hamon", 6)
+    left = change_on_laptop(Household, party.stay_id, left_at=clock.now())
+    gym = opening.open_shelter(room=crew.room, user=crew.mayor, draft=opening.ShelterDraft("Dojo"), form_key=uuid4())[0]
+    opening.close_shelter(shelter=party.stay.shelter, user=crew.mayor, destination=gym)
+    hand_back(left)
+    assert Shelter.objects.get(pk=gym.pk).occupancy == 0 and find(crew, "Hamon").status != "arrived"
+
+
+@pytest.mark.parametrize(("quantity", "standing"), [(1, 2), (2, 0)])
+def test_crossed_releases_do_not_free_equipment_that_both_sides_believe_in_use(crew, quantity, standing):
+    resource = Resource.objects.create(room=crew.room, name="Groupe", quantity=quantity)
+    one, other = (
+        resource.commitments.create(room=crew.room, quantity=1, since=clock.now(), form_key=uuid4()) for _ in "12"
+    )
+    since = clock.now()
+    Commitment.objects.filter(pk=one.pk).update(released_at=clock.now())
+    hand_back(change_on_laptop(Commitment, other.pk, released_at=clock.now()), since=since)
+    assert len(ask(crew, "commitment")) == standing

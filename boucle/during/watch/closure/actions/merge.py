@@ -1,6 +1,7 @@
 """Merge two crises that are one event, as when the site and its standby laptop each started it."""
 
 from typing import Any
+from uuid import uuid5
 
 from django.db import transaction
 from django.db.models import F, Max
@@ -19,9 +20,10 @@ from boucle.during.watch.people import queries as people_queries
 from boucle.during.watch.people.actions import listing, status
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, ids
+from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.live import actions as live_actions
 from boucle.foundation.situations.actions.situation import invalidate_pages, save_report
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import actions as tasks_actions
@@ -48,11 +50,11 @@ def merge_situations(*, duplicate: Situation, into: Situation, user: User) -> Si
     if old.situation.is_closed or not select_mergeable(duplicate).filter(pk=into.pk).exists():
         raise NotAllowedError(_("Only two open crises of the same territory and nature can be merged."))
     with site_language():
+        text = _("“%(old)s” is merged into “%(kept)s”, and its log is copied there.")
+        text %= {"old": duplicate.name, "kept": into.name}
+        entries.create_entry(room=old, draft=entries.EntryDraft(text, sender=str(user)))
         _drop_twin_tasks(duplicate, into, user)
-        _move_rows(old, kept, user)
-        _copy_log(old, kept, user)
-        _move_parties(duplicate, into)
-    close.move_fiches(situation=duplicate, into=into)
+    _move_everything(old, kept, user)
     into.themes.add(*duplicate.themes.all())
     communes = [list(each.communes.all()) for each in pair]
     into.communes.set([*communes[0], *communes[1]] if all(communes) else [])  # none means the whole territory
@@ -60,6 +62,24 @@ def merge_situations(*, duplicate: Situation, into: Situation, user: User) -> Si
     save_report(situation=closed, report=closed.report | {"merged_into": into.pk})
     invalidate_pages(into)
     return into
+
+
+@transaction.atomic
+def move_late_rows() -> None:
+    """Move what reached a crisis after it was merged, from a standby laptop that did not know."""
+    for duplicate in Situation.objects.filter(closed_at__isnull=False, report__has_key="merged_into").order_by(
+        "closed_at"
+    ):
+        old, kept = (Room.objects.get(pk=pk or 0) for pk in (duplicate.pk, duplicate.merged_into_id))
+        _move_everything(old, kept, duplicate.closed_by)
+
+
+def _move_everything(old: Room, kept: Room, user: User | None) -> None:
+    _move_rows(old, kept, user)
+    _copy_log(old, kept)
+    if old.situation.parties.exists():
+        _move_parties(old.situation, kept.situation)
+    close.move_fiches(situation=old.situation, into=kept.situation)
 
 
 def _drop_twin_tasks(duplicate: Situation, into: Situation, user: User) -> None:
@@ -73,7 +93,7 @@ def _drop_twin_tasks(duplicate: Situation, into: Situation, user: User) -> None:
                 tasks_actions.drop_task(task=each, by=user, reason=_("The same task is in the merged crisis."))
 
 
-def _move_rows(old: Room, kept: Room, user: User) -> None:
+def _move_rows(old: Room, kept: Room, user: User | None) -> None:
     known = set(kept.messages.values_list("origin", "external_id"))
     for pk, origin, key in old.messages.exclude(external_id="").values_list("pk", "origin", "external_id"):
         if (origin, key) in known:  # a watched source wrote to both
@@ -95,22 +115,25 @@ def _move_rows(old: Room, kept: Room, user: User) -> None:
         activation.save()
 
 
-def _copy_log(old: Room, kept: Room, user: User) -> None:
-    kept, copies = actions.lock_room(kept), dict[int | None, int]()
-    for entry in LogEntry.objects.filter(room=old, strike=None).order_by("number"):
+def _copy_log(old: Room, kept: Room) -> None:
+    """A copy's uid comes from its original's, so that a line is copied once."""
+    kept = actions.lock_room(kept)
+    copies = dict(kept.entries.values_list("uid", "pk"))
+    for entry in LogEntry.objects.filter(room=old, strike=None).select_related("settles").order_by("number"):
+        if (uid := uuid5(entry.uid, str(kept.pk))) in copies:
+            continue
         original, kept.last_line = entry.pk, kept.last_line + 1
-        entry.pk, entry.uid, entry.room, entry.number = None, ids.uuid7(), kept, kept.last_line
-        entry.settles_id, entry._state.adding = copies.get(entry.settles_id), True
+        entry.pk, entry.uid, entry.room, entry.number = None, uid, kept, kept.last_line
+        entry.settles_id = copies.get(uuid5(entry.settles.uid, str(kept.pk))) if entry.settles else None
+        entry._state.adding = True
         entry.save(force_insert=True)
-        copies[original] = entry.pk
-        for file in LogFile.objects.filter(entry=original).values("name", "type", "content", "size"):
-            LogFile.objects.create(entry=entry, **file)
+        copies[uid] = entry.pk
+        files = list(LogFile.objects.filter(entry=original).values("name", "type", "content", "size"))
+        LogFile.objects.bulk_create(LogFile(entry=entry, **file) for file in files)
+        line = entries.serialize_entry(entry, [file["name"] for file in files])
+        live_actions.broadcast(kept.channel, what="line", line=line)
     kept.roles = list(dict.fromkeys([*kept.roles, *old.roles]))
     kept.save(update_fields=["last_line", "roles"])
-    text = _("“%(old)s” is merged into “%(kept)s”. Log lines copied: %(count)d.")
-    text %= {"old": old.situation.name, "kept": kept.situation.name, "count": len(copies)}
-    for room in (kept, old):
-        entries.create_entry(room=room, draft=entries.EntryDraft(text), user=user)
 
 
 def _move_parties(duplicate: Situation, into: Situation) -> None:

@@ -99,6 +99,7 @@ def _record_on_list(root: Party, report: Report) -> Party:
     if saved.status != root.status and engine.GRAVITY.keys() & {saved.status, root.status}:
         text = _("List of people, no. %(number)d: %(status)s (%(source)s).")
         text %= {"number": root.pk, "status": PartyStatus(saved.status).label, "source": report.source.label}
+        text = " ".join([text, *(automatic.note for automatic in updates[1:])])
         draft = entries.EntryDraft(text, sender=report.team or str(report.user or ""), is_follow_up=True)
         entries.create_entry(room=actions.get_or_create_room(root.situation), draft=draft)
     return saved

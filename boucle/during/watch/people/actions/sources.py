@@ -98,7 +98,7 @@ def sync_stays(*, situation: Situation, stays: Sequence[Household], user: User |
     _list_stays(situation, stays)
     parties, by_id = list(Party.objects.filter(stay__in=stays)), {stay.pk: stay for stay in stays}
     shelter_updates = StatusUpdate.objects.filter(party__in=parties, source=StatusSource.SHELTER)
-    last = {each.party_id: (each.status, each.place) for each in shelter_updates.order_by("pk")}
+    last = {each.party_id: each for each in shelter_updates.order_by("at", "pk")}
     updates = []
     for party in parties:
         stay = by_id[party.stay_id or 0]
@@ -110,8 +110,10 @@ def sync_stays(*, situation: Situation, stays: Sequence[Household], user: User |
             if is_renamed and not party.merged_into_id:
                 listing.propose_links(party.situation, [Party.objects.get(pk=party.pk)])
         update = _build_stay_update(party, stay, is_first=party.pk not in last)
-        if last.get(party.pk) != (update.status, update.place):
-            update.user = user
+        before = last.get(party.pk)
+        if before is None or (before.status, before.place) != (update.status, update.place):
+            # The register has the last word, even if a departure is learnt after a later transfer.
+            update.user, update.at = user, max(update.at, before.at) if before else update.at
             updates.append(update)
     StatusUpdate.objects.bulk_create(updates)
     for party in status.refresh(party.pk for party in parties):

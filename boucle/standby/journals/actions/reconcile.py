@@ -1,0 +1,41 @@
+"""Correct, on the site, what each side did rightly alone but is wrong once their rows are together."""
+
+from datetime import datetime
+
+from django.db.models import Q
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.closure.actions.merge import move_late_rows
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import Commitment, Household
+from boucle.during.watch.people.actions import sources
+from boucle.standby.journals.actions.rows import Merge
+
+
+def reconcile(merge: Merge, apart_since: datetime | None = None) -> None:
+    move_late_rows()
+    stays = [pk for label, pk in merge.contested if label == "watch.Household"]
+    for stay in Household.objects.filter(pk__in=stays).exclude(name="").select_related("shelter__room__situation"):
+        sources.sync_stays(situation=stay.shelter.room.situation, stays=[stay])
+    if apart_since:
+        _keep_crossed_releases(merge, apart_since)
+
+
+def _keep_crossed_releases(merge: Merge, apart_since: datetime) -> None:
+    """If equipment was committed twice and each side released a different commitment, both believe it in use."""
+    changed = [each for each in merge.applied if each.model is Commitment]
+    ids = [each.pk for each in changed if each.old and not each.old["released_at"] and each.key not in merge.contested]
+    on_site = Commitment.objects.filter(since__lte=apart_since, released_at__gt=apart_since)
+    for released in Commitment.objects.filter(pk__in=ids).exclude(released_at=None).select_related("resource"):
+        resource = released.resource
+        is_same = Q(resource=resource)
+        if resource.means_id or resource.reserve_id:
+            is_same |= Q(
+                **{f"resource__{name}": getattr(resource, name) for name in ("room_id", "means_id", "reserve_id")}
+            )
+        others = list(on_site.filter(is_same).exclude(pk__in=[each.pk for each in changed]))
+        if others and resource.quantity and sum(each.quantity for each in (released, *others)) > resource.quantity:
+            Commitment.objects.filter(pk__in=[each.pk for each in (released, *others)]).update(released_at=None)
+            text = _("%(name)s: each side released the commitment that the other kept. Both stand until you choose.")
+            draft = entries.EntryDraft(text % {"name": resource.name}, is_follow_up=True)
+            entries.create_entry(room=released.room, draft=draft)
