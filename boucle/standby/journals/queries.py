@@ -15,7 +15,7 @@ from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 from boucle.standby.journals import changes, comparison
-from boucle.standby.models import Conflict
+from boucle.standby.models import Conflict, Receipt
 
 
 def list_conflicts(user: User) -> QuerySet[Conflict]:
@@ -46,6 +46,12 @@ def find_territory_id(group: list[changes.Change]) -> int | None:
     found = next(filter(None, (find_ancestor_id(each, "territory_id") for each in group)), None)
     opened = list(Territory.objects.filter(is_open=True).values_list("pk", flat=True)[:2])
     return found or (opened[0] if len(opened) == 1 else None)
+
+
+def find_merged_shelter_id(pk: int) -> int | None:
+    key = f"watch.Shelter:{pk}"
+    receipt = Receipt.objects.filter(mapping__has_key=key).first()
+    return receipt.mapping[key] if receipt else None
 
 
 def list_item_sources() -> list[ItemSource]:

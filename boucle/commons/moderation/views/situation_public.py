@@ -1,7 +1,7 @@
 """A situation's public page and archive download."""
 
 from django.http import Http404, HttpRequest, HttpResponse, StreamingHttpResponse
-from django.shortcuts import get_object_or_404, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_safe
 
 from boucle.commons.moderation.exports import archive
@@ -9,6 +9,7 @@ from boucle.commons.moderation.queries import situation as moderation_situation
 from boucle.commons.moderation.queries import situation_public, stats
 from boucle.commons.moderation.views import situation_context
 from boucle.foundation.core import downloads, page_cache
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
@@ -18,6 +19,8 @@ def situation_detail(request: HttpRequest, slug: str, name: str) -> HttpResponse
     """Show an open situation's fiches, or a closed one's statistics and archive."""
     territory = get_object_or_404(Territory, slug=slug)
     situation = situation_context.get_visible_situation_or_404(territory, name)
+    if situation.merged_into_id:  # it is not over
+        return redirect("moderation:situation_public", slug, Situation.objects.get(pk=situation.merged_into_id).slug)
     layout.set_page_context(request, territory, situation)
     context = {"situation": situation, "formats": archive.FORMATS, "menu_package": "boucle.during"}
     if situation.is_closed:

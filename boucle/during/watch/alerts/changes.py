@@ -37,7 +37,8 @@ class Change:
         }[self.kind]
         day, time = formatting.format_compact_date(self.at), formatting.format_compact_time(self.at)
         change = template % {"day": day, "time": time, "name": self.name}
-        return f"{change} {_('Go to: %(shelter)s.') % {'shelter': self.instead}}" if self.instead else change
+        instead = _("If you must leave, this shelter is open: %(shelter)s.")  # the alert may say to stay indoors
+        return f"{change} {instead % {'shelter': self.instead}}" if self.instead else change
 
 
 def list_changes(alert: PublicAlert, steps: Sequence[str] = ()) -> list[Change]:

@@ -207,6 +207,7 @@ def _repair_parties(merge: Merge) -> None:
 def _archive_duplicate_shelter(site_shelter: Shelter, duplicate: Shelter) -> None:
     duplicate.closed_at = clock.now()  # this value is not saved; it only makes `sync_fiche` archive the public fiche
     publication.sync_fiche(duplicate)
+    Shelter.objects.filter(pk=site_shelter.pk, link_key="").update(link_key=duplicate.link_key)
     text = _("Also opened on the standby laptop. The registers are merged; check the capacity and the phone number.")
     register.log(site_shelter, text, None)
 

@@ -1,6 +1,8 @@
 """What two sides decided differently becomes a question, and two crises can become one."""
 
+import re
 from dataclasses import replace
+from datetime import timedelta
 from uuid import uuid4
 
 import pytest
@@ -21,6 +23,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 from boucle.standby.journals import changes
 from boucle.standby.journals.actions import reconcile, repair, rows
+from boucle.standby.models import Laptop, Receipt
 from tests.during.watch.people.test_evacuation import say
 from tests.during.watch.people.town import check_in, evacuate, find, tally
 from tests.during.watch.test_alerts import send
@@ -57,9 +60,11 @@ def test_a_merged_crisis_brings_its_work_and_its_links_still_lead_to_it(crew, tw
     assert twin.room.shelters.exists() and twin.room.situation.contributions.filter(pk=need.pk).exists()
     assert "Bloqué" in mayor.get(reverse("watch:signal", args=[crew.room.pk, signal.pk])).text
     entries.create_entry(room=twin.room, draft=draft, user=crew.mayor)
-    assert [each.title for each in ask(twin, "log_entry")].count("Qui a la clé ?") == 1
+    assert sum(each.title.startswith("Qui a la clé ?") for each in ask(twin, "log_entry")) == 1
     mayor.post(reverse("watch:log", args=[crew.room.pk]), {"text": "Resté en attente", "uid": uuid4(), "kind": "note"})
     assert twin.room.entries.first().text == "Resté en attente"
+    public = f"/t/{crew.room.situation.territory.slug}/s/"
+    assert mayor.get(f"{public}{crew.room.situation.slug}/").url == f"{public}{twin.room.situation.slug}/"
     assert "fusionnée" in mayor.get(reverse("watch:log", args=[crew.room.pk])).text
 
 
@@ -132,7 +137,7 @@ def test_what_the_laptop_adds_to_a_crisis_merged_meanwhile_joins_the_one_that_re
     for _exchange in range(2):
         hand_back(renamed)
     assert "Katell" in mayor.get(reverse("watch:party", args=[twin.room.pk, late.pk])).text
-    assert crew.room.entries.filter(text="Tardive").count() == 1
+    assert crew.room.entries.filter(text__startswith="Tardive (main courante fusionnée").count() == 1
     assert crew.room.signals.get().title == "Arbre sur la voie"
 
 
@@ -155,3 +160,21 @@ def test_crossed_releases_do_not_free_equipment_that_both_sides_believe_in_use(c
     Commitment.objects.filter(pk=one.pk).update(released_at=clock.now())
     hand_back(change_on_laptop(Commitment, other.pk, released_at=clock.now()), since=since)
     assert len(ask(crew, "commitment")) == standing
+
+
+def test_an_arrival_sent_to_the_laptops_twin_of_a_shelter_reaches_the_merged_register(crew, twin, mayor):
+    shelter, merged = Shelter.objects.first(), rows.Merge({})
+    row = changes.load_row(Shelter, shelter.pk) | {"id": 10**6, "room_id": twin.room.pk, "form_key": None}
+    merged.apply_all([changes.Change(Shelter, None, row)])
+    Receipt.objects.create(takeover=uuid4(), number=1, received_at=clock.now(), mapping=merged.mapping)
+    mayor.post(reverse("watch:shelter", args=[twin.room.pk, 10**6]), {"name": "Morvan", "size": 6, "form_key": uuid4()})
+    assert shelter.households.get().size == 6
+
+
+def test_a_residents_page_warns_once_the_laptop_is_cut_off(crew, client):
+    receipt = client.post(f"/t/{crew.room.situation.territory.slug}/report/", {"text": "Fumées", "in_danger": "yes"})
+    path = re.search(r"/reported/[\w-]+/", receipt.text)[0]
+    assert "panne de réseau" not in client.get(path).text
+    then = clock.now() - timedelta(minutes=5)
+    Laptop.objects.create(is_in_use=True, **dict.fromkeys(("created_at", "paired_at", "copied_at", "heard_at"), then))
+    assert "panne de réseau" in client.get(path).text

@@ -115,6 +115,7 @@ def _move_rows(old: Room, kept: Room, user: User | None) -> None:
         activation.save()
 
 
+@site_language()
 def _copy_log(old: Room, kept: Room) -> None:
     """A copy's uid comes from its original's, so that a line is copied once."""
     kept = actions.lock_room(kept)
@@ -123,6 +124,7 @@ def _copy_log(old: Room, kept: Room) -> None:
         if (uid := uuid5(entry.uid, str(kept.pk))) in copies:
             continue
         original, kept.last_line = entry.pk, kept.last_line + 1
+        entry.text += " " + _("(merged log, no. %(number)d)") % {"number": entry.number}  # lines cite each other
         entry.pk, entry.uid, entry.room, entry.number = None, uid, kept, kept.last_line
         entry.settles_id = copies.get(uuid5(entry.settles.uid, str(kept.pk))) if entry.settles else None
         entry._state.adding = True

@@ -7,7 +7,7 @@ from django.contrib import messages
 from django.core.paginator import Paginator
 from django.db.models import Case, F, When
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import redirect, render
 from django.utils.crypto import constant_time_compare
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
@@ -21,11 +21,13 @@ from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters import exports, queries, vulnerable
 from boucle.during.watch.shelters.actions import register
 from boucle.during.watch.shelters.forms import MAX_NOTE_LENGTH, HouseholdForm, PaperForm, SearchForm
+from boucle.during.watch.shelters.registry import find_shelter
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import page_cache, text
 from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -46,7 +48,10 @@ def shelter_register(request: HttpRequest, number: int, pk: int) -> HttpResponse
     def render_page(context: dict[str, Any], status: int) -> HttpResponse:
         return render_room(request, ctx, "watch/shelters/register.html", context, status=status)
 
-    return _serve_register(request, get_object_or_404(ctx.room.shelters, pk=pk), ctx.user, render_page)
+    # Its twin may be in another crisis of the territory.
+    nearby = Shelter.objects.filter(room__situation__territory=ctx.room.situation.territory_id).exclude(pk=pk)
+    shelter = or_404(ctx.room.shelters.filter(pk=pk).first() or find_shelter(nearby, pk))
+    return _serve_register(request, shelter, ctx.user, render_page)
 
 
 @csrf_exempt  # the secret URL authenticates the user, whose browser may not keep cookies
@@ -57,7 +62,7 @@ def shelter_link(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
 
     The link stops working when it is revoked, or a day after the shelter closes.
     """
-    shelter = Shelter.objects.select_related("room__situation__territory").filter(pk=pk).first()
+    shelter = find_shelter(Shelter.objects.select_related("room__situation__territory"), pk)
     if shelter is None or not register.has_valid_link(shelter) or not constant_time_compare(shelter.link_key, key):
         unsaved = [request.POST.get(name) for name in ("name", "size", "phone", "address", "needs", "lines")]
         context = {"unsaved": [value for value in unsaved if value]}

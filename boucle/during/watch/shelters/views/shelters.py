@@ -19,9 +19,10 @@ from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters import queries
 from boucle.during.watch.shelters.actions import opening, register
 from boucle.during.watch.shelters.forms import EditShelterForm, SearchForm, ShelterForm
+from boucle.during.watch.shelters.registry import find_shelter
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core.params import get_post_int
-from boucle.foundation.core.shortcuts import build_shared_url
+from boucle.foundation.core.shortcuts import build_shared_url, or_404
 from boucle.foundation.lifecycle.views import form_actions
 
 MAX_RESULTS = 50
@@ -89,7 +90,7 @@ def _search(form: SearchForm, shelters: list[Shelter], ctx: RoomContext) -> dict
 def shelter_settings(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
     """Edit, close or reopen a shelter; create or revoke its check-in link; read its access log."""
     ctx = get_room_context(request, number)
-    shelter = get_object_or_404(ctx.room.shelters, pk=pk)
+    shelter = or_404(find_shelter(ctx.room.shelters.all(), pk))
     destinations = [each for each in queries.list_alternatives(shelter) if rules.can_enter(each.room, ctx.user)]
     if command := _find_command(request, shelter, ctx, destinations):
         form_actions.run_with_message(request, *command)
