@@ -76,7 +76,8 @@ def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
             found[table] = cursor.fetchone()[0]
     if not has_card_measures:  # a migration derives them from the action cards
         found["plans_measure"] -= Measure.objects.exclude(card=None).count()
-    found["lifecycle_delivery"] -= len(list_queued_by_migration())
+    if "lifecycle_delivery" in found:
+        found["lifecycle_delivery"] -= len(list_queued_by_migration())
     return found
 
 

@@ -171,7 +171,8 @@ def test_an_arrival_sent_to_the_laptops_twin_of_a_shelter_reaches_the_merged_reg
     assert shelter.households.get().size == 6
 
 
-def test_a_residents_page_warns_once_the_laptop_is_cut_off(crew, client):
+def test_a_residents_page_warns_once_the_laptop_is_cut_off(crew, client, settings):
+    settings.BOUCLE = settings.BOUCLE | {"HAS_LAPTOP": "1"}
     receipt = client.post(f"/t/{crew.room.situation.territory.slug}/report/", {"text": "Fumées", "in_danger": "yes"})
     path = re.search(r"/reported/[\w-]+/", receipt.text)[0]
     assert "panne de réseau" not in client.get(path).text
